@@ -20,6 +20,20 @@
       <artifactId>nextval-cli</artifactId>
     </dependency>
     <dependency>
+      <!-- Orders the build: the distribution's Maven repository contains this module. -->
+      <groupId>io.nextval</groupId>
+      <artifactId>nextval-testcontainers</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <!-- Named here so that its libraries keep their scope, though tests need them too. -->
       <groupId>com.ongres.scram</groupId>
       <artifactId>scram-common</artifactId>
@@ -183,6 +197,46 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- The directory maven/ of the distribution: the published artifacts as a repository. -->
+            <id>repository</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <property name="repository" location="${project.build.directory}/maven" />
+                <macrodef name="publish">
+                  <attribute name="artifact" />
+                  <attribute name="module" />
+                  <sequential>
+                    <copy file="${maven.multiModuleProjectDirectory}/@{module}/target/published-pom.xml"
+                          tofile="${repository}/io/nextval/@{artifact}/${project.version}/@{artifact}-${project.version}.pom" />
+                    <copy file="${maven.multiModuleProjectDirectory}/@{module}/target/@{artifact}-${project.version}.jar"
+                          todir="${repository}/io/nextval/@{artifact}/${project.version}" />
+                  </sequential>
+                </macrodef>
+                <delete dir="${repository}" />
+                <publish artifact="nextval-jdbc" module="jdbc-driver" />
+                <publish artifact="nextval-testcontainers" module="jdbc-driver/testcontainers" />
+                <publish artifact="nextval-sql-parser" module="sql/parser" />
+                <publish artifact="nextval-sql" module="sql" />
+                <publish artifact="nextval-state-machine" module="backend/state-machine" />
+                <publish artifact="nextval-server" module="backend/server" />
+                <publish artifact="nextval-cli" module="backend/cli" />
+                <checksum algorithm="SHA-1" fileext=".sha1">
+                  <fileset dir="${repository}" />
+                </checksum>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-assembly-plugin</artifactId>
         <executions>
           <execution>
@@ -200,6 +254,10 @@
               <appendAssemblyId>false</appendAssemblyId>
               <attach>false</attach>
               <tarLongFileMode>posix</tarLongFileMode>
+              <!-- For the versions in the examples' poms, which have properties of their own. -->
+              <delimiters>
+                <delimiter>@</delimiter>
+              </delimiters>
             </configuration>
           </execution>
         </executions>
@@ -299,6 +357,11 @@
                 </goals>
                 <configuration>
                   <target>
+                    <java sourcefile="${project.basedir}/src/build/ShadedLibraries.java" fork="true" failonerror="true"
+                          jvm="${java.home}/bin/java" classpathref="maven.runtime.classpath">
+                      <arg file="${release.directory}/nextval-${project.version}.cdx.json" />
+                      <arg value="${scram.version}" />
+                    </java>
                     <copy file="${project.build.directory}/nextval-${project.version}.tar.gz" todir="${release.directory}" overwrite="true" />
                     <fileset id="published" dir="${release.directory}" includes="*.tar.gz,*.json" />
                     <checksum algorithm="SHA-256" fileext=".sha256" pattern="{0}  {1}" forceOverwrite="true">

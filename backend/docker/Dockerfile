@@ -1,17 +1,19 @@
-# Image of a Nextval node, built from the packaged distribution:
+# Image of a Nextval node, built in the root directory of the unpacked archive:
 #
-#   backend/bin/nextval version                       # builds it, if it is missing or outdated
-#   docker build -f backend/docker/Dockerfile -t nextval/nextval:0.3.0 backend
+#   docker build -f docker/Dockerfile -t nextval/nextval:0.3.0 .
+#
+# In the source tree, `backend/bin/nextval version` builds that directory in backend/target.
 #
 # BASE_IMAGE is any image with a JRE, 17 or newer, and a shell.
 ARG BASE_IMAGE=eclipse-temurin:25-jre
 
 FROM ${BASE_IMAGE} AS unpacked
-ADD target/nextval-[0-9]*.tar.gz /opt/
-RUN mv /opt/nextval-* /opt/nextval
+# .dockerignore selects the files.
+COPY . /opt/nextval
 COPY docker/entrypoint docker/healthcheck /opt/nextval/bin/
 COPY docker/container.properties /opt/nextval/conf/
-RUN chmod 0755 /opt/nextval/bin/*
+# The archive may have been unpacked with any umask, or on a file system without modes.
+RUN rm -r /opt/nextval/docker && chmod -R u=rwX,go=rX /opt/nextval && chmod 0755 /opt/nextval/bin/*
 
 FROM ${BASE_IMAGE}
 # Edit /etc/passwd directly, because not every base image has useradd.

@@ -1,10 +1,11 @@
-# Three nodes on one machine, each in a container with a volume of its own:
+# Three nodes on one machine, each in a container with a volume of its own. In the root directory of
+# the unpacked archive:
 #
-#   docker compose -f backend/docker/compose.yaml up --build -d
+#   docker compose -f docker/compose.yaml up --build -d
 #
 # The first user is `nextval`; one node prints its password to the log, once:
 #
-#   docker compose -f backend/docker/compose.yaml logs | grep password
+#   docker compose -f docker/compose.yaml logs | grep password
 #
 # From this machine: jdbc:nextval://localhost:7650,localhost:7660,localhost:7670/public
 # From a container in the same network: jdbc:nextval://n1,n2,n3/public?tls=disable

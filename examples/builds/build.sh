@@ -3,7 +3,7 @@
 # Usage: build.sh URL PROJECT
 set -eu
 url=$1 project=$2
-nextval=${NEXTVAL:-backend/bin/nextval}
+nextval=${NEXTVAL:-nextval}
 
 # The answer is the line "nextval" and the line with the number. A failure ends this script here,
 # with the exit code of nextval: 1 an SQL error, 2 wrong usage, 4 no node answers.

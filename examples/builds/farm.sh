@@ -5,12 +5,12 @@ set -eu
 case ${1:-} in
     jdbc:nextval:*) url=$1 ;;
     *)
-        echo "Usage: farm.sh JDBC-URL [BUILDS]; \`backend/bin/nextval demo\` prints a URL" >&2
+        echo "Usage: farm.sh JDBC-URL [BUILDS]; \`nextval demo\` prints a URL" >&2
         exit 2
         ;;
 esac
 builds=${2:-8}
-nextval=${NEXTVAL:-backend/bin/nextval}
+nextval=${NEXTVAL:-nextval}
 here=$(dirname "$0")
 # If this fails, the next one does, and says why.
 "$nextval" sql "$url" -q -c "DROP SEQUENCE IF EXISTS builds_of_shop" 2>/dev/null || true

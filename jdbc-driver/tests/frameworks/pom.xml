@@ -211,6 +211,8 @@
               <sources>
                 <source>src/postgres/java</source>
                 <source>src/mariadb/java</source>
+                <!-- the classes that docs/recipes.md tells users to copy -->
+                <source>${maven.multiModuleProjectDirectory}/examples/recipes/src/main/java</source>
               </sources>
             </configuration>
           </execution>

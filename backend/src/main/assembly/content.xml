@@ -37,7 +37,6 @@
       <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
-      <!-- The manual links to these. Building them needs the whole source code. -->
       <directory>${maven.multiModuleProjectDirectory}/examples</directory>
       <outputDirectory>examples</outputDirectory>
       <includes>
@@ -50,6 +49,51 @@
         <exclude>harness/**</exclude>
       </excludes>
       <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <directory>${maven.multiModuleProjectDirectory}/examples</directory>
+      <outputDirectory>examples</outputDirectory>
+      <includes>
+        <include>*/*.sh</include>
+      </includes>
+      <fileMode>0755</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <!-- The examples' own poms need the whole source tree, for their tests. -->
+      <directory>src/main/assembly/examples</directory>
+      <outputDirectory>examples</outputDirectory>
+      <filtered>true</filtered>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <directory>${project.build.directory}/maven</directory>
+      <outputDirectory>maven</outputDirectory>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <directory>docker</directory>
+      <outputDirectory>docker</outputDirectory>
+      <excludes>
+        <exclude>entrypoint</exclude>
+        <exclude>healthcheck</exclude>
+        <exclude>rollout</exclude>
+      </excludes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <directory>docker</directory>
+      <outputDirectory>docker</outputDirectory>
+      <includes>
+        <include>entrypoint</include>
+        <include>healthcheck</include>
+        <include>rollout</include>
+      </includes>
+      <fileMode>0755</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
   </fileSets>
@@ -72,6 +116,12 @@
     <file>
       <source>src/main/assembly/NOTICE</source>
       <outputDirectory>.</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>src/main/assembly/dockerignore</source>
+      <outputDirectory>.</outputDirectory>
+      <destName>.dockerignore</destName>
       <fileMode>0644</fileMode>
     </file>
   </files>

@@ -31,18 +31,24 @@ final class ManualTest {
 
     @Test
     void everyLinkLeadsToAFileAndAHeading() throws IOException {
+        assertThat(brokenLinks(ROOT, pages())).isEmpty();
+    }
+
+    /** The links of these pages whose file is not under {@code root}, or lacks the heading. */
+    static List<String> brokenLinks(Path root, List<Path> pages) throws IOException {
         List<String> broken = new ArrayList<>();
-        for (Path page : pages()) {
+        for (Path page : pages) {
             for (String link : matches(LINK, prose(page))) {
                 String[] parts = link.split("#", -1);
                 Path target = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]);
                 if (!Files.exists(target)
+                        || !target.normalize().startsWith(root)
                         || (parts.length > 1 && !anchors(target).contains(parts[1]))) {
-                    broken.add(ROOT.relativize(page) + ": " + link);
+                    broken.add(root.relativize(page) + ": " + link);
                 }
             }
         }
-        assertThat(broken).isEmpty();
+        return broken;
     }
 
     @Test
@@ -118,7 +124,7 @@ final class ManualTest {
         return pattern.matcher(text).results().map(match -> match.group(1)).toList();
     }
 
-    private static List<Path> files(Path directory, String suffix) throws IOException {
+    static List<Path> files(Path directory, String suffix) throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
             return files.filter(file -> file.toString().endsWith(suffix)).toList();
         }

@@ -45,7 +45,7 @@ final class KubernetesFaultIT {
     static final String PROGRAMS = "nextval.kubernetes";
 
     private static final String PASSWORD = "secret";
-    private static final String ROLLED_OUT = "backend/docker/rollout";
+    private static final String ROLLED_OUT = "docker/rollout";
     private static final String ROLLING_UPDATE =
             "kubectl patch statefulset/nextval -p 'spec: {updateStrategy: {type: RollingUpdate,"
                     + " rollingUpdate: {partition: 0}}}'";
@@ -63,7 +63,7 @@ final class KubernetesFaultIT {
         page = OperatingPage.read("kubernetes");
         api = new ControlPlane(Path.of(System.getProperty(PROGRAMS)), directory);
         pods = new Pods(api, directory);
-        Path docker = Files.createDirectories(directory.resolve("backend/docker"));
+        Path docker = Files.createDirectories(directory.resolve("docker"));
         for (String file : List.of("kubernetes.yaml", "rollout")) {
             Files.copy(
                     Pod.DOCKER.resolve(file),

@@ -26,8 +26,11 @@ import java.util.regex.Pattern;
 @NeedsImage
 @Timeout(240)
 class ComposeIT {
+    /** The file of the unpacked archive if .ci/containers names it, otherwise its source. */
     private static final Path FILE =
-            Path.of(System.getProperty("nextval.root", "."), "backend/docker/compose.yaml");
+            Path.of(System.getProperty("nextval.root", "."))
+                    .resolve(System.getProperty("nextval.compose", "backend/docker/compose.yaml"));
+
     private static final Pattern PASSWORD = Pattern.compile("is nextval, its password (\\w+)");
 
     @Test

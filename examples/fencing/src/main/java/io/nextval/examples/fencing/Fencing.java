@@ -19,7 +19,7 @@ public final class Fencing {
 
     public static void main(String[] args) throws Exception {
         if (args.length < 1 || !args[0].startsWith("jdbc:nextval:")) {
-            System.err.println("Usage: Fencing JDBC-URL; `backend/bin/nextval demo` prints one");
+            System.err.println("Usage: Fencing JDBC-URL; `nextval demo` prints one");
             System.exit(2);
         }
         try (Connection connection = DriverManager.getConnection(args[0]);

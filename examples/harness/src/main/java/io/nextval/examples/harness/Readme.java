@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -37,9 +38,20 @@ public final class Readme {
         return block("## What it prints", "text");
     }
 
-    /** Runs the command from the root of the source tree with these variables of the shell. */
+    /**
+     * Runs the command from the root of the source tree, with these variables of the shell and
+     * those that examples/README.md sets.
+     */
     public Run run(Map<String, String> variables) throws IOException, InterruptedException {
-        return Run.of(command(), MODULE.resolve("../..").normalize(), variables);
+        Path home = Path.of(System.getProperty("nextval.distribution", ""));
+        Map<String, String> all = new HashMap<>(variables);
+        all.put("DISTRIBUTION", home.toString());
+        String setup =
+                """
+                PATH=$DISTRIBUTION/bin:$PATH
+                DRIVER=$(ls "$DISTRIBUTION"/lib/nextval-jdbc-*.jar)
+                """;
+        return Run.of(setup + command(), MODULE.resolve("../..").normalize(), all);
     }
 
     /**

@@ -46,7 +46,7 @@ public final class Ledger {
     public static void main(String[] args) throws Exception {
         if (args.length < 2 || !args[0].startsWith("jdbc:nextval:")) {
             System.err.println("Usage: Ledger JDBC-URL FOLDER");
-            System.err.println("`backend/bin/nextval demo` prints a URL");
+            System.err.println("`nextval demo` prints a URL");
             System.exit(2);
         }
         try (Connection connection = DriverManager.getConnection(args[0]);

@@ -39,7 +39,7 @@ public final class Registers {
 
     public static void main(String[] args) throws Exception {
         if (args.length < 1 || !args[0].startsWith("jdbc:nextval:")) {
-            System.err.println("Usage: Registers JDBC-URL; `backend/bin/nextval demo` prints one");
+            System.err.println("Usage: Registers JDBC-URL; `nextval demo` prints one");
             System.exit(2);
         }
         Clock right = Clock.systemUTC();

@@ -29,7 +29,7 @@ public final class Shards {
     public static void main(String[] args) throws Exception {
         if (args.length < 3 || !args[0].startsWith("jdbc:nextval:")) {
             System.err.println("Usage: Shards JDBC-URL FIRST-DATABASE-URL SECOND-DATABASE-URL");
-            System.err.println("`backend/bin/nextval demo` prints a JDBC URL");
+            System.err.println("`nextval demo` prints a JDBC URL");
             System.exit(2);
         }
         try (SessionFactory first = open(args[0], args[1]);
