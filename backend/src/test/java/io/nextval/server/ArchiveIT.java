@@ -28,7 +28,7 @@ final class ArchiveIT {
     private static final String VERSION = ServerVersion.current();
     private static final String NAME = "nextval-" + VERSION;
 
-    @TempDir private static Path directory;
+    @TempDir private static Path directory = Path.of("");
 
     @BeforeAll
     static void unpack() throws IOException, InterruptedException {
