@@ -14,8 +14,14 @@ public final class ClientLimits {
     /** Longest SQL text whose plan is cached, including the sequence names bound in it. */
     static final int CACHED_SQL_CHARS_MAX = 8_192;
 
-    /** Plans cached per client; the least recently used one is evicted first. */
+    /** Plans cached per client, apart from the following. */
     static final int CACHED_PROGRAMS_MAX = 1_024;
+
+    /** Plans cached per client for short statements with a sequence name as a parameter. */
+    static final int CACHED_BOUND_PROGRAMS_MAX = 8_192;
+
+    /** Longest such statement, including the names. */
+    static final int CACHED_BOUND_CHARS_MAX = 256;
 
     /** Sequence handles that a client keeps even if no plan or statement uses them. */
     static final int SEQUENCES_MAX = 100_000;

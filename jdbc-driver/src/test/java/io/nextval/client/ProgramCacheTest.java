@@ -75,6 +75,21 @@ class ProgramCacheTest {
         assertThat(cache.get("s", "select 1", List.of())).isNull();
     }
 
+    @Test
+    void keepsThePlansOfManySequencesBesideTextsThatAreUsedOnce() {
+        int sequences = ClientLimits.CACHED_BOUND_PROGRAMS_MAX;
+        for (int i = 0; i < sequences; i++) {
+            cache.put(program("s", "select nextval(?)", List.of(new NameArgument(1, "s" + i))));
+            cache.put(program("s", "select " + i));
+        }
+        for (int i = 0; i < sequences; i++) {
+            assertThat(cache.get("s", "select nextval(?)", List.of(new NameArgument(1, "s" + i))))
+                    .isNotNull();
+        }
+        cache.put(program("s", "select nextval(?)", List.of(new NameArgument(1, "one more"))));
+        assertThat(cache.size()).isEqualTo(sequences + ClientLimits.CACHED_PROGRAMS_MAX);
+    }
+
     @ParameterizedTest
     @CsvSource({
         "CREATE ROLE, create user anna password 'horse'",

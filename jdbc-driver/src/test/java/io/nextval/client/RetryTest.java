@@ -248,6 +248,32 @@ class RetryTest {
     }
 
     @Test
+    void sendsMoreCallsAtOnceThanOneSessionAllows() throws Exception {
+        cluster.node(0).script(request -> request instanceof SetValue ? new Ignore() : new Obey());
+        int callers = 2 * ClientLimits.OUTSTANDING_CALLS_MAX + 10;
+        for (int i = 0; i < callers; i++) {
+            var unused =
+                    threads.submit(
+                            () -> {
+                                client.setValue(orders, 7, true, Deadline.after(3 * SECONDS_20));
+                                return null;
+                            });
+        }
+        await().until(
+                        () ->
+                                cluster.node(0).requests(SetValue.class).stream()
+                                                .map(
+                                                        set ->
+                                                                List.of(
+                                                                        set.ticket().registration(),
+                                                                        set.ticket().call()))
+                                                .distinct()
+                                                .count()
+                                        == callers);
+        assertThat(cluster.node(0).requests(Register.class)).hasSize(3);
+    }
+
+    @Test
     void asksForTheTopologyWhenASlotHasMoved() throws Exception {
         cluster.node(0).once(Next.class, new Say(new Redirect(RedirectReason.MOVED, 1, "")));
         assertThat(orders.next(SECONDS_20)).isEqualTo(2);
