@@ -54,12 +54,13 @@ import java.util.concurrent.atomic.AtomicLong;
  *
  * <p><b>Spare followers.</b> With three voters, the leader and one follower form a quorum. A
  * follower is spare if the entries of its last acknowledgement were already committed without it.
- * Entries for a spare follower are batched for up to 4 ms, so that they cost it one disk write and
- * one reply. A follower whose acknowledgement committed the last entry is not spare, so as many
- * followers as a quorum needs receive every entry at once. If one of them stalls or dies, a spare
- * follower receives the entries 4 ms later. Each acknowledgement decides again whether its sender
- * is spare, so this needs no configuration or coordination. It raises the throughput of a single
- * caller by a fifth, and that of 64 callers by a tenth.
+ * Entries for a spare follower are batched, so that they cost it one disk write and one reply. The
+ * batch is sent when the log has not grown for 4 ms, and after 25 ms at the latest. A follower
+ * whose acknowledgement committed the last entry is not spare, so as many followers as a quorum
+ * needs receive every entry at once. If one of them stalls or dies, the log stops growing, and a
+ * spare follower receives the entries. Each acknowledgement decides again whether its sender is
+ * spare, so this needs no configuration or coordination. It raises the throughput of a single
+ * caller by more than a fifth, and that of 64 callers by a tenth.
  *
  * <p><b>Commit index.</b> The next request with entries carries it. If there is none for {@link
  * #COMMIT_PUSH_MILLIS}, it is sent alone. So a follower applies committed entries soon, and under
@@ -81,7 +82,7 @@ final class PipelinedAppender extends LogAppenderBase {
 
     private static final long COMMIT_PUSH_MILLIS = 2;
 
-    /** How long entries for a spare follower are batched. */
+    /** How long a batch for a spare follower waits for one more entry. */
     private static final long SPARE_MICROS_MAX = Long.getLong("nextval.raft.spareMicros", 4_000);
 
     /** Replaces both delays above while the group {@linkplain LoadHint#isBusy is busy}. */
@@ -116,7 +117,7 @@ final class PipelinedAppender extends LogAppenderBase {
     /** Confined to the appender's own thread. */
     private long snapshotNotBefore = System.nanoTime();
 
-    /** Confined to the event loop, like the next two fields. */
+    /** Confined to the event loop, like the next four fields. */
     private boolean commitCheckScheduled;
 
     /** Whether the entries of this follower's last acknowledgement were committed without it. */
@@ -124,6 +125,11 @@ final class PipelinedAppender extends LogAppenderBase {
 
     /** When the current batch for a spare follower began; 0 if there is none. */
     private long heldSinceNanos;
+
+    /** The end of the log as that batch last saw it, and when it first saw that end. */
+    private long heldEnd;
+
+    private long heldEndNanos;
 
     /** Whether a timer will send the batched entries, so that new ones need not wake the loop. */
     private volatile boolean holding;
@@ -212,9 +218,19 @@ final class PipelinedAppender extends LogAppenderBase {
         if (heldSinceNanos == 0) {
             heldSinceNanos = now;
         }
-        long heldMicros = TimeUnit.NANOSECONDS.toMicros(now - heldSinceNanos);
-        long leftMicros = (isBusy() ? BUSY_DELAY_MILLIS * 1_000 : SPARE_MICROS_MAX) - heldMicros;
-        long lacking = getRaftLog().getNextIndex() - getFollower().getNextIndex();
+        long end = getRaftLog().getNextIndex();
+        if (end != heldEnd) {
+            heldEnd = end;
+            heldEndNanos = now;
+        }
+        long leftMicros =
+                Math.max(BUSY_DELAY_MILLIS * 1_000, SPARE_MICROS_MAX)
+                        - TimeUnit.NANOSECONDS.toMicros(now - heldSinceNanos);
+        if (!isBusy()) {
+            long quietMicros = TimeUnit.NANOSECONDS.toMicros(now - heldEndNanos);
+            leftMicros = Math.min(leftMicros, SPARE_MICROS_MAX - quietMicros);
+        }
+        long lacking = end - getFollower().getNextIndex();
         if (leftMicros <= 0 || lacking >= SPARE_ENTRIES_MAX) {
             return false;
         }
