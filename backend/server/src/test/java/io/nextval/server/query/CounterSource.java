@@ -135,6 +135,11 @@ final class CounterSource implements QuerySource {
             Set<String> opened)
             implements CounterInfo {
         @Override
+        public int latestDay() {
+            return Days.NONE;
+        }
+
+        @Override
         public @Nullable AccountList accounts() {
             if (accounts != null) {
                 opened.add(series + " " + Days.text(periodStart));

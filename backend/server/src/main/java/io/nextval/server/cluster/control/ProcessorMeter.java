@@ -21,13 +21,16 @@ final class ProcessorMeter {
     /** With fewer commands in a sample, the node does not measure. */
     private static final long COMMANDS_MIN = 500;
 
+    private static final String CLIENT_THREADS = "client-io";
+
     /** Parts of the names of the threads through which every call passes. */
     private static final List<String> CALL_THREADS =
-            List.of("client-io", "peer-io", "StateMachineUpdater");
+            List.of(CLIENT_THREADS, "peer-io", "StateMachineUpdater");
 
     private Map<Long, Long> threadNanos = Map.of();
     private long sampleNanos = System.nanoTime();
     private long sampleCommands;
+
     private ProcessorUse latest = ProcessorUse.IDLE;
 
     /**
@@ -39,37 +42,40 @@ final class ProcessorMeter {
             latest =
                     commands - sampleCommands < COMMANDS_MIN
                             ? ProcessorUse.IDLE
-                            : new ProcessorUse(
-                                    percent(all()),
-                                    percent((double) busiestThreadNanos() / (now - sampleNanos)));
+                            : measure(now - sampleNanos);
             sampleNanos = now;
             sampleCommands = commands;
         }
         return latest;
     }
 
-    private static double all() {
-        return ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
-                ? system.getCpuLoad()
-                : 0;
-    }
-
-    private long busiestThreadNanos() {
+    private ProcessorUse measure(long elapsedNanos) {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        if (!(ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system)
+                || !threads.isThreadCpuTimeSupported()) {
+            return ProcessorUse.IDLE;
+        }
         Map<Long, Long> before = threadNanos;
         threadNanos = new HashMap<>();
         long busiest = 0;
+        long clients = 0;
+        long total = 0;
         for (ThreadInfo thread : threads.getThreadInfo(threads.getAllThreadIds())) {
-            if (thread != null
-                    && threads.isThreadCpuTimeSupported()
-                    && CALL_THREADS.stream().anyMatch(thread.getThreadName()::contains)) {
+            if (thread != null) {
                 long nanos = threads.getThreadCpuTime(thread.getThreadId());
                 threadNanos.put(thread.getThreadId(), nanos);
-                busiest =
-                        Math.max(busiest, nanos - before.getOrDefault(thread.getThreadId(), nanos));
+                long used = Math.max(0, nanos - before.getOrDefault(thread.getThreadId(), nanos));
+                total += used;
+                clients += thread.getThreadName().contains(CLIENT_THREADS) ? used : 0;
+                if (CALL_THREADS.stream().anyMatch(thread.getThreadName()::contains)) {
+                    busiest = Math.max(busiest, used);
+                }
             }
         }
-        return busiest;
+        return new ProcessorUse(
+                percent(system.getCpuLoad()),
+                percent((double) busiest / elapsedNanos),
+                percent((double) clients / Math.max(1, total)));
     }
 
     private static int percent(double share) {

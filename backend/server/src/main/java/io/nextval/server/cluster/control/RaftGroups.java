@@ -89,10 +89,8 @@ public final class RaftGroups implements LocalGroups, AutoCloseable {
     private Observation.Replica observe(GroupReplica replica) {
         GroupState state = replica.state();
         Observation.Counts counts =
-                new Observation.Counts(
-                        replica.meters().commands(),
-                        state.appliedEntries(),
-                        state.sequences()::calls);
+                new Observation.Counts(replica.meters().commands(), state.sequences()::calls);
+
         try {
             return new Observation.Replica(
                     replica.peers(),

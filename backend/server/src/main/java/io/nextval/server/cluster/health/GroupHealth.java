@@ -26,7 +26,7 @@ public record GroupHealth(
         boolean tenured,
         double load,
         double latestLoad,
-        Traffic traffic,
+        SlotWeights traffic,
         Fill fill,
         Contents contents) {
     /**

@@ -50,6 +50,7 @@ public final class HeartbeatCodec {
         }
         out.writeByte(heartbeat.processors().all());
         out.writeByte(heartbeat.processors().thread());
+        out.writeByte(heartbeat.processors().clients());
         return Base64.getEncoder().encodeToString(out.toByteArray());
     }
 
@@ -77,7 +78,9 @@ public final class HeartbeatCodec {
                 set(in, () -> in.readText(CommandLimits.NODE_TEXT_BYTES_MAX, "node")),
                 set(in, () -> in.readText(CommandLimits.NODE_TEXT_BYTES_MAX, "node")),
                 new ProcessorUse(
-                        in.readByteUpTo(100, "processors"), in.readByteUpTo(100, "thread")));
+                        in.readByteUpTo(100, "processors"),
+                        in.readByteUpTo(100, "thread"),
+                        in.readByteUpTo(100, "clients")));
     }
 
     private static <T> Set<T> set(ByteReader in, Supplier<T> element) {

@@ -50,5 +50,5 @@ public record Observation(
      *
      * @param calls the draws and settles of a slot
      */
-    public record Counts(long commands, long entries, IntUnaryOperator calls) {}
+    public record Counts(long commands, IntUnaryOperator calls) {}
 }

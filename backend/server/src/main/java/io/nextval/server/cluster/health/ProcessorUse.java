@@ -5,8 +5,9 @@ package io.nextval.server.cluster.health;
  *
  * @param all of the processors that it may use, counting other programs that share them
  * @param thread of one processor, by the busiest thread that serves calls
+ * @param clients of the time of the node's Java threads, by those that read requests and answer
  */
-public record ProcessorUse(int all, int thread) {
+public record ProcessorUse(int all, int thread, int clients) {
     /** That of a node without load, which does not measure. */
-    public static final ProcessorUse IDLE = new ProcessorUse(0, 0);
+    public static final ProcessorUse IDLE = new ProcessorUse(0, 0, 0);
 }

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Arrays;
 
-/** Measures the {@link Traffic} of one group while it is busy. Not thread-safe. */
+/** Measures the draws and settles per second in each slot of a busy group. Not thread-safe. */
 final class TrafficMeter {
     private static final long SAMPLE_NANOS = 4_000_000_000L;
 
@@ -14,18 +14,18 @@ final class TrafficMeter {
     private static final double LOAD_MIN = 500;
 
     private int @Nullable [] sampleCalls;
-    private long sampleEntries;
+
     private long sampleNanos;
-    private Traffic latest = Traffic.NONE;
+    private SlotWeights latest = SlotWeights.NONE;
 
     /**
      * @param load the group's commands per second
      */
-    Traffic observe(Observation.Replica replica, double load, long nowNanos) {
+    SlotWeights observe(Observation.Replica replica, double load, long nowNanos) {
         int[] before = sampleCalls;
         if (load < LOAD_MIN || !replica.keepsUp()) {
             sampleCalls = null;
-            latest = Traffic.NONE;
+            latest = SlotWeights.NONE;
         } else if (before == null || nowNanos - sampleNanos >= SAMPLE_NANOS) {
             Observation.Counts counts = replica.counts();
             int[] calls = new int[Slots.COUNT];
@@ -33,17 +33,10 @@ final class TrafficMeter {
             if (before != null) {
                 double seconds = (nowNanos - sampleNanos) / 1e9;
                 // A state that was read from a snapshot counts from zero again.
-                SlotWeights rates =
-                        new SlotWeights(slot -> Math.max(0, calls[slot] - before[slot]) / seconds);
-                latest =
-                        new Traffic(
-                                rates,
-                                rates.total()
-                                        * seconds
-                                        / Math.max(1, counts.entries() - sampleEntries));
+                latest = new SlotWeights(slot -> Math.max(0, calls[slot] - before[slot]) / seconds);
             }
             sampleCalls = calls;
-            sampleEntries = counts.entries();
+
             sampleNanos = nowNanos;
         }
         return latest;

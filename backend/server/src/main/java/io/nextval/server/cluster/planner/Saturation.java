@@ -26,11 +26,11 @@ public record Saturation(Map<Integer, Long> nanos, List<?> layout, long atNanos)
     private static final int SPARE_PERCENT = 60;
 
     /**
-     * Each group has its own log, and an entry costs all nodes the same whatever it carries. With
-     * fewer calls in an entry, dividing them between two logs costs more than a second leader
-     * gains. docs/benchmarks.md has the measurements.
+     * A split divides the work for clients between two leaders, but gives every node a second log,
+     * whose entries cost the same whatever they carry. So it pays only if the clients take this
+     * share of the leader's time. docs/benchmarks.md has the measurements.
      */
-    private static final int CALLS_PER_ENTRY_MIN = 100;
+    private static final int CLIENTS_PERCENT_MIN = 50;
 
     /** The state after one more observation. */
     Saturation observed(
@@ -61,9 +61,13 @@ public record Saturation(Map<Integer, Long> nanos, List<?> layout, long atNanos)
     }
 
     private static boolean holds(GroupHealth group, ClusterHealth health) {
-        return group.traffic().callsPerEntry() >= CALLS_PER_ENTRY_MIN
-                && health.node(group.leader()).responsive()
-                && percent(health.node(group.leader())) >= SATURATED_PERCENT;
+        if (group.traffic().total() <= 0) {
+            return false;
+        }
+        NodeHealth leader = health.node(group.leader());
+        return leader.responsive()
+                && percent(leader) >= SATURATED_PERCENT
+                && leader.heartbeat().processors().clients() >= CLIENTS_PERCENT_MIN;
     }
 
     /** How close a node is to the most calls that it can serve. */

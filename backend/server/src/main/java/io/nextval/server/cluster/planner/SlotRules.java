@@ -165,7 +165,7 @@ final class SlotRules {
                 .map(MoveInfo::move)
                 .filter(move -> move.slots() == 1)
                 .forEach(move -> movedAlone.set(move.firstSlot()));
-        SlotWeights calls = health.groups().get(planned.from()).traffic().bySlot();
+        SlotWeights calls = health.groups().get(planned.from()).traffic();
         int slot =
                 catalog.slotsOf(planned.from())
                         .boxed()

@@ -105,9 +105,7 @@ final class SpreadRules {
     private Pressure ofLoad(GroupHealth busy) {
         Map<String, Double> byLeader = new HashMap<>();
         owners.forEach(
-                group ->
-                        byLeader.merge(
-                                group.leader(), group.traffic().bySlot().total(), Double::sum));
+                group -> byLeader.merge(group.leader(), group.traffic().total(), Double::sum));
         List<String> leaders = possibleLeaders();
         List<String> spare =
                 leaders.stream()
@@ -125,7 +123,7 @@ final class SpreadRules {
         double weight = byLeader.getOrDefault(busy.leader(), 0.0);
         return new Pressure(
                 busy.number(),
-                busy.traffic().bySlot(),
+                busy.traffic(),
                 weight,
                 LOAD_GAIN * weight,
                 receivers,
@@ -137,7 +135,7 @@ final class SpreadRules {
                         "group %d saturated node %s with %,.0f calls per second, while node %s had spare processor time",
                         busy.number(),
                         busy.leader(),
-                        busy.traffic().bySlot().total(),
+                        busy.traffic().total(),
                         spare.isEmpty() ? "" : spare.get(0)));
     }
 

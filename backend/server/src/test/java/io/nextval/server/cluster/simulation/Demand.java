@@ -27,7 +27,8 @@ final class Demand {
     /** Shares of the limit on keys, by slot. */
     final Map<Integer, Double> keys = new TreeMap<>();
 
-    double callsPerEntry = 400;
+    /** How much of a busy node's time its clients take. */
+    int clientsPercent = 60;
 
     /** Whether all nodes share their processors, so that each finds them as busy as the busiest. */
     boolean oneMachine;
@@ -67,7 +68,6 @@ final class Demand {
                                 .merge(slot, more, Integer::sum);
                         rates.merge(group.number, rate, Double::sum);
                         group.commands += more;
-                        group.entries += more / callsPerEntry;
                     }
                 });
     }
@@ -81,7 +81,7 @@ final class Demand {
                 oneMachine
                         ? cluster.nodes.stream().mapToDouble(this::share).max().orElseThrow()
                         : share(node);
-        return new ProcessorUse((int) Math.min(100, 100 * share), 0);
+        return new ProcessorUse((int) Math.min(100, 100 * share), 0, clientsPercent);
     }
 
     private double share(SimulatedNode node) {

@@ -58,7 +58,6 @@ final class SimulatedGroup {
     double commandsPerSecond;
 
     long commands;
-    double entries;
 
     /** A fault: changes of the configuration hang for this long, and then fail. */
     long changesHangNanos;

@@ -110,9 +110,7 @@ final class SimulatedReplica implements GroupLog {
                 term > 0 && (leading || !node.lags),
                 following,
                 new Observation.Counts(
-                        group.commands,
-                        (long) group.entries,
-                        slot -> cluster.demand.counted(group.number, slot)),
+                        group.commands, slot -> cluster.demand.counted(group.number, slot)),
                 cluster.demand.fill(group.number),
                 state());
     }

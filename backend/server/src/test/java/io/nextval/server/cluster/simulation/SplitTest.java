@@ -99,9 +99,9 @@ final class SplitTest {
         oneMachine.demand.oneMachine = true;
         assertNothingMoves(oneMachine);
 
-        SimulatedCluster smallEntries = saturated("aaa", 50);
-        smallEntries.demand.callsPerEntry = 30;
-        assertNothingMoves(smallEntries);
+        SimulatedCluster busyWithItsLog = saturated("aaa", 50);
+        busyWithItsLog.demand.clientsPercent = 30;
+        assertNothingMoves(busyWithItsLog);
 
         SimulatedCluster oneLeader = saturated("abb", 50);
         oneLeader.clients.alterCluster(ticket -> new SetLeaderZoneCommand(ticket, "a"));
