@@ -20,7 +20,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.util.List;
 import java.util.concurrent.Callable;
 
 /** {@code nextval demo}: a cluster of server processes on this machine, and a SQL prompt on it. */
@@ -106,7 +105,7 @@ final class DemoCommand implements Callable<Integer> {
                                 + (nodes == 1 ? " server process in " : " server processes in ")
                                 + directory.path());
         try {
-            return LocalCluster.start(directory, nodes, port, List.of());
+            return LocalCluster.start(directory, nodes, port);
         } catch (IOException | RuntimeException e) {
             directory.deleteIfTemporary();
             throw e;

@@ -30,12 +30,9 @@ public final class LocalCluster implements AutoCloseable {
     private final ClusterLayout layout;
     private final List<ServerProcess> servers = new ArrayList<>();
     private final Thread closeAtExit = new Thread(this::stop, "stop-cluster");
-    private final List<String> jvmOptions;
     private boolean stopped;
 
-    private LocalCluster(
-            ClusterDirectory directory, ClusterLayout layout, List<String> jvmOptions) {
-        this.jvmOptions = jvmOptions;
+    private LocalCluster(ClusterDirectory directory, ClusterLayout layout) {
         this.directory = directory;
         this.layout = layout;
     }
@@ -45,16 +42,11 @@ public final class LocalCluster implements AutoCloseable {
      *
      * @param firstPort the first of the fixed ports, see {@link ClusterLayout#onFixedPorts}; null
      *     for the ports stored in the directory, or free ones if it is new
-     * @param jvmOptions further options for the JVM of each node
      * @throws StartupException if the arguments conflict with the stored layout, a port is in use,
      *     a node exits, or the start times out
      */
     public static LocalCluster start(
-            ClusterDirectory directory,
-            int nodes,
-            @Nullable Integer firstPort,
-            List<String> jvmOptions)
-            throws IOException {
+            ClusterDirectory directory, int nodes, @Nullable Integer firstPort) throws IOException {
         Path path = directory.path();
         ClusterLayout stored = ClusterLayout.isIn(path) ? ClusterLayout.read(path) : null;
         if (stored != null && stored.members().size() != nodes) {
@@ -86,16 +78,16 @@ public final class LocalCluster implements AutoCloseable {
             if (stored == null) {
                 layout.write(path);
             }
-            return started(directory, layout, true, jvmOptions);
+            return started(directory, layout, true);
         }
         if (stored != null) {
-            return started(directory, stored, false, jvmOptions);
+            return started(directory, stored, false);
         }
         for (int i = 1; ; i++) {
             ClusterLayout layout = ClusterLayout.onFreePorts(nodes);
             layout.write(path);
             try {
-                return started(directory, layout, false, jvmOptions);
+                return started(directory, layout, false);
             } catch (StartupException e) {
                 // Another process took a port before the server bound it: pick new ports.
                 if (e.exitCode() != StartupException.EXIT_ADDRESS
@@ -136,12 +128,9 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     private static LocalCluster started(
-            ClusterDirectory directory,
-            ClusterLayout layout,
-            boolean fixedPorts,
-            List<String> jvmOptions)
+            ClusterDirectory directory, ClusterLayout layout, boolean fixedPorts)
             throws IOException {
-        LocalCluster cluster = new LocalCluster(directory, layout, jvmOptions);
+        LocalCluster cluster = new LocalCluster(directory, layout);
         Runtime.getRuntime().addShutdownHook(cluster.closeAtExit);
         try {
             cluster.startServers(fixedPorts);
@@ -178,8 +167,7 @@ public final class LocalCluster implements AutoCloseable {
             } else if (servers.isEmpty()) {
                 postgres = ClusterLayout.anotherAddress();
             }
-            servers.add(
-                    ServerProcess.start(layout, member, directory.path(), postgres, jvmOptions));
+            servers.add(ServerProcess.start(layout, member, directory.path(), postgres));
         }
     }
 

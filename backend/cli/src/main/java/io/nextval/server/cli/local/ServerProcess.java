@@ -56,14 +56,13 @@ public final class ServerProcess {
             ClusterLayout layout,
             ClusterLayout.Member member,
             Path directory,
-            @Nullable HostPort postgres,
-            List<String> moreJvmOptions)
+            @Nullable HostPort postgres)
             throws IOException {
         List<String> command = new ArrayList<>(IGNORE_CTRL_C);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(jvmOptions(layout.members().size()));
         command.addAll(ClassArchive.options());
-        command.addAll(moreJvmOptions);
+
         command.add("-D" + LaunchSettings.LOG_FILE_PROPERTY + "=" + LaunchSettings.LOG_RESOURCE);
         command.addAll(List.of("-cp", System.getProperty("java.class.path")));
         command.addAll(List.of(LaunchSettings.MAIN_CLASS, "server"));

@@ -21,6 +21,9 @@ final class ProcessorMeter {
     /** With fewer commands in a sample, the node does not measure. */
     private static final long COMMANDS_MIN = 500;
 
+    /** The weight of the earlier samples in the clients' share, which must not jump. */
+    private static final double DECAY = 0.8;
+
     private static final String CLIENT_THREADS = "client-io";
 
     /** Parts of the names of the threads through which every call passes. */
@@ -30,6 +33,8 @@ final class ProcessorMeter {
     private Map<Long, Long> threadNanos = Map.of();
     private long sampleNanos = System.nanoTime();
     private long sampleCommands;
+    private double clientNanos;
+    private double totalNanos;
 
     private ProcessorUse latest = ProcessorUse.IDLE;
 
@@ -58,15 +63,17 @@ final class ProcessorMeter {
         Map<Long, Long> before = threadNanos;
         threadNanos = new HashMap<>();
         long busiest = 0;
-        long clients = 0;
-        long total = 0;
+        clientNanos *= DECAY;
+
+        totalNanos *= DECAY;
+
         for (ThreadInfo thread : threads.getThreadInfo(threads.getAllThreadIds())) {
             if (thread != null) {
                 long nanos = threads.getThreadCpuTime(thread.getThreadId());
                 threadNanos.put(thread.getThreadId(), nanos);
                 long used = Math.max(0, nanos - before.getOrDefault(thread.getThreadId(), nanos));
-                total += used;
-                clients += thread.getThreadName().contains(CLIENT_THREADS) ? used : 0;
+                totalNanos += (double) used;
+                clientNanos += thread.getThreadName().contains(CLIENT_THREADS) ? (double) used : 0;
                 if (CALL_THREADS.stream().anyMatch(thread.getThreadName()::contains)) {
                     busiest = Math.max(busiest, used);
                 }
@@ -75,7 +82,7 @@ final class ProcessorMeter {
         return new ProcessorUse(
                 percent(system.getCpuLoad()),
                 percent((double) busiest / elapsedNanos),
-                percent((double) clients / Math.max(1, total)));
+                percent(clientNanos / Math.max(1, totalNanos)));
     }
 
     private static int percent(double share) {

@@ -30,7 +30,12 @@ public record Saturation(Map<Integer, Long> nanos, List<?> layout, long atNanos)
      * whose entries cost the same whatever they carry. So it pays only if the clients take this
      * share of the leader's time. docs/benchmarks.md has the measurements.
      */
-    private static final int CLIENTS_PERCENT_MIN = 50;
+    private static final int CLIENTS_PERCENT_MIN = 40;
+
+    /** Each further group takes a smaller part of a leader's clients away, so it needs more. */
+    private static final int CLIENTS_PERCENT_PER_GROUP = 20;
+
+    private static final int CLIENTS_PERCENT_MAX = 70;
 
     /** The state after one more observation. */
     Saturation observed(
@@ -68,6 +73,12 @@ public record Saturation(Map<Integer, Long> nanos, List<?> layout, long atNanos)
         return leader.responsive()
                 && percent(leader) >= SATURATED_PERCENT
                 && leader.heartbeat().processors().clients() >= CLIENTS_PERCENT_MIN;
+    }
+
+    /** Whether one more than so many groups would relieve a saturated leader. */
+    static boolean splitPays(NodeHealth leader, int groups) {
+        int needed = CLIENTS_PERCENT_MIN + (groups - 1) * CLIENTS_PERCENT_PER_GROUP;
+        return leader.heartbeat().processors().clients() >= Math.min(needed, CLIENTS_PERCENT_MAX);
     }
 
     /** How close a node is to the most calls that it can serve. */

@@ -129,7 +129,9 @@ final class SpreadRules {
                 receivers,
                 !spare.isEmpty()
                         && catalog.nodes().size() >= NODES_MIN
-                        && owners.size() < leaders.size(),
+                        && owners.size() < leaders.size()
+                        && health.node(busy.leader()).responsive()
+                        && Saturation.splitPays(health.node(busy.leader()), owners.size()),
                 String.format(
                         Locale.ROOT,
                         "group %d saturated node %s with %,.0f calls per second, while node %s had spare processor time",

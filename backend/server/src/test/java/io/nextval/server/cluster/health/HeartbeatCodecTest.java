@@ -31,7 +31,7 @@ final class HeartbeatCodecTest {
                     Set.of(),
                     new ProcessorUse(90, 40, 55));
     private static final byte[] BYTES = {
-        4, -128, -128, 64, 0, 1, 1, 1, 0, 1, 2, 1, 1, 2, 'n', '2', 0, 90, 40
+        4, -128, -128, 64, 0, 1, 1, 1, 0, 1, 2, 1, 1, 2, 'n', '2', 0, 90, 40, 55
     };
 
     private static String text(byte[] bytes) {

@@ -110,6 +110,18 @@ final class SplitTest {
     }
 
     @RepeatedTest(SEEDS)
+    void aThirdGroupNeedsMoreWorkForClientsThanTheSecond() {
+        SimulatedCluster cluster = SimulatedCluster.converged(seed, "aaaaa", 1);
+        cluster.demand.clientsPercent = 50;
+        cluster.demand.spread(cluster.demand.calls, 500, 1.6 * Demand.CAPACITY);
+        cluster.run(300);
+        assertThat(groups(cluster)).isEqualTo(2);
+        cluster.demand.clientsPercent = 65;
+        cluster.run(60);
+        assertThat(groups(cluster)).isEqualTo(3);
+    }
+
+    @RepeatedTest(SEEDS)
     void ignoresBursts() {
         SimulatedCluster cluster = SimulatedCluster.converged(seed, "aaa", 1);
         for (int burst = 0; burst < 10; burst++) {
