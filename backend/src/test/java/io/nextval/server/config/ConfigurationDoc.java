@@ -41,20 +41,19 @@ final class ConfigurationDoc {
             ## System properties
 
             These properties tune a node; most clusters need none of them. Set them in
-            `NEXTVAL_JAVA_OPTS`, for example `-Dnextval.raft.groups=1`. The node reads them at
+            `NEXTVAL_JAVA_OPTS`, for example `-Dnextval.raft.groups=2`. The node reads them at
             startup. Unlike settings, they are not validated: a misspelled name is ignored, and a
             value that is not a number leaves the default in place.
 
             | property | default | description |
             |---|---|---|
-            | `nextval.raft.groups` | number of initial nodes, at least 3 | Number of sequencer \
+            | `nextval.raft.groups` | `1` | Number of sequencer \
             groups, the Raft groups over which the sequences are sharded. \
             Applies when a cluster is bootstrapped with `peers`, and must be the same on all \
-            initial nodes. While it is set, the groups do not [follow the \
-            nodes](scaling.md). A node that starts without `peers` or `join` creates one \
-            sequencer group. |
-            | `nextval.raft.regroupSeconds` | `30` | Seconds for which the number of nodes \
-            must stay the same before the cluster adjusts its groups. |
+            initial nodes. While it is set, the cluster [adds no groups](scaling.md) by itself. \
+            A node that starts without `peers` or `join` creates one sequencer group. |
+            | `nextval.raft.regroupSeconds` | `30` | Seconds for which a leader \
+            must be saturated before the cluster moves slots or adds a group. |
             | `nextval.raft.replaceVoterAfterMillis` | `60000` | Milliseconds for which a voter \
             may fail to follow the log before a learner replaces it. Keep it above the time that \
             a restart takes. |
