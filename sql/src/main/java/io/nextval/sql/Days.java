@@ -2,6 +2,7 @@ package io.nextval.sql;
 
 import java.time.DateTimeException;
 import java.time.LocalDate;
+import java.time.Month;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -30,6 +31,11 @@ public final class Days {
 
     public static int of(LocalDate date) {
         return Math.toIntExact(date.toEpochDay() + BEFORE_1970);
+    }
+
+    /** How many days a month, from 1 to 12, has in every year. */
+    public static int inEveryYear(int month) {
+        return Month.of(month).minLength();
     }
 
     public static LocalDate date(int day) {

@@ -59,6 +59,7 @@ class ArchitectureTest {
                 .onlyDependOnClassesThat()
                 .resideInAnyPackage(
                         "java..",
+                        "javax.crypto..",
                         "org.apache.calcite..",
                         "com.google.common.collect..", // types of Calcite's fields
                         "org.jspecify..",

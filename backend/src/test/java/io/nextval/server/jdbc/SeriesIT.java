@@ -233,7 +233,7 @@ class SeriesIT {
 
     @Test
     void aRefusedCallDrawsNothing() throws SQLException {
-        run("CREATE SEQUENCE s WITH SERIES PER YEAR FORMAT 'RF{rf}{series}-{YY}{N}' WITH ACCOUNTS");
+        run("CREATE SEQUENCE s WITH SERIES PER YEAR FORMAT 'RF{rf}{series}X{YY}{N}' WITH ACCOUNTS");
         String date = ", on_date => '2026-01-01')";
         assertThat(error("SELECT nextcode('s'" + date))
                 .startsWith("22023")
@@ -260,7 +260,7 @@ class SeriesIT {
         assertThat(error("SELECT nextcode('s', key => 1, " + tooLong))
                 .startsWith("22023")
                 .contains("cannot be formatted");
-        assertThat(run("SELECT peekcode('s', series => 'a'" + date)).endsWith("a-261");
+        assertThat(run("SELECT peekcode('s', series => 'a'" + date)).endsWith("aX261");
 
         run("ALTER SEQUENCE s NO FORMAT"); // only possible while no counter exists
         assertThat(run("SELECT nextcode('s', key => 1, " + tooLong)).isEqualTo("1");

@@ -13,7 +13,6 @@ import io.nextval.sql.SqlState;
 import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
-import java.time.Month;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.NavigableMap;
@@ -122,7 +121,7 @@ final class NumberingReader {
     private int startDay() throws SqlException {
         int position = tokens.position();
         long day = tokens.bigint();
-        int last = Month.of(startMonth).minLength();
+        int last = Days.inEveryYear(startMonth);
         if (day < 1 || day > last) {
             throw invalid(
                     "DAY ("

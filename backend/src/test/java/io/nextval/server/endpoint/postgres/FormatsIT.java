@@ -178,6 +178,9 @@ final class FormatsIT {
         }
         log.list.forEach(event -> shown.add(event.getFormattedMessage()));
 
+        // pgjdbc writes this error itself, and sends nothing.
+        shown.removeIf(line -> line.startsWith("42601 Unterminated string literal started"));
+
         assertThat(run("SELECT secret_of('s')")).isEqualTo(SECRET);
         assertThat(shown)
                 .hasSizeGreaterThan(45)

@@ -10,7 +10,6 @@ import io.nextval.wire.codec.ByteWriter;
 
 import org.jspecify.annotations.Nullable;
 
-import java.time.Month;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -77,7 +76,7 @@ final class NumberingCodec {
         int day =
                 in.readByteUpTo(
                         others.per() == Numbering.Per.YEAR
-                                ? Month.of(others.startMonth()).minLength()
+                                ? Days.inEveryYear(others.startMonth())
                                 : 1,
                         "starting day");
         in.require(day >= 1, "an impossible starting day,");

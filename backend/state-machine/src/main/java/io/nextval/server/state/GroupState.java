@@ -535,6 +535,11 @@ public final class GroupState {
         return catalog;
     }
 
+    /** See {@link SequenceTable#calls}. */
+    public int calls(int slot) {
+        return sequences.calls(slot);
+    }
+
     public SequenceTable sequences() {
         return sequences;
     }

@@ -3,7 +3,7 @@ package io.nextval.server.cluster.control;
 import io.nextval.server.cluster.health.Fill;
 import io.nextval.server.cluster.health.SlotWeights;
 import io.nextval.server.consensus.raft.GroupReplica;
-import io.nextval.server.state.sequences.GroupLimit;
+import io.nextval.server.state.GroupLimit;
 import io.nextval.wire.SlotRun;
 
 import java.util.HashMap;
@@ -47,7 +47,7 @@ final class FillScanner {
         Scan scan = scans.get(replica.group());
         if (scan == null || System.nanoTime() - scan.nanos() >= SCAN_NANOS) {
             CompletableFuture<SlotWeights> weights =
-                    replica.read(state -> use.limit().bySlot(state.sequences()))
+                    replica.read(state -> state.memory().bySlot(use.limit()))
                             .thenApplyAsync(Supplier::get, threads)
                             .thenApply(shares -> new SlotWeights(slot -> shares[slot]))
                             .exceptionally(unavailable -> SlotWeights.NONE);

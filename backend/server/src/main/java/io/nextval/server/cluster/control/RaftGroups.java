@@ -89,7 +89,7 @@ public final class RaftGroups implements LocalGroups, AutoCloseable {
     private Observation.Replica observe(GroupReplica replica) {
         GroupState state = replica.state();
         Observation.Counts counts =
-                new Observation.Counts(replica.meters().commands(), state.sequences()::calls);
+                new Observation.Counts(replica.meters().commands(), state::calls);
 
         try {
             return new Observation.Replica(

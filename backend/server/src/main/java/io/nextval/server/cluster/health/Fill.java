@@ -1,6 +1,6 @@
 package io.nextval.server.cluster.health;
 
-import io.nextval.server.state.sequences.GroupLimit;
+import io.nextval.server.state.GroupLimit;
 
 /**
  * How close a group is to the nearest of its fixed limits.

@@ -4,9 +4,9 @@ import io.nextval.server.cluster.health.ClusterHealth;
 import io.nextval.server.cluster.health.GroupHealth;
 import io.nextval.server.cluster.health.SlotWeights;
 import io.nextval.server.command.Task;
+import io.nextval.server.state.GroupLimit;
 import io.nextval.server.state.SlotPlan;
 import io.nextval.server.state.StateLimits;
-import io.nextval.server.state.sequences.GroupLimit;
 
 import org.jspecify.annotations.Nullable;
 

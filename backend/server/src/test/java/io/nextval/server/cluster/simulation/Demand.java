@@ -3,8 +3,8 @@ package io.nextval.server.cluster.simulation;
 import io.nextval.server.cluster.health.Fill;
 import io.nextval.server.cluster.health.ProcessorUse;
 import io.nextval.server.cluster.health.SlotWeights;
+import io.nextval.server.state.GroupLimit;
 import io.nextval.server.state.Slots;
-import io.nextval.server.state.sequences.GroupLimit;
 
 import java.util.HashMap;
 import java.util.Map;

@@ -149,6 +149,16 @@ final class SequenceApiIT {
             call(parts[0], "/v1/sequences/single/" + parts[1] + "?on_date=x");
             call(parts[0], "/v1/sequences/nothing/" + parts[1]);
         }
+        call("PUT", "/v1/sequences/coded?format=" + encoded("C{N}"));
+        call("POST", "/v1/sequences/coded/nextcode");
+        for (String query :
+                List.of(
+                        "coded/number_of?code=C1",
+                        "coded/number_of?code=C2",
+                        "coded/number_of",
+                        "single/number_of?code=2")) {
+            call("GET", "/v1/sequences/" + query, json);
+        }
         String[] foreign = {"Sec-Fetch-Site", "cross-site"};
         settleAndVoid(foreign);
         call("PUT", "/v1/sequences/foreign", foreign);

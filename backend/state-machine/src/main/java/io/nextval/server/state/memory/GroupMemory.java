@@ -1,10 +1,11 @@
 package io.nextval.server.state.memory;
 
+import io.nextval.server.state.GroupLimit;
 import io.nextval.server.state.catalog.Catalog;
 import io.nextval.server.state.clients.ClientTable;
 import io.nextval.server.state.memory.MemoryUsage.Kind;
-import io.nextval.server.state.sequences.GroupLimit;
 import io.nextval.server.state.sequences.LargestSequences;
+import io.nextval.server.state.sequences.LimitUse;
 import io.nextval.server.state.sequences.SequenceTable;
 import io.nextval.server.state.view.SequenceMemory;
 
@@ -42,12 +43,19 @@ public final class GroupMemory {
     /** Called after each entry and after a snapshot is read. */
     public void publish() {
         dataBytes = sequences.dataBytes() + catalog.dataBytes();
-        fullest = GroupLimit.fullest(sequences);
+        fullest = LimitUse.fullest(sequences);
     }
 
     /** The fixed limit to which the group was closest after the last entry. Thread-safe. */
     public GroupLimit.Use fullest() {
         return fullest;
+    }
+
+    /**
+     * The share of a limit that each slot uses. The supplier scans the sequences, on any thread.
+     */
+    public Supplier<double[]> bySlot(GroupLimit limit) {
+        return LimitUse.bySlot(limit, sequences);
     }
 
     /** Thread-safe. */

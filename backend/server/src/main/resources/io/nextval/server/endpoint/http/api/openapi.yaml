@@ -406,14 +406,6 @@ paths:
           in: query
           description: The month in which the fiscal year begins. Requires `per=year`.
           schema: { type: integer, minimum: 1, maximum: 12, default: 1 }
-        - name: starting_day
-          in: query
-          description: The day of that month. Requires `per=year`.
-          schema: { type: integer, minimum: 1, maximum: 31, default: 1 }
-        - name: dates_in_order
-          in: query
-          description: Whether a counter refuses a date before its latest one.
-          schema: { type: boolean, default: false }
         - name: time_zone
           in: query
           description: The zone of today's date, such as `Europe/Berlin`.
@@ -422,6 +414,14 @@ paths:
           in: query
           description: The text of a number, such as `INV-{YYYY}-{N:6}`.
           schema: { type: string, minLength: 1 }
+        - name: starting_day
+          in: query
+          description: The day of that month. Requires `per=year`.
+          schema: { type: integer, minimum: 1, maximum: 31, default: 1 }
+        - name: dates_in_order
+          in: query
+          description: Whether a counter refuses a date before its latest one.
+          schema: { type: boolean, default: false }
       responses:
         "200":
           description: The sequence already exists with these options.
