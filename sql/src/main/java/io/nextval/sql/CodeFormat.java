@@ -258,7 +258,7 @@ public final class CodeFormat {
             throw new Violation(
                     "FORMAT field {"
                             + written
-                            + "} needs room for a million numbers: write {X:6} to {X:18}, or {X:4:base32} to {X:12:base32}");
+                            + "} needs digits or base32, and room for a million numbers: write {X:6} to {X:18}, or {X:4:base32} to {X:12:base32}");
         }
         return new Part(base32 ? Field.X32 : Field.X, "", width);
     }

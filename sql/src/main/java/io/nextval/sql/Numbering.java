@@ -276,6 +276,8 @@ public record Numbering(
     }
 
     /**
+     * The first rule that the clauses break; null if there is none.
+     *
      * @param fixedWidths false for the rules of release 0.2.0, which know no fixed width
      */
     public @Nullable String problem(SequenceDefinition definition, boolean fixedWidths) {

@@ -34,8 +34,28 @@ public record NumberingOptions(
         @Nullable Boolean datesInOrder) {
     public static final NumberingOptions NONE = new NumberingOptions(null, null, 1, null, null);
 
-    public NumberingOptions {
-        changes = List.copyOf(changes);
+    // Not compact: javac 17 would drop the annotation of per from the class file.
+    public NumberingOptions(
+            @Nullable Boolean series,
+            Numbering.@Nullable Per per,
+            int startMonth,
+            int startDay,
+            @Nullable String zone,
+            @Nullable String format,
+            List<Numbering.Change> changes,
+            Secret secret,
+            Secret spareSecret,
+            @Nullable Boolean datesInOrder) {
+        this.series = series;
+        this.per = per;
+        this.startMonth = startMonth;
+        this.startDay = startDay;
+        this.zone = zone;
+        this.format = format;
+        this.changes = List.copyOf(changes);
+        this.secret = secret;
+        this.spareSecret = spareSecret;
+        this.datesInOrder = datesInOrder;
     }
 
     /** Only the options of release 0.2.0. */

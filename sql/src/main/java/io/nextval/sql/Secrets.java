@@ -13,6 +13,8 @@ public final class Secrets {
     /** The word SECRET in CREATE or ALTER SEQUENCE, or a misspelling of it before a long key. */
     private static final Pattern SECRET = Pattern.compile("(?i)\\bsecret\\b|[0-9a-f]{32}");
 
+    private static final Pattern DIGITS = Pattern.compile("(?i)[0-9a-f]{8,}");
+
     /** Where the secret of a sequence may begin in a statement; -1 if it has none. */
     public static int indexOfSequenceSecret(String sql) {
         int sequence = sql.toLowerCase(Locale.ROOT).indexOf("sequence");
@@ -20,6 +22,18 @@ public final class Secrets {
         return sequence >= 0 && sequence < sql.length() && secret.find(sequence)
                 ? secret.start()
                 : -1;
+    }
+
+    /**
+     * The statement with an asterisk for each digit that may belong to the secret of a sequence.
+     */
+    public static String masked(String sql) {
+        int secret = indexOfSequenceSecret(sql);
+        return secret < 0
+                ? sql
+                : sql.substring(0, secret)
+                        + DIGITS.matcher(sql.substring(secret))
+                                .replaceAll(digits -> "*".repeat(digits.group().length()));
     }
 
     /** Returns the error of a text, without quotations of it if they may be of a password. */

@@ -182,7 +182,7 @@ final class GeneratedRestoreIT {
                 Sql.rows(source.url(), "SELECT DISTINCT sequence_name FROM nextval.numbers")) {
             String sequence = Identifier.quoteIfNeeded(name);
             String query =
-                    "SELECT series, coalesce(on_date, period_start) AS on_date, number, key, state FROM nextval.numbers WHERE state <> 'skipped' AND sequence_name = '"
+                    "SELECT series, coalesce(on_date, period_start, date '2024-01-01') AS on_date, number, key, state FROM nextval.numbers WHERE state <> 'skipped' AND sequence_name = '"
                             + name.replace("'", "''")
                             + "'";
             Run.of(

@@ -169,6 +169,7 @@ final class RestoreIT {
         Path backup = own.resolve("backup.sql");
         StringBuilder rows = new StringBuilder("code,on_date\n");
         String next;
+        String mistyped;
         try (LocalNode source = LocalNode.start(own.resolve("source"))) {
             Sql.execute(
                     source.url(),
@@ -182,8 +183,16 @@ final class RestoreIT {
                 rows.append(code).append(',').append(date).append('\n');
             }
             next = one(source.url(), "SELECT peekcode('t', on_date => '2026-07-01')");
+            Sql.execute(source.url(), "SELECT advance('t', 5000000, on_date => '2026-07-01')");
+            mistyped = one(source.url(), "SELECT peekcode('t', on_date => '2026-07-01')");
         }
         try (LocalNode target = LocalNode.start(own.resolve("data"))) {
+            Run typo =
+                    restore(
+                            target.url(),
+                            backup,
+                            documents("t", rows + mistyped + ",2026-07-01\n"));
+            assertThat(typo.err()).contains(mistyped, "probably mistyped");
             restore(target.url(), backup, documents("t", rows.toString())).done();
             Run.of(
                             "audit",

@@ -245,6 +245,17 @@ final class FormatsIT {
         run("SELECT setval('s', 2, on_date => '2026-03-02')");
         assertThat(draw("2026-03-12", "")).isEqualTo("3");
         assertThat(run("SELECT max(latest_date) FROM nextval.series")).isEqualTo("2026-03-12");
+        run("SELECT setval('s', 20, on_date => '2026-01-01')");
+        assertThat(draw("2026-03-11", "")).startsWith("55000");
+    }
+
+    @Test
+    void restartDoesNotUnlockTheSecret() {
+        run("CREATE SEQUENCE s FORMAT '{X:6}'");
+        run("SELECT nextcode('s')");
+        run("ALTER SEQUENCE s START 2 RESTART");
+        assertThat(run("ALTER SEQUENCE s SECRET '" + SECRET + "'")).startsWith("55000");
+        assertThat(run("ALTER SEQUENCE s NO FORMAT")).startsWith("55000");
     }
 
     @Test

@@ -85,6 +85,6 @@ public final class Refusals {
                 SqlState.INVALID_PARAMETER_VALUE,
                 "GROUPS must be between 1 and " + StateLimits.GROUPS_MAX + ", not " + number,
                 "",
-                "SET GROUPS DEFAULT lets the number of groups follow the number of nodes.");
+                "SET GROUPS DEFAULT lets the cluster add groups by itself.");
     }
 }

@@ -1,6 +1,7 @@
 package io.nextval.server.cli.console;
 
 import io.nextval.client.ClientException;
+import io.nextval.sql.Secrets;
 
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +37,7 @@ public final class SqlErrors {
         ClientException client = clientException(e);
         if (client != null) {
             if (sql != null && client.position() > 0) {
-                appendPosition(text, sql, client.position());
+                appendPosition(text, Secrets.masked(sql), client.position());
             }
             append(text, "DETAIL", client.detail());
             append(text, "HINT", client.hint());

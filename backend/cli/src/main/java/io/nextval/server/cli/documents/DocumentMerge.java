@@ -44,6 +44,11 @@ public final class DocumentMerge implements Closeable {
     private static final int CONFLICTS_KEPT_MAX = 100;
     private static final int BATCH_ITEMS = 6_000;
 
+    /**
+     * A mistyped scrambled code is that of a random number, which is almost always further away.
+     */
+    private static final long SCRAMBLED_GAP_MAX = 10_000;
+
     private final QualifiedName name;
     private final SequenceDefinition definition;
     private final Numbering numbering;
@@ -317,6 +322,14 @@ public final class DocumentMerge implements Closeable {
                 return "is not a value that the sequence can issue";
             } else if (ahead && closed) {
                 return "was not issued before its period was closed";
+            } else if (ahead
+                    && !document.code().isEmpty()
+                    && numbering.scrambles()
+                    && (number - requireNonNull(next)) / definition.increment()
+                            > SCRAMBLED_GAP_MAX) {
+                return "is far beyond all others, so its code "
+                        + LogText.quoted(document.code())
+                        + " is probably mistyped; correct the row, or give the column number instead of code";
             }
             if (!counter.hasDocuments && definition.accounts() && next != null && !closed) {
                 // Becomes a skipped range up to the final position, out of which the documents are

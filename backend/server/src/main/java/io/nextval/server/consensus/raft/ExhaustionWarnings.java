@@ -89,7 +89,11 @@ final class ExhaustionWarnings {
                 up ? definition.maxValue() == type.max() : definition.minValue() == type.min();
         boolean mayCycle = definition.numbering().isNone();
         String cycle = "to wrap around: " + alter + " CYCLE";
-        if (!atEndOfType) {
+        if (up
+                && definition.numbering().scrambles()
+                && definition.maxValue() == definition.numbering().largestNumber()) {
+            return "Its FORMAT has no room for more: change to a wider one in a later period, or to another sequence";
+        } else if (!atEndOfType) {
             String bound = up ? " MAXVALUE " + type.max() : " MINVALUE " + type.min();
             return "To extend it: " + alter + bound + (mayCycle ? "; " + cycle : "");
         } else if (type != DataType.BIGINT) {

@@ -53,8 +53,17 @@ public final class SeriesRows implements Operator.Cursor {
             sequence.definition().accounts() ? (Long) count : null,
             accounts != null && needsSettled ? accounts.settled() : null,
             accounts == null ? null : accounts.forgotten(),
-            date(counter.latestDay())
+            date(earliestDay(sequence, counter))
         };
+    }
+
+    /**
+     * A counter without a draw accepts its whole period; a dump cannot tell it from one on the
+     * first day.
+     */
+    private static int earliestDay(SequenceInfo sequence, CounterInfo counter) {
+        int day = Math.max(counter.periodStart(), counter.latestDay());
+        return sequence.definition().numbering().datesInOrder() && day > Days.MIN ? day : Days.NONE;
     }
 
     /** The series as the views show it: NULL if the sequence has none. */

@@ -102,22 +102,30 @@ public final class CounterAccess {
             table.close(counter.accounts());
         } else {
             counters.countAccounts(-countBefore, -bytesBefore);
-            store(selection, counter, latestDay(selection, stored, use));
+            store(selection, counter, latestDay(selection, stored, counter, use));
         }
         return skips && use == Use.DRAW ? warned(answer, selection) : answer;
     }
 
-    /** Only setval can move the date back, so that the owner can undo a mistyped one. */
-    private static int latestDay(Selection selection, @Nullable Counter stored, Use use) {
-        int before = stored == null ? Days.NONE : stored.latestDay();
+    /**
+     * Only a setval that does not move the counter forward can move the date back, so that the
+     * owner can undo a mistyped one.
+     */
+    private static int latestDay(
+            Selection selection, @Nullable Counter stored, Sequence after, Use use) {
         if (!selection.whole().definition().numbering().datesInOrder()) {
             return Days.NONE;
         }
-        return use == Use.SET
-                ? selection.day()
-                : use == Use.DRAW || use == Use.RECOVER
-                        ? Math.max(before, selection.day())
-                        : before;
+        int before = stored == null ? Days.NONE : stored.latestDay();
+        if (use == Use.SET
+                && stored != null
+                && Long.compare(after.lastValue(), stored.lastValue())
+                        != Long.signum(after.definition().increment())) {
+            return selection.day();
+        }
+        return use == Use.SET || use == Use.DRAW || use == Use.RECOVER
+                ? Math.max(before, selection.day())
+                : before;
     }
 
     private static boolean isClosed(Selection selection, Use use, boolean exists) {

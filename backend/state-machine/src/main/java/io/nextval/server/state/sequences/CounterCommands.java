@@ -236,6 +236,15 @@ public final class CounterCommands {
             Sequence sequence, SequenceDefinition to, boolean restart, boolean enforced) {
         Counters counters = sequence.counters();
         String shown = CounterRefusals.shown(sequence);
+        Numbering numbering = sequence.definition().numbering();
+        if (counters == null && numbering.scrambles() && !numbering.numbersLike(to.numbering())) {
+            // After START and RESTART, a used sequence without counters looks like a new one.
+            return CounterRefusals.wrongState(
+                    "SECRET, FORMAT, SERIES and PER of "
+                            + shown
+                            + " cannot change, because it scrambles its numbers",
+                    "A change could repeat earlier texts. Create another sequence with another prefix, or drop this one if it is unused.");
+        }
         Answer refusal =
                 sequence.isUsed() ? refusalToRenumber(sequence, to.numbering(), enforced) : null;
         if (refusal != null) {

@@ -365,9 +365,14 @@ public final class Model {
         boolean endsKeys = false;
         if (command instanceof SetValueCommand set) {
             Track track = s.track(s.id(choice));
+            boolean forward =
+                    s.definition.increment() > 0
+                            ? set.value() > track.last
+                            : set.value() < track.last;
             track.last = set.value();
             track.called = set.called();
-            track.latestDay = s.orderedDay(choice.day());
+            track.latestDay =
+                    Math.max(forward ? track.latestDay : Days.NONE, s.orderedDay(choice.day()));
             endsKeys = !s.hasCounters() && !hadAccounts;
         } else if (command instanceof AlterSequenceCommand alter) {
             boolean wasOrdered = s.definition.numbering().datesInOrder();

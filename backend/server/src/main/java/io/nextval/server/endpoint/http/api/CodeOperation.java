@@ -53,7 +53,7 @@ final class CodeOperation {
     static HttpReply numberOf(Connection connection, String name, AuthorizedRequest request)
             throws SQLException {
         Parameters parameters = new Parameters(request.parameters());
-        parameters.allow(List.of(CODE, CounterArguments.SERIES));
+        parameters.allow(List.of(CounterArguments.SERIES, CODE));
         Json json = AcceptHeader.json(request, parameters);
         String code = parameters.nonEmptyText(CODE);
         if (code == null) {
