@@ -247,6 +247,19 @@ final class MembershipRules {
         return group.peers().settled() && !group.peers().has(peer);
     }
 
+    /** This node's copy of a group's members may be from before the leaving node joined. */
+    private static String obstacleToForget(GroupHealth group, String peer) {
+        String name = GroupHealth.name(group.number());
+        if (!hasLeft(group, peer)) {
+            return "it has not left " + name + " yet";
+        }
+        return group.keepsUp()
+                        && !group.leader().isEmpty()
+                        && !group.leader().equals(PeerIds.node(peer))
+                ? ""
+                : "the catalog's leader has not caught up with " + name + " yet";
+    }
+
     /** The catalog's leader deletes the record of a leaving node once that is in no group. */
     Optional<Action> forgetRemovedNode() {
         KnownNode node = catalog.leaving();
@@ -264,12 +277,8 @@ final class MembershipRules {
                                 step)
                         .unless(
                                 health.groups().stream()
-                                        .filter(group -> !hasLeft(group, PeerIds.of(node)))
-                                        .map(
-                                                group ->
-                                                        "it has not left "
-                                                                + GroupHealth.name(group.number())
-                                                                + " yet")
+                                        .map(group -> obstacleToForget(group, PeerIds.of(node)))
+                                        .filter(obstacle -> !obstacle.isEmpty())
                                         .findFirst()
                                         .orElse("")));
     }
