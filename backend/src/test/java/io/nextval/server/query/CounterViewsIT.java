@@ -113,9 +113,9 @@ final class CounterViewsIT {
                                 url,
                                 "SELECT * FROM nextval.series WHERE sequence_name = 'bills' ORDER BY series"))
                 .containsExactly(
-                        "public|bills|acme|2026-04-01|2027-03-31|995|true|2|995|1",
-                        "public|bills|idle|2026-04-01|2027-03-31|7|false|0||",
-                        "public|bills|old|2024-04-01|2025-03-31|1000|true|2||");
+                        "public|bills|acme|2026-04-01|2027-03-31|995|true|2|995|1|",
+                        "public|bills|idle|2026-04-01|2027-03-31|7|false|0|||",
+                        "public|bills|old|2024-04-01|2025-03-31|1000|true|2|||");
         assertThat(
                         Sql.rows(
                                 url,

@@ -79,7 +79,7 @@ final class HelpTextTest {
     @Test
     void theHelpOfFormatListsEveryFieldThatTheParserKnows() {
         String known =
-                catchThrowable(() -> CodeFormat.of("{x}"))
+                catchThrowable(() -> CodeFormat.of("{q}"))
                         .toString()
                         .split("the fields are", -1)[1];
         assertThat(Pattern.compile("\\{\\w+").matcher(known).results())
