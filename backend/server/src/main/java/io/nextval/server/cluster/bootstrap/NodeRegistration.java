@@ -18,6 +18,7 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -35,6 +36,7 @@ public final class NodeRegistration {
     private final String zone;
     private final Consumer<StartupException> fatal;
     private final long startNanos = System.nanoTime();
+    private boolean wasListed;
 
     /**
      * @param zone the zone of this node; empty if it has none
@@ -60,7 +62,16 @@ public final class NodeRegistration {
         // After an address change, no leader contacts this node until it has registered, so the
         // wait for a leader is limited.
         boolean early = leader.isEmpty() && System.nanoTime() - startNanos < LEADER_WAIT_NANOS;
-        if (early || catalog.state().nodes().contains(record)) {
+        List<NodeRecord> nodes = catalog.state().nodes();
+        boolean listed =
+                nodes.stream()
+                        .anyMatch(
+                                node ->
+                                        node.id().equals(record.id())
+                                                && node.incarnation().equals(record.incarnation()));
+        wasListed |= listed;
+        // A node that has applied its own removal stops through the RemovalCheck, without an error.
+        if (early || nodes.contains(record) || (wasListed && !listed)) {
             return;
         }
         if (!leader.equals(record.id())) {
