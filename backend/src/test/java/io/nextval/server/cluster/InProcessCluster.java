@@ -8,6 +8,7 @@ import io.nextval.server.command.RegisterClientCommand;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;
 import io.nextval.server.consensus.raft.GroupReplica;
+import io.nextval.server.fixtures.ThreeGroups;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.Slots;
 import io.nextval.testkit.FreePorts;
@@ -30,7 +31,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 
-/** Three members of a cluster in this JVM, without front ends. The test's thread only. */
+/**
+ * Three members of a cluster with three sequencer groups in this JVM, without front ends. The
+ * test's thread only.
+ */
 public final class InProcessCluster implements AutoCloseable {
     private static final HostPort ANY = HostPort.parse("127.0.0.1:0");
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -50,7 +54,13 @@ public final class InProcessCluster implements AutoCloseable {
     InProcessCluster(Path directory, Map<String, HostPort> peers) {
 
         this.peers = peers;
+        ThreeGroups three = new ThreeGroups();
+        try (three) {
+            bootstrap(directory);
+        }
+    }
 
+    private void bootstrap(Path directory) {
         List<CompletableFuture<ClusterView>> joining = new ArrayList<>();
         for (String id : peers.keySet()) {
             NodeGroups groups = open(id, directory.resolve(id));
