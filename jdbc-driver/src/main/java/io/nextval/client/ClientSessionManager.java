@@ -56,11 +56,13 @@ final class ClientSessionManager {
     /** Returns a request id, registering a session if necessary; null on timeout. */
     @Nullable Issued take(Deadline deadline) throws ClientException {
         while (true) {
+            // Copied first: a session that is added later must not be taken for a full one.
+            List<ClientSession> full = List.copyOf(sessions);
             Issued issued = tryTake();
             if (issued != null) {
                 return issued;
             }
-            List<ClientSession> full = List.copyOf(sessions);
+
             if (full.size() < ClientLimits.SESSIONS_MAX) {
                 if (!addSession(full, deadline)) {
                     return null;
