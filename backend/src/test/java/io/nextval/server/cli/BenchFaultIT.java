@@ -47,7 +47,7 @@ final class BenchFaultIT {
     @Test
     void measuresKeysAndPrintsGroupsAndCallsPerEntry() throws Exception {
         try (NextvalCommand bench =
-                bench("--nodes 1 --threads 2 --warmup 0 --first 0 --seconds 1 --keys")) {
+                bench("--nodes 1 --threads 2 --warmup 1 --first 0 --seconds 2 --keys")) {
             assertThat(bench.awaitExit()).as("%s%s", bench.out(), bench.err()).isZero();
             assertThat(bench.out())
                     .contains(", 1 sequencer group")
