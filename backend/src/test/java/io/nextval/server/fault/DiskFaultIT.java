@@ -287,11 +287,16 @@ class DiskFaultIT {
         cluster.awaitLeadersWhereTheyBelong();
         NodeProcess leader = cluster.leaderOf(cluster.groupOf("orders"));
         try (DiskCallers callers = new DiskCallers("orders")) {
+
             callers.jdbc(cluster.url());
             callers.awaitAnswers(20);
 
             machines.values().forEach(machine -> machine.disk(Disk.VERY_SLOW));
+            // When a call follows a disk check closely, a spare follower fsyncs both entries at
+            // once, and is ahead of the leader for a whole fsync.
             callers.awaitAnswers(6);
+            assertThat(leader.errors()).doesNotContain("stepping down");
+
             assertThat(cluster.nodes()).allMatch(node -> node.errors().contains(OVERDUE));
 
             leader.kill();

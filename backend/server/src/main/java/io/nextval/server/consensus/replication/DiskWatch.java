@@ -38,6 +38,9 @@ import java.util.function.Consumer;
 public final class DiskWatch {
     private static final Logger LOG = LoggerFactory.getLogger(DiskWatch.class);
 
+    /** Part of the protocol between nodes: a leader recognizes this text. */
+    private static final String REFUSAL = "an fsync on the disk of this node is overdue";
+
     private static final String PROBE_FILE = "disk-probe";
     private static final long TICK_MILLIS = 100;
     private static final int FSYNC_TICKS_MAX = 15;
@@ -103,7 +106,12 @@ public final class DiskWatch {
 
     /** The answer to a peer's call that needs the disk while it is stalled. */
     static IOException refusal() {
-        return new IOException("an fsync on the disk of this node is overdue");
+        return new IOException(REFUSAL);
+    }
+
+    /** Whether a call to a peer failed with that peer's {@link #refusal}. */
+    static boolean isRefusal(IOException failure) {
+        return String.valueOf(failure.getMessage()).contains(REFUSAL);
     }
 
     void start() {

@@ -106,7 +106,9 @@ final class PipelinedAppender extends LogAppenderBase {
     private final LogRateLimiter gate = new LogRateLimiter();
     private final PeerConnection connection;
 
+    private final StalledLogs logs;
     private final JoiningFollower joining;
+
     private final long timeoutMillis;
     private final AtomicLong callIds = new AtomicLong();
     private final AtomicBoolean pumping = new AtomicBoolean();
@@ -139,7 +141,8 @@ final class PipelinedAppender extends LogAppenderBase {
         PeerService service = (PeerService) server.getRaftServer().getServerRpc();
         this.connection = service.connection(follower.getPeer());
         this.timeoutMillis = service.timeoutMillis();
-        service.logs().followers(server.getMemberId().getGroupId()).put(follower.getId(), follower);
+        this.logs = service.logs();
+        logs.followers(server.getMemberId().getGroupId()).put(follower.getId(), follower);
         service.witness()
                 .leads(
                         server.getMemberId().getGroupId(),
@@ -540,6 +543,9 @@ final class PipelinedAppender extends LogAppenderBase {
     }
 
     private void onFailure(long callId, IOException cause) {
+        if (DiskWatch.isRefusal(cause)) {
+            logs.refusedBy(getFollowerId());
+        }
         Pending first = null;
         synchronized (this) {
             boolean known = pending.stream().anyMatch(p -> p.callId == callId);

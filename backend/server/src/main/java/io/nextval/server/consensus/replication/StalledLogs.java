@@ -8,6 +8,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.util.Timestamp;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,7 +31,9 @@ import java.util.function.Predicate;
  * for half a second that it has not flushed itself. It must not wait for a quorum of such voters:
  * one may be cut off from the leader alone, and the others refuse to vote while they hear the
  * leader. The leader stays if the other voters are too few for a quorum, and so do all leaders when
- * all disks hang: they continue as soon as the disks do, without an election.
+ * all disks hang: they continue as soon as the disks do, without an election. A voter whose own
+ * disk is overdue does not count. It can be ahead by chance, because one of its fsyncs covered two
+ * entries, but it could not win an election. Staying the leader cannot affect safety.
  *
  * <p><b>A flushed log can stall too.</b> Ratis calls fsync while it applies a configuration entry,
  * and every term begins with one. A leader that hangs there may never get another entry, so no
@@ -47,7 +50,11 @@ final class StalledLogs {
     /** Two heartbeats. */
     private static final long RESPONDING_MILLIS_MAX = 600;
 
+    /** A node whose disk is overdue refuses calls again after 1.6 s at the latest. */
+    private static final long OVERDUE_MILLIS_MAX = 2_000;
+
     private final RaftServer server;
+
     private final DiskWatch disk;
     private final StepDown stepDown;
     private final Map<RaftGroupId, Progress> groups = new HashMap<>();
@@ -55,6 +62,9 @@ final class StalledLogs {
     /** What the latest leader on this node knows of its followers. */
     private final Map<RaftGroupId, Map<RaftPeerId, FollowerInfo>> followers =
             new ConcurrentHashMap<>();
+
+    /** When each peer last refused a call because its disk was stalled. */
+    private final Map<RaftPeerId, Timestamp> refusals = new ConcurrentHashMap<>();
 
     private static final class Progress {
         private long flushed = RaftLog.INVALID_LOG_INDEX;
@@ -83,6 +93,11 @@ final class StalledLogs {
     long matchIndex(RaftGroupId group, RaftPeerId peer) {
         FollowerInfo follower = followers.getOrDefault(group, Map.of()).get(peer);
         return follower == null ? RaftLog.INVALID_LOG_INDEX : follower.getMatchIndex();
+    }
+
+    /** Records that a peer refused a call because its disk is stalled. Thread-safe. */
+    void refusedBy(RaftPeerId peer) {
+        refusals.put(peer, Timestamp.currentTime());
     }
 
     void tick() {
@@ -117,7 +132,8 @@ final class StalledLogs {
             return moved;
         }
         progress.waitingTicks++;
-        List<RaftPeer> ahead = otherVoters(member, voter -> voter.getMatchIndex() > flushed);
+        List<RaftPeer> ahead =
+                otherVoters(member, voter -> voter.getMatchIndex() > flushed && !overdue(voter));
         progress.overtakenTicks = ahead.isEmpty() ? 0 : progress.overtakenTicks + 1;
         if (progress.overtakenTicks >= OVERTAKEN_TICKS_MIN && disk.stalled()) {
             progress.overtakenTicks = 0;
@@ -140,6 +156,11 @@ final class StalledLogs {
                 stepDown(member, responding);
             }
         }
+    }
+
+    private boolean overdue(FollowerInfo follower) {
+        Timestamp refused = refusals.get(follower.getId());
+        return refused != null && refused.elapsedTimeMs() < OVERDUE_MILLIS_MAX;
     }
 
     private static boolean responds(FollowerInfo follower) {
