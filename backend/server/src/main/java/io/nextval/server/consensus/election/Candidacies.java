@@ -53,6 +53,7 @@ public final class Candidacies {
         }
         return withoutElection(
                 member,
+                term,
                 () -> {
                     if (info.isLeader() && term > info.getCurrentTerm()) {
                         RatisInternals.becomeFollower(member, term, false, "a later leader");
@@ -62,8 +63,16 @@ public final class Candidacies {
                 });
     }
 
-    /** Ends the replica's candidacy, if it has one, and runs the work while holding its monitor. */
-    <T> T withoutElection(RaftServer.Division member, CheckedSupplier<T, IOException> work)
+    /**
+     * Ends the replica's candidacy, if it has one, and handles a message while holding its monitor.
+     * A message that has become outdated while it waited for the monitor ends no candidacy: during
+     * a leadership transfer, that would leave the group without a leader for an election timeout.
+     *
+     * @param term the message's term
+     * @param work must change nothing if that term is outdated
+     */
+    <T> T withoutElection(
+            RaftServer.Division member, long term, CheckedSupplier<T, IOException> work)
             throws IOException {
         Gate gate = gate(member);
         synchronized (gate) {
@@ -71,7 +80,8 @@ public final class Candidacies {
                 while (true) {
                     CompletableFuture<?> ended;
                     synchronized (member) {
-                        if (!member.getInfo().isCandidate()) {
+                        boolean outdated = !gate.ending && term < member.getInfo().getCurrentTerm();
+                        if (outdated || !member.getInfo().isCandidate()) {
                             gate.ending = false;
                             return work.get();
                         }

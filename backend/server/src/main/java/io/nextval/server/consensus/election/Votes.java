@@ -56,7 +56,9 @@ public final class Votes {
             return reply(member, request, false);
         }
         return candidacies.withoutElection(
-                member, () -> reply(member, request, vote(member, request)));
+                member,
+                request.getCandidateTerm(),
+                () -> reply(member, request, vote(member, request)));
     }
 
     /** Runs while holding the replica's monitor. */

@@ -7,6 +7,8 @@ import io.nextval.server.consensus.internals.RatisInternals;
 import io.nextval.server.consensus.transport.LiveFollower;
 
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +48,34 @@ class CandidaciesTest {
     @Test
     void aLaterLeaderWaitsUntilTheElectionThreadHasEnded() throws Exception {
         assertWaits(candidate -> candidate.append(7, 1, 1) == AppendResult.SUCCESS, "term=7");
+    }
+
+    /** During a leadership transfer, the old leader's heartbeat races with the new election. */
+    @Test
+    void aMessageThatBecomesOutdatedWhileItWaitsEndsNoElection() throws Exception {
+        try (ServerSocket silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
+                LiveFollower n1 =
+                        new LiveFollower(
+                                directory,
+                                CompletableFuture.completedFuture(null),
+                                silent.getLocalPort())) {
+            n1.append(1, 0, 1);
+            Object monitor = n1.lock();
+            DivisionInfo info = n1.info();
+            RaftServer.Division member = n1.division();
+            FutureTask<Boolean> stillCandidate =
+                    new FutureTask<>(
+                            () -> new Candidacies().asFollower(member, 1, info::isCandidate));
+
+            synchronized (monitor) {
+                Thread message = new Thread(stillCandidate);
+                message.start();
+                await().atMost(LIMIT).until(() -> message.getState() == Thread.State.BLOCKED);
+                RatisInternals.becomeCandidate(member, 1);
+            }
+
+            assertThat(stillCandidate.get()).isTrue();
+        }
     }
 
     private void assertWaits(Message message, String stored) throws Exception {
