@@ -257,7 +257,13 @@ public final class StaleDataDirectoryGuard implements PeerInquiry.Peers, AutoClo
                 logs.save();
             }
             String objection = starts.check(raft);
-            if (!objection.isEmpty()) {
+            if (objection.isEmpty()) {
+                return;
+            }
+            // The catalog also refuses to count the start of a node that has just been removed.
+            if (RemovalCheck.removed(raft, identity)) {
+                stop(RemovalCheck.removal(identity.id()));
+            } else {
                 refuse(objection);
             }
         } catch (IllegalStateException e) { // a group is closing
