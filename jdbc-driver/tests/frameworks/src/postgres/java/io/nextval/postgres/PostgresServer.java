@@ -88,7 +88,7 @@ public final class PostgresServer {
     }
 
     /** Below the ports that the system gives to those who ask for any. */
-    private static int freePort() {
+    public static int freePort() {
         for (int i = 0; i < PORT_MAX - PORT_MIN; i++) {
             int port = ThreadLocalRandom.current().nextInt(PORT_MIN, PORT_MAX);
             try (ServerSocket socket = new ServerSocket()) {
