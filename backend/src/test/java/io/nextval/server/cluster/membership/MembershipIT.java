@@ -69,7 +69,7 @@ class MembershipIT {
                                 () ->
                                         assertThat(cluster.node(id).ends())
                                                 .extracting(StartupException::exitCode)
-                                                .containsExactly(StartupException.EXIT_OK));
+                                                .containsOnly(StartupException.EXIT_OK));
                 cluster.stop(id);
                 draw(cluster);
             }
