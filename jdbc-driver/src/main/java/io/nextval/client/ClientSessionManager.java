@@ -62,7 +62,6 @@ final class ClientSessionManager {
             if (issued != null) {
                 return issued;
             }
-
             if (full.size() < ClientLimits.SESSIONS_MAX) {
                 if (!addSession(full, deadline)) {
                     return null;

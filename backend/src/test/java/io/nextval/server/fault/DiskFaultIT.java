@@ -287,7 +287,6 @@ class DiskFaultIT {
         cluster.awaitLeadersWhereTheyBelong();
         NodeProcess leader = cluster.leaderOf(cluster.groupOf("orders"));
         try (DiskCallers callers = new DiskCallers("orders")) {
-
             callers.jdbc(cluster.url());
             callers.awaitAnswers(20);
 
@@ -296,7 +295,6 @@ class DiskFaultIT {
             // once, and is ahead of the leader for a whole fsync.
             callers.awaitAnswers(6);
             assertThat(leader.errors()).doesNotContain("stepping down");
-
             assertThat(cluster.nodes()).allMatch(node -> node.errors().contains(OVERDUE));
 
             leader.kill();

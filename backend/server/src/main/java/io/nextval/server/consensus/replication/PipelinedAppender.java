@@ -108,7 +108,6 @@ final class PipelinedAppender extends LogAppenderBase {
 
     private final StalledLogs logs;
     private final JoiningFollower joining;
-
     private final long timeoutMillis;
     private final AtomicLong callIds = new AtomicLong();
     private final AtomicBoolean pumping = new AtomicBoolean();

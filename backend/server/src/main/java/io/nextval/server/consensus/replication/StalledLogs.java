@@ -54,7 +54,6 @@ final class StalledLogs {
     private static final long OVERDUE_MILLIS_MAX = 2_000;
 
     private final RaftServer server;
-
     private final DiskWatch disk;
     private final StepDown stepDown;
     private final Map<RaftGroupId, Progress> groups = new HashMap<>();
