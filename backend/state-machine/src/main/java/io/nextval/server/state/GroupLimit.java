@@ -1,5 +1,7 @@
 package io.nextval.server.state;
 
+import io.nextval.server.state.memory.HeapBytes;
+
 /** The fixed limits of a group that more groups raise, see {@link StateLimits}. */
 public enum GroupLimit {
     SEQUENCES("sequences", StateLimits.SEQUENCES_PER_GROUP_MAX),
@@ -19,6 +21,17 @@ public enum GroupLimit {
     GroupLimit(String subject, long most) {
         this.subject = subject;
         this.most = most;
+    }
+
+    /** The least that a group at this limit takes from the memory budget. */
+    public long leastBytes() {
+        return switch (this) {
+            case SEQUENCES -> most * HeapBytes.SEQUENCE;
+            case KEYS -> most * HeapBytes.KEY;
+            case ACCOUNTS -> most;
+            case COMMENTS -> most / 2; // two bytes of UTF-8 can be one byte on the heap
+            case GRANTS -> most * HeapBytes.GRANT;
+        };
     }
 
     /** What is limited, for messages. */

@@ -4,6 +4,7 @@ import io.nextval.server.cluster.health.ClusterHealth;
 import io.nextval.server.cluster.health.GroupHealth;
 import io.nextval.server.cluster.health.SlotWeights;
 import io.nextval.server.command.Task;
+import io.nextval.server.config.HeapPlan;
 import io.nextval.server.state.GroupLimit;
 import io.nextval.server.state.SlotPlan;
 import io.nextval.server.state.StateLimits;
@@ -72,7 +73,7 @@ final class SpreadRules {
 
     Optional<Remedy> next(Saturation saturation) {
         return Stream.concat(
-                        owners.stream().filter(group -> group.fill().isHigh()).map(this::ofFill),
+                        owners.stream().filter(this::nearsALimit).map(this::ofFill),
                         owners.stream()
                                 .filter(
                                         group ->
@@ -83,6 +84,17 @@ final class SpreadRules {
                 .findFirst();
     }
 
+    /** More groups do not help if the memory budget runs out before the limit is reached. */
+    private boolean nearsALimit(GroupHealth group) {
+        return group.fill().isHigh()
+                && group.fill().use().limit().leastBytes()
+                        < new HeapPlan(catalog.heapBytes()).dataBytes(health.groups().size());
+    }
+
+    /**
+     * The weight is the total of the last scan, not the current size. Otherwise, what a single
+     * sequence has added since the scan would look like data in other slots.
+     */
     private Pressure ofFill(GroupHealth full) {
         Map<Integer, Double> receivers = new TreeMap<>();
         owners.forEach(group -> receivers.put(group.number(), group.fill().use().share()));
@@ -90,7 +102,7 @@ final class SpreadRules {
         return new Pressure(
                 full.number(),
                 full.fill().bySlot(),
-                use.share(),
+                full.fill().bySlot().total(),
                 FILL_GAIN,
                 receivers,
                 true,

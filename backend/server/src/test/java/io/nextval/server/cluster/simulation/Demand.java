@@ -21,6 +21,11 @@ final class Demand {
     /** What a call costs a follower, compared with its leader. */
     private static final double FOLLOWER_SHARE = 0.3;
 
+    /**
+     * A node knows a group's size at once, and the sizes of its slots only from a periodic scan.
+     */
+    private static final long SCAN_NANOS = 10_000_000_000L;
+
     /** Calls per second, by slot. */
     final Map<Integer, Double> calls = new TreeMap<>();
 
@@ -36,6 +41,8 @@ final class Demand {
     private final SimulatedCluster cluster;
     private final Map<Integer, Map<Integer, Integer>> counted = new HashMap<>();
     private final Map<Integer, Double> rates = new HashMap<>();
+    private Map<Integer, Double> scannedKeys = Map.of();
+    private long scanAgeNanos;
 
     Demand(SimulatedCluster cluster) {
         this.cluster = cluster;
@@ -53,6 +60,11 @@ final class Demand {
     }
 
     void tick(long stepNanos) {
+        scanAgeNanos += stepNanos;
+        if (scanAgeNanos >= SCAN_NANOS) {
+            scannedKeys = Map.copyOf(keys);
+            scanAgeNanos = 0;
+        }
         rates.clear();
         calls.forEach(
                 (slot, rate) -> {
@@ -109,7 +121,13 @@ final class Demand {
                                 own.values().stream().mapToDouble(share -> share).sum()),
                         SlotWeights.NONE);
         return total.isHigh()
-                ? new Fill(total.use(), new SlotWeights(slot -> own.getOrDefault(slot, 0.0)))
+                ? new Fill(
+                        total.use(),
+                        new SlotWeights(
+                                slot ->
+                                        own.containsKey(slot)
+                                                ? scannedKeys.getOrDefault(slot, 0.0)
+                                                : 0))
                 : total;
     }
 }

@@ -57,6 +57,9 @@ final class SimulatedCluster {
 
     long replaceVoterNanos = 8 * SECONDS;
 
+    /** The heap of every node. Set it before the bootstrap. */
+    long heapBytes = 2L << 30;
+
     /** A fault: the share of the polls that get no answer in time. */
     double lostHeartbeats;
 

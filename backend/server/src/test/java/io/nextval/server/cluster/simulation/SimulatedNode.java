@@ -45,7 +45,6 @@ import java.util.function.Supplier;
  * version does.
  */
 final class SimulatedNode {
-    private static final long HEAP_BYTES = 1L << 30;
     private static final long WARM_UP = 3 * SECONDS;
 
     final String id;
@@ -156,7 +155,7 @@ final class SimulatedNode {
                         ? ""
                         : LegacyStatus.answer(own).replaceAll(unknownWords, "");
 
-        return LegacyStatus.heartbeat(answer, HEAP_BYTES, replicas.size());
+        return LegacyStatus.heartbeat(answer, cluster.heapBytes, replicas.size());
     }
 
     private final class ServerProcess implements LocalGroups, Loop, Waiter {
@@ -164,7 +163,7 @@ final class SimulatedNode {
         private final Controller controller =
                 new Controller(
                         new Settings(peer, cluster.replaceVoterNanos, 30 * SECONDS, true),
-                        Heartbeat.starting(version, HEAP_BYTES),
+                        Heartbeat.starting(version, cluster.heapBytes),
                         this,
                         this);
         private final TwoPhaseCommit coordinator =
@@ -216,7 +215,7 @@ final class SimulatedNode {
                             replica(group.number())
                                     .submit(
                                             new SetBudgetCommand(
-                                                    HEAP_BYTES, 1 << 26, 1 << 20, 1 << 27));
+                                                    cluster.heapBytes, 1 << 26, 1 << 20, 1 << 27));
                 }
             }
         }

@@ -174,6 +174,28 @@ final class SplitTest {
     }
 
     @RepeatedTest(SEEDS)
+    void leavesASingleSequenceAloneThatGrowsBetweenTwoScans() {
+        SimulatedCluster cluster = SimulatedCluster.converged(seed, "a", 1);
+        for (int percent = 40; percent <= 85; percent++) {
+            cluster.demand.keys.put(5, percent / 100.0);
+            cluster.run(1);
+        }
+        assertThat(groups(cluster)).isOne();
+    }
+
+    /** Ten million keys need 420 MiB, and this heap has a budget of 390 MiB. */
+    @RepeatedTest(SEEDS)
+    void doesNotSplitForALimitThatTheMemoryBudgetCannotHold() {
+        SimulatedCluster cluster = new SimulatedCluster(seed);
+        cluster.heapBytes = 1L << 30;
+        cluster.bootstrap("a", 1, ClusterVersion.CURRENT);
+        cluster.converge(60);
+        cluster.demand.spread(cluster.demand.keys, 20, 0.8);
+        assertNothingMoves(cluster);
+        assertThat(groups(cluster)).isOne();
+    }
+
+    @RepeatedTest(SEEDS)
     void separatesLargeSequencesAndLeavesASingleOneAlone() {
         SimulatedCluster cluster = SimulatedCluster.converged(seed, "aaa", 1);
         cluster.demand.keys.put(5, 0.6);
