@@ -2,7 +2,6 @@ package io.nextval.server.cluster;
 
 import io.nextval.server.cluster.control.Controller;
 import io.nextval.server.cluster.health.ClusterHealth;
-import io.nextval.server.cluster.health.Timing;
 import io.nextval.server.cluster.planner.BootstrapRules;
 import io.nextval.server.consensus.raft.GroupReplica;
 
@@ -14,11 +13,15 @@ import java.util.concurrent.TimeUnit;
 /** Tells operators and clients which nodes a new cluster waits for. */
 final class BootstrapStatus {
     private static final Logger LOG = LoggerFactory.getLogger(BootstrapStatus.class);
+
+    /** On a busy machine, nodes that are running take several seconds to register. */
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(15);
+
     private static final long REPEAT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final GroupReplica catalog;
     private final Controller controller;
-    private long warnNanos = System.nanoTime() + Timing.ANSWER;
+    private long warnNanos = System.nanoTime() + PATIENCE_NANOS;
 
     BootstrapStatus(GroupReplica catalog, Controller controller) {
         this.catalog = catalog;
@@ -35,7 +38,7 @@ final class BootstrapStatus {
     void tick() {
         String obstacle = obstacle();
         if (obstacle.isEmpty()) {
-            warnNanos = System.nanoTime() + Timing.ANSWER;
+            warnNanos = System.nanoTime() + PATIENCE_NANOS;
         } else if (System.nanoTime() - warnNanos > 0) {
             warnNanos = System.nanoTime() + REPEAT_NANOS;
             LOG.warn("this cluster issues no numbers yet: {}", obstacle);
