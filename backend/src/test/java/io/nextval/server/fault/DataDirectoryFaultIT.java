@@ -209,7 +209,7 @@ class DataDirectoryFaultIT {
         cluster.restart(node);
 
         assertThat(Files.getPosixFilePermissions(data)).isEqualTo(OWNER_ONLY);
-        assertThat(node.errors()).doesNotContain(" WARN ");
+        assertThat(NodeProcess.complaints(node.errors())).isEmpty();
     }
 
     /** Closing it would keep others from what is theirs. */
@@ -296,8 +296,7 @@ class DataDirectoryFaultIT {
 
     /** One line for the operator, and nothing of what follows from it. */
     private static void assertSaidOnce(String log, String why) {
-        assertThat(log.lines().filter(line -> line.contains(" ERROR ") || line.contains(" WARN ")))
-                .filteredOn(line -> !line.contains(" slow call: ")) // a busy machine causes these
+        assertThat(NodeProcess.complaints(log))
                 .singleElement(STRING)
                 .contains(" is stopping: ", why);
         assertThat(log).doesNotContain("\tat ");

@@ -3,6 +3,7 @@ package io.nextval.server.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.nextval.testkit.Alone;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Sql;
@@ -19,17 +20,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** What an operator reads while nothing is wrong. */
 @Timeout(480)
 @Tag("thorough")
+@Alone
 class QuietLogFaultIT {
     @RegisterExtension final Clusters clusters = new Clusters();
 
-    private final List<String> lines = new ArrayList<>();
+    private final StringBuilder logs = new StringBuilder();
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
@@ -50,8 +50,8 @@ class QuietLogFaultIT {
         awaitReady(restarted);
         cluster.nodes().forEach(this::stop);
 
-        assertThat(lines)
-                .noneMatch(line -> line.contains(" WARN ") || line.contains(" ERROR "))
+        assertThat(NodeProcess.complaints(logs.toString())).as("%s", logs).isEmpty();
+        assertThat(logs.toString().lines())
                 .noneMatch(line -> line.startsWith("\tat "))
                 .noneMatch(line -> line.contains("event=LOGIN") && !line.contains("\"ok\""));
     }
@@ -78,6 +78,6 @@ class QuietLogFaultIT {
 
     private void stop(NodeProcess node) {
         assertThat(node.terminate()).isZero();
-        lines.addAll(node.log().lines().toList());
+        logs.append(node.log());
     }
 }

@@ -158,6 +158,16 @@ public final class NodeProcess {
         return read(err, errStart);
     }
 
+    /**
+     * The warnings and errors in a node's log, without the slow calls that a busy machine causes.
+     */
+    public static List<String> complaints(String log) {
+        return log.lines()
+                .filter(line -> line.contains(" WARN ") || line.contains(" ERROR "))
+                .filter(line -> !line.contains("] SlowCalls: "))
+                .toList();
+    }
+
     /** The last lines of both outputs, for a person. */
     public String tail(int lines) {
         return "=== "
