@@ -1,0 +1,5 @@
+/** Measures what each test class costs, for the table that CI prints. */
+@NullMarked
+package io.nextval.costs;
+
+import org.jspecify.annotations.NullMarked;
