@@ -31,7 +31,7 @@ import java.util.List;
 @Tag("thorough")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "others have no 127.0.0.2")
 final class DocumentedOperationsFaultIT {
-    private static final String VERSION = "nextval-0.3.0";
+    private static final String VERSION = "nextval-0.4.0";
     private static final long DUMP_MARGIN = 1000;
     private static final Duration PATIENCE = Duration.ofMinutes(5);
 
