@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Plants each bug of docs/planted-bugs in a copy of the sources and expects its test to fail.
+# Plants each bug of the directory planted-bugs in a copy of the sources and expects its test to fail.
 #
 #   backend/src/test/planted-bugs.sh              all bugs
 #   backend/src/test/planted-bugs.sh NAME...      some, by file name without .patch
@@ -13,7 +13,7 @@
 set -euo pipefail
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../../.." && pwd)
-bugs=$root/docs/planted-bugs
+bugs=$root/backend/src/test/planted-bugs
 logs=$root/backend/target/planted-bugs
 work=$(mktemp -d "${TMPDIR:-/tmp}/nextval-planted-XXXXXX")
 copy=$work/nextval

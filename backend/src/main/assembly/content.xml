@@ -30,9 +30,6 @@
       <!-- Error messages refer to these pages. -->
       <directory>${maven.multiModuleProjectDirectory}/docs</directory>
       <outputDirectory>docs</outputDirectory>
-      <excludes>
-        <exclude>planted-bugs/*.patch</exclude>
-      </excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>

@@ -25,10 +25,10 @@ class DocumentedTestsTest {
             Pattern.compile("\\b([A-Z]\\w+(?:Test|IT|Soak|Bench))#(\\w+)");
 
     @ParameterizedTest
-    @ValueSource(strings = {"guarantees.md", "decisions/raft.md", "planted-bugs"})
+    @ValueSource(strings = {"docs/guarantees.md", "docs/decisions/raft.md", "backend/src/test/planted-bugs"})
     void ciRunsEveryCitedTest(String documents) throws IOException {
         StringBuilder text = new StringBuilder();
-        try (Stream<Path> files = Files.walk(OperatingPage.DOCS.resolve(documents))) {
+        try (Stream<Path> files = Files.walk(ROOT.resolve(documents))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 text.append(Files.readString(file)).append('\n');
             }

@@ -14,14 +14,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The patches of docs/planted-bugs still fit the sources, so planted-bugs.sh can run them. */
+/** The planted bugs still fit the sources, so planted-bugs.sh can run them. */
 @Timeout(60)
 class PlantedBugsTest {
     private static final Path ROOT = OperatingPage.DOCS.resolve("..").toAbsolutePath().normalize();
     private static final String TEST = "Test: ";
 
     static List<Path> patches() throws IOException {
-        try (Stream<Path> files = Files.list(ROOT.resolve("docs/planted-bugs"))) {
+        try (Stream<Path> files = Files.list(ROOT.resolve("backend/src/test/planted-bugs"))) {
             return files.filter(file -> file.toString().endsWith(".patch")).sorted().toList();
         }
     }
