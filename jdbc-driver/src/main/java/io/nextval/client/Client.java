@@ -49,11 +49,11 @@ public final class Client {
     private record DatabaseKey(String label, boolean owner) {}
 
     Client(ClientSettings settings) {
-        this(settings, Dns.OF_THE_JVM);
+        this(settings, Dns.OF_THE_JVM, ClientLimits.CONNECTING_PATIENCE_NANOS);
     }
 
-    Client(ClientSettings settings, Resolver resolver) {
-        this.cluster = new Cluster(settings, resolver);
+    Client(ClientSettings settings, Resolver resolver, long connectingPatienceNanos) {
+        this.cluster = new Cluster(settings, resolver, connectingPatienceNanos);
         this.sequences = new SequenceHandles(cluster);
         this.identities = new IdentityLookup(cluster);
     }

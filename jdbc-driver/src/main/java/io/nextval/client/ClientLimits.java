@@ -56,8 +56,8 @@ public final class ClientLimits {
      */
     public static final int SCRAM_ITERATIONS_MAX = 600_000;
 
-    /** How long a call waits for one connection before it looks for another node. */
-    static final int CONNECTING_PATIENCE_MILLIS = 250;
+    /** How long the client waits for one connection attempt before it also tries another host. */
+    public static final long CONNECTING_PATIENCE_NANOS = 250_000_000L;
 
     /** How long a {@link ClusterComparison} takes at most. */
     static final int COMPARISON_MILLIS = 5_000;

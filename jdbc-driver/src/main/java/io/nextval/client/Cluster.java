@@ -49,6 +49,7 @@ final class Cluster {
 
     private final ClientSettings settings;
     private final Resolver resolver;
+    private final long connectingPatienceNanos;
     private final Discovery discovery;
     private final ConcurrentHashMap<String, Node> nodes = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<Integer, GroupRoute> groups = new ConcurrentHashMap<>();
@@ -62,14 +63,20 @@ final class Cluster {
     private volatile @Nullable String unreachable;
     private long version = -1;
 
-    Cluster(ClientSettings settings, Resolver resolver) {
+    Cluster(ClientSettings settings, Resolver resolver, long connectingPatienceNanos) {
         this.settings = settings;
         this.resolver = resolver;
+        this.connectingPatienceNanos = connectingPatienceNanos;
         this.discovery = new Discovery(this, settings);
     }
 
     long answerTimeoutNanos() {
         return settings.answerTimeoutMillis() * 1_000_000L;
+    }
+
+    /** How long one connection attempt may take before another host is tried too. */
+    long connectingPatienceNanos() {
+        return connectingPatienceNanos;
     }
 
     Discovery discovery() {
@@ -153,7 +160,7 @@ final class Cluster {
 
     /** Starts opening a link to any of these endpoints. */
     Race race(List<Endpoint> places, Race.Way way, Consumer<Link> winner, long limitNanos) {
-        Race race = Race.start(places, resolver, way, winner, limitNanos);
+        Race race = Race.start(places, resolver, way, winner, connectingPatienceNanos, limitNanos);
         race.ifUnreachable(reasons -> unreachable = reasons);
         return race;
     }
@@ -168,7 +175,7 @@ final class Cluster {
     /** Returns the deadline of a race that starts now. It allows time for DNS lookups. */
     long raceLimitNanos(int places) {
         long most = 2_000_000L * settings.loginTimeoutMillis();
-        return System.nanoTime() + most + places * Race.STAGGER_NANOS;
+        return System.nanoTime() + most + places * connectingPatienceNanos;
     }
 
     /** Attaches a link to the node that answered on it. */

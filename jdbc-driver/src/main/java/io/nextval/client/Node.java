@@ -85,7 +85,7 @@ final class Node {
                 || (race != null
                         && !race.isOver()
                         && openLink() == null
-                        && now - connectingSinceNanos > patienceNanos());
+                        && now - connectingSinceNanos > cluster.connectingPatienceNanos());
     }
 
     /** Returns whether the node has no link, and the last attempt to open one failed or is slow. */
@@ -141,15 +141,15 @@ final class Node {
 
     /**
      * Returns the open link, connecting first if necessary. Waits at most {@link
-     * ClientLimits#CONNECTING_PATIENCE_MILLIS}, after which another node may be a better choice. A
-     * later call continues to wait for the same attempt, and all waiting callers share its failure.
+     * Cluster#connectingPatienceNanos}, after which another node may be a better choice. A later
+     * call continues to wait for the same attempt, and all waiting callers share its failure.
      */
     Link link(Deadline deadline) throws IOException, ClientException {
         Link current = openLink();
         if (current != null) {
             return current;
         }
-        Link opened = race().await(System.nanoTime() + patienceNanos(), deadline);
+        Link opened = race().await(System.nanoTime() + cluster.connectingPatienceNanos(), deadline);
         if (opened == null) {
             throw new IOException("has not accepted a connection yet");
         }
@@ -212,9 +212,5 @@ final class Node {
             throw new IOException("is node " + found + ", expected " + id);
         }
         return opened;
-    }
-
-    private static long patienceNanos() {
-        return ClientLimits.CONNECTING_PATIENCE_MILLIS * 1_000_000L;
     }
 }

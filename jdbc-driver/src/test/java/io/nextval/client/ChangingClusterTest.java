@@ -71,7 +71,8 @@ class ChangingClusterTest {
                                 ATTEMPT_MILLIS,
                                 400,
                                 true),
-                        names);
+                        names,
+                        ClientLimits.CONNECTING_PATIENCE_NANOS);
         client.connect(System.nanoTime() + MINUTES_10);
         assertThat(next()).isEqualTo(1);
     }

@@ -1,9 +1,11 @@
 package io.nextval.client;
 
+import static io.nextval.client.ScriptedCluster.NEVER_MILLIS;
+import static io.nextval.client.ScriptedCluster.patientClient;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
-import static org.awaitility.Awaitility.await;
 
 import io.nextval.client.settings.ChannelBindingMode;
 import io.nextval.client.settings.ClientSettings;
@@ -44,7 +46,7 @@ class LoginTest {
     }
 
     private ClientSettings settings(String user, String password, ChannelBindingMode binding) {
-        ClientSettings plain = cluster.settings(400);
+        ClientSettings plain = cluster.settings(NEVER_MILLIS);
         return new ClientSettings(
                 plain.endpoints(),
                 null,
@@ -53,9 +55,9 @@ class LoginTest {
                 "",
                 TlsSettings.UNSET,
                 binding,
-                2_000,
-                5_000,
-                400,
+                NEVER_MILLIS,
+                NEVER_MILLIS,
+                NEVER_MILLIS,
                 true);
     }
 
@@ -73,7 +75,7 @@ class LoginTest {
     }
 
     private static ClientException refusal(ClientSettings settings) {
-        Client client = new Client(settings);
+        Client client = patientClient(settings);
         try {
             return catchThrowableOfType(ClientException.class, () -> connect(client));
         } finally {
@@ -84,7 +86,7 @@ class LoginTest {
     @Test
     void logsInAndUsesTheConnection() throws Exception {
         ask(login);
-        Client client = new Client(settings("anna", PASSWORD));
+        Client client = patientClient(settings("anna", PASSWORD));
         connect(client);
         client.ping(SECONDS_20);
         assertThat(login.succeeded()).isEqualTo(1);
@@ -95,7 +97,7 @@ class LoginTest {
     void logsInWithAPasswordBeyondAscii() throws Exception {
         String password = "pa\u00dfw\u00f6rt \u2168";
         ask(new ScriptedLogin(password));
-        Client client = new Client(settings("anna", password));
+        Client client = patientClient(settings("anna", password));
         connect(client);
         client.close();
     }
@@ -103,7 +105,7 @@ class LoginTest {
     @Test
     void logsInAgainAfterALostConnection() throws Exception {
         ask(login);
-        Client client = new Client(settings("anna", PASSWORD));
+        Client client = patientClient(settings("anna", PASSWORD));
         connect(client);
         cluster.node(0).dropConnections();
         client.ping(SECONDS_20);
@@ -114,7 +116,7 @@ class LoginTest {
     @Test
     void logsInAgainWhenTheUserWasDroppedAndRecreated() throws Exception {
         ask(login);
-        Client client = new Client(settings("anna", PASSWORD));
+        Client client = patientClient(settings("anna", PASSWORD));
         connect(client);
         Failure gone = new Failure("28000", Retry.NEVER, "role does not exist", "", "", 0);
         cluster.node(0).once(Ping.class, new ScriptedNode.Say(gone));
@@ -126,27 +128,20 @@ class LoginTest {
         client.close();
     }
 
-    /** Repeated, because the driver rightly tries the next host if a login takes over 250 ms. */
     @Test
     void asksNoOtherHostWhenThePasswordIsWrong() {
         ask(login);
-        await().untilAsserted(this::assertRefusedByTheFirstHostAlone);
-    }
-
-    private void assertRefusedByTheFirstHostAlone() {
-        int connections = cluster.node(1).acceptedConnections();
-        int proofs = cluster.node(0).requests(SaslResponse.class).size();
         ClientException e = refusal(settings("anna", "wrong horse"));
         assertThat(e.sqlState()).isEqualTo("28P01");
         assertThat(e).hasMessage("wrong user or password");
-        assertThat(cluster.node(1).acceptedConnections()).isEqualTo(connections);
-        assertThat(cluster.node(0).requests(SaslResponse.class)).hasSize(proofs + 1);
+        assertThat(cluster.node(1).acceptedConnections()).isZero();
+        assertThat(cluster.node(0).requests(SaslResponse.class)).hasSize(1);
     }
 
     @Test
     void reportsAtOnceThatThePasswordWasChangedMeanwhile() throws Exception {
         ask(login);
-        Client client = new Client(settings("anna", PASSWORD));
+        Client client = patientClient(settings("anna", PASSWORD));
         connect(client);
         login.password("another horse");
         cluster.node(0).dropConnections();
@@ -162,7 +157,7 @@ class LoginTest {
     void reportsAnUnknownOutcomeWhenADrawCannotLogInToRetry() throws Exception {
         cluster.create("orders", Long.MAX_VALUE);
         ask(login);
-        Client client = new Client(settings("anna", PASSWORD));
+        Client client = patientClient(settings("anna", PASSWORD));
         connect(client);
         Deadline deadline = Deadline.after(SECONDS_20);
         SequenceHandle orders =
@@ -180,7 +175,7 @@ class LoginTest {
     @Test
     void reportsAnUnknownOutcomeWhenACommandCannotLogInToRetry() throws Exception {
         ask(login);
-        Client client = new Client(settings("anna", PASSWORD));
+        Client client = patientClient(settings("anna", PASSWORD));
         connect(client);
         Deadline deadline = Deadline.after(SECONDS_20);
         PreparedProgram create =
@@ -221,7 +216,7 @@ class LoginTest {
         impostor.impostor();
         cluster.node(0).login(impostor);
         cluster.node(1).login(login);
-        Client client = new Client(settings("anna", PASSWORD));
+        Client client = patientClient(settings("anna", PASSWORD));
         connect(client);
         assertThat(login.succeeded()).isEqualTo(1);
         client.close();

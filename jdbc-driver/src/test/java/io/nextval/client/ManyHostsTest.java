@@ -78,7 +78,8 @@ class ManyHostsTest {
                         loginMillis,
                         1_000,
                         true),
-                names);
+                names,
+                ClientLimits.CONNECTING_PATIENCE_NANOS);
     }
 
     private void assertConnects(Endpoint... endpoints) throws ClientException {

@@ -22,7 +22,7 @@ class OrderTest {
     private static final long SECONDS_20 = TimeUnit.SECONDS.toNanos(20);
 
     private final ScriptedCluster cluster = new ScriptedCluster(1);
-    private final Client client = new Client(cluster.settings(400));
+    private final Client client = cluster.patientClient();
     private SequenceHandle orders;
 
     @BeforeEach

@@ -31,7 +31,7 @@ class ReserveTest {
     @BeforeEach
     void connect() throws ClientException {
         cluster.create("orders", 250);
-        client = new Client(cluster.settings(400));
+        client = cluster.patientClient();
         client.connect(System.nanoTime() + SECONDS_20);
         orders =
                 client.compile(

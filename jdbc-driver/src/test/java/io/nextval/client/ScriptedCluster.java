@@ -1,5 +1,6 @@
 package io.nextval.client;
 
+import io.nextval.client.connection.Dns;
 import io.nextval.client.settings.ClientSettings;
 import io.nextval.client.settings.Endpoint;
 import io.nextval.wire.Compile;
@@ -40,6 +41,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -48,6 +50,9 @@ import java.util.regex.Pattern;
  * responses by request id, and the leader of the only sequencer group.
  */
 public final class ScriptedCluster implements Closeable {
+    /** A timeout that outlasts any test. */
+    static final int NEVER_MILLIS = 600_000;
+
     private static final Pattern CREATE =
             Pattern.compile("create sequence (\\w+)(?: maxvalue (\\d+))?( cache \\d+ order)?");
 
@@ -156,6 +161,24 @@ public final class ScriptedCluster implements Closeable {
             endpoints.add(new Endpoint("127.0.0.1", node.port()));
         }
         return new ClientSettings(endpoints, null, "", "", 2_000, answerTimeoutMillis, true);
+    }
+
+    /** A client that meets none of its timeouts, however busy the machine is. */
+    Client patientClient() {
+        return patientClient(
+                new ClientSettings(
+                        settings(NEVER_MILLIS).endpoints(),
+                        null,
+                        "",
+                        "",
+                        NEVER_MILLIS,
+                        NEVER_MILLIS,
+                        true));
+    }
+
+    /** A client that tries the next host only when one fails, and not when it is slow. */
+    static Client patientClient(ClientSettings settings) {
+        return new Client(settings, Dns.OF_THE_JVM, TimeUnit.MILLISECONDS.toNanos(NEVER_MILLIS));
     }
 
     public String url() {

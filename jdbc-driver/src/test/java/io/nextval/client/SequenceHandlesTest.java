@@ -17,7 +17,8 @@ class SequenceHandlesTest {
     private final ClientSettings settings =
             new ClientSettings(List.of(), null, "", "", 100, 100, true);
     private final SequenceHandles handles =
-            new SequenceHandles(new Cluster(settings, Dns.OF_THE_JVM));
+            new SequenceHandles(
+                    new Cluster(settings, Dns.OF_THE_JVM, ClientLimits.CONNECTING_PATIENCE_NANOS));
 
     private SequenceHandle handle(int number) {
         return handles.of(

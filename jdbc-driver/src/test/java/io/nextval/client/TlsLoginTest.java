@@ -1,5 +1,7 @@
 package io.nextval.client;
 
+import static io.nextval.client.ScriptedCluster.NEVER_MILLIS;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -63,9 +65,9 @@ class TlsLoginTest {
                                         null,
                                         null),
                                 binding,
-                                10_000,
-                                20_000,
-                                1_000,
+                                NEVER_MILLIS,
+                                NEVER_MILLIS,
+                                NEVER_MILLIS,
                                 true));
         client.connect(System.nanoTime() + SECONDS_20);
         client.ping(SECONDS_20);

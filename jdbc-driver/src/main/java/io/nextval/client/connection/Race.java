@@ -30,9 +30,6 @@ import java.util.function.Consumer;
  * <p>If a server rejects the credentials, the race ends, because every node would reject them.
  */
 public final class Race {
-    /** The delay between the starts of two attempts. */
-    public static final long STAGGER_NANOS = 250_000_000L;
-
     /** Opens a usable link to one address. If the link is unusable, it throws instead. */
     public interface Way {
         Link open(Endpoint endpoint, InetAddress address, ConnectAttempt attempt)
@@ -45,6 +42,7 @@ public final class Race {
     private final Resolver resolver;
     private final Way way;
     private final Consumer<Link> winner;
+    private final long staggerNanos;
     private final long limitNanos;
     private final ReentrantLock lock = new ReentrantLock();
     private final Deque<Target> waiting = new ArrayDeque<>();
@@ -55,24 +53,29 @@ public final class Race {
     private boolean over;
     private int started;
 
-    private Race(Resolver resolver, Way way, Consumer<Link> winner, long limitNanos) {
+    private Race(
+            Resolver resolver, Way way, Consumer<Link> winner, long staggerNanos, long limitNanos) {
         this.resolver = resolver;
         this.way = way;
         this.winner = winner;
+        this.staggerNanos = staggerNanos;
         this.limitNanos = limitNanos;
     }
 
     /**
      * Starts a race, which ends at {@code limitNanos} at the latest. {@code winner} is called
      * before any waiting thread gets the link.
+     *
+     * @param staggerNanos the delay between the starts of two attempts
      */
     public static Race start(
             List<Endpoint> endpoints,
             Resolver resolver,
             Way way,
             Consumer<Link> winner,
+            long staggerNanos,
             long limitNanos) {
-        Race race = new Race(resolver, way, winner, limitNanos);
+        Race race = new Race(resolver, way, winner, staggerNanos, limitNanos);
         for (Endpoint endpoint : endpoints) {
             race.waiting.add(new Target(endpoint, null));
         }
@@ -177,7 +180,7 @@ public final class Race {
     private void startNextLater() {
         int now = started;
         later(
-                STAGGER_NANOS,
+                staggerNanos,
                 () -> {
                     if (isLatest(now)) {
                         startNext();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.nextval.client.ClientLimits;
 import io.nextval.client.settings.Endpoint;
 
 import org.junit.jupiter.api.Test;
@@ -51,6 +52,7 @@ class RaceTest {
                         (host, deadline) -> List.of(InetAddress.getLoopbackAddress()),
                         this::block,
                         link -> {},
+                        ClientLimits.CONNECTING_PATIENCE_NANOS,
                         begin + TimeUnit.MINUTES.toNanos(10));
         await().atMost(Duration.ofSeconds(20)).until(() -> starts.size() == HOSTS);
         for (int i = 0; i < HOSTS; i++) {
