@@ -163,7 +163,7 @@ final class BenchCommand implements Callable<Integer> {
                                     + nodes
                                     + (nodes == 1 ? " server process in " : " server processes in ")
                                     + directory.path());
-            try (LocalCluster cluster = LocalCluster.start(directory, nodes, null)) {
+            try (LocalCluster cluster = LocalCluster.start(directory, nodes, null, List.of())) {
                 return measure(directory.path(), cluster.url(), () -> ClusterUsage.of(cluster));
             }
         } finally {

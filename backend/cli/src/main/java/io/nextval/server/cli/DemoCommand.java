@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.concurrent.Callable;
 
 /** {@code nextval demo}: a cluster of server processes on this machine, and a SQL prompt on it. */
@@ -40,6 +41,9 @@ import java.util.concurrent.Callable;
             "4:A port is in use."
         })
 final class DemoCommand implements Callable<Integer> {
+    /** Without the optimizing compiler, the nodes start in two thirds of the time. */
+    private static final List<String> FAST_START = List.of("-XX:TieredStopAtLevel=1");
+
     private final Streams streams;
 
     @Option(
@@ -105,7 +109,7 @@ final class DemoCommand implements Callable<Integer> {
                                 + (nodes == 1 ? " server process in " : " server processes in ")
                                 + directory.path());
         try {
-            return LocalCluster.start(directory, nodes, port);
+            return LocalCluster.start(directory, nodes, port, FAST_START);
         } catch (IOException | RuntimeException e) {
             directory.deleteIfTemporary();
             throw e;

@@ -42,11 +42,16 @@ public final class LocalCluster implements AutoCloseable {
      *
      * @param firstPort the first of the fixed ports, see {@link ClusterLayout#onFixedPorts}; null
      *     for the ports stored in the directory, or free ones if it is new
+     * @param jvmOptions added to those in {@code conf/server.jvm.options}
      * @throws StartupException if the arguments conflict with the stored layout, a port is in use,
      *     a node exits, or the start times out
      */
     public static LocalCluster start(
-            ClusterDirectory directory, int nodes, @Nullable Integer firstPort) throws IOException {
+            ClusterDirectory directory,
+            int nodes,
+            @Nullable Integer firstPort,
+            List<String> jvmOptions)
+            throws IOException {
         Path path = directory.path();
         ClusterLayout stored = ClusterLayout.isIn(path) ? ClusterLayout.read(path) : null;
         if (stored != null && stored.members().size() != nodes) {
@@ -78,16 +83,16 @@ public final class LocalCluster implements AutoCloseable {
             if (stored == null) {
                 layout.write(path);
             }
-            return started(directory, layout, true);
+            return started(directory, layout, true, jvmOptions);
         }
         if (stored != null) {
-            return started(directory, stored, false);
+            return started(directory, stored, false, jvmOptions);
         }
         for (int i = 1; ; i++) {
             ClusterLayout layout = ClusterLayout.onFreePorts(nodes);
             layout.write(path);
             try {
-                return started(directory, layout, false);
+                return started(directory, layout, false, jvmOptions);
             } catch (StartupException e) {
                 // Another process took a port before the server bound it: pick new ports.
                 if (e.exitCode() != StartupException.EXIT_ADDRESS
@@ -128,12 +133,15 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     private static LocalCluster started(
-            ClusterDirectory directory, ClusterLayout layout, boolean fixedPorts)
+            ClusterDirectory directory,
+            ClusterLayout layout,
+            boolean fixedPorts,
+            List<String> jvmOptions)
             throws IOException {
         LocalCluster cluster = new LocalCluster(directory, layout);
         Runtime.getRuntime().addShutdownHook(cluster.closeAtExit);
         try {
-            cluster.startServers(fixedPorts);
+            cluster.startServers(fixedPorts, jvmOptions);
             cluster.awaitReady();
             return cluster;
         } catch (IOException | RuntimeException e) {
@@ -156,7 +164,8 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
-    private synchronized void startServers(boolean fixedPorts) throws IOException {
+    private synchronized void startServers(boolean fixedPorts, List<String> jvmOptions)
+            throws IOException {
         for (ClusterLayout.Member member : layout.members()) {
             if (stopped) {
                 return;
@@ -167,7 +176,8 @@ public final class LocalCluster implements AutoCloseable {
             } else if (servers.isEmpty()) {
                 postgres = ClusterLayout.anotherAddress();
             }
-            servers.add(ServerProcess.start(layout, member, directory.path(), postgres));
+            servers.add(
+                    ServerProcess.start(layout, member, directory.path(), postgres, jvmOptions));
         }
     }
 

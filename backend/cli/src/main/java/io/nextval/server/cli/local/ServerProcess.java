@@ -51,16 +51,18 @@ public final class ServerProcess {
      * Writes the {@link #configFile} and starts the process.
      *
      * @param postgres the address for PostgreSQL clients, or null to disable that endpoint
+     * @param addedOptions JVM options that override the shipped ones, but not the user's variable
      */
     static ServerProcess start(
             ClusterLayout layout,
             ClusterLayout.Member member,
             Path directory,
-            @Nullable HostPort postgres)
+            @Nullable HostPort postgres,
+            List<String> addedOptions)
             throws IOException {
         List<String> command = new ArrayList<>(IGNORE_CTRL_C);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(jvmOptions(layout.members().size()));
+        command.addAll(jvmOptions(layout.members().size(), addedOptions));
         command.addAll(ClassArchive.options());
 
         command.add("-D" + LaunchSettings.LOG_FILE_PROPERTY + "=" + LaunchSettings.LOG_RESOURCE);
@@ -93,7 +95,7 @@ public final class ServerProcess {
         }
     }
 
-    private static List<String> jvmOptions(int nodes) {
+    private static List<String> jvmOptions(int nodes, List<String> added) {
         List<String> options = new ArrayList<>();
         String home = System.getProperty(LaunchSettings.HOME_PROPERTY);
         if (home != null) {
@@ -103,6 +105,7 @@ public final class ServerProcess {
                 options.add("-XX:MaxRAMPercentage=" + 50.0 / nodes);
                 options.add("-XX:ErgoHeapSizeLimit=512m");
             }
+            options.addAll(added);
             String more = System.getenv(OPTIONS_VARIABLE);
             if (more != null && !more.isBlank()) {
                 options.addAll(List.of(more.strip().split("\\s+", -1)));
