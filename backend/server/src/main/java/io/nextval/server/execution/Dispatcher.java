@@ -11,6 +11,7 @@ import io.nextval.server.command.RegisterClientCommand;
 import io.nextval.server.command.ReserveCommand;
 import io.nextval.server.command.SetValueCommand;
 import io.nextval.server.config.ServerLimits;
+import io.nextval.server.config.TimingProfile;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.consensus.raft.Proposal;
 import io.nextval.server.endpoint.binary.Replies;
@@ -68,10 +69,6 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
     private static final long LOOK_MILLIS = 100;
     private static final long SETTLED_MILLIS = 2_000;
 
-    /** A third of what a start costs, for nodes that live longer than those of tests. */
-    private static final boolean WARMS_UP =
-            Boolean.parseBoolean(System.getProperty("nextval.warmUp", "true"));
-
     private static final long VALUES_MAX = ServerLimits.VALUES_PER_REQUEST.value();
 
     private final ClusterView view;
@@ -116,7 +113,7 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
         try {
             // A group waits while its snapshot begins, for long if the classes are still to come.
             parsers.execute(() -> GroupState.empty(GroupState.CATALOG_GROUP).snapshot());
-            if (WARMS_UP) {
+            if (TimingProfile.WARMS_UP) {
                 parsers.execute(Parser::warmUp);
                 statements.warmUp();
             }

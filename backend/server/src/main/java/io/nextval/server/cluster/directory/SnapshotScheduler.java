@@ -1,5 +1,6 @@
 package io.nextval.server.cluster.directory;
 
+import io.nextval.server.config.TimingProfile;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.consensus.raft.RaftNode;
 
@@ -19,7 +20,8 @@ public final class SnapshotScheduler {
     private static final long PERIOD_NANOS =
             TimeUnit.MILLISECONDS.toNanos(
                     Long.getLong("nextval.raft.snapshotPeriodMillis", 600_000));
-    private static final long WARM_UP_DELAY_NANOS = TimeUnit.SECONDS.toNanos(3);
+    private static final long WARM_UP_DELAY_NANOS =
+            TimingProfile.shortened(TimeUnit.SECONDS.toNanos(3));
 
     private final RaftNode raft;
     private final BooleanSupplier bootstrapped;

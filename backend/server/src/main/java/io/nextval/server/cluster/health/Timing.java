@@ -1,5 +1,7 @@
 package io.nextval.server.cluster.health;
 
+import io.nextval.server.config.TimingProfile;
+
 /** The durations of the control plane, in nanoseconds. */
 public final class Timing {
     private static final long MILLIS = 1_000_000;
@@ -27,13 +29,13 @@ public final class Timing {
     public static final long ANSWER = 3 * SECONDS;
 
     /** How long a new leader keeps its group, unless a transfer is urgent. */
-    public static final long TENURE = 3 * SECONDS;
+    public static final long TENURE = TimingProfile.shortened(3 * SECONDS);
 
     /** How long a node gets no group back after its first fault as a leader. */
-    public static final long HOLD_OFF = 20 * SECONDS;
+    public static final long HOLD_OFF = TimingProfile.shortened(20 * SECONDS);
 
     /** The first pause after a failed transfer, which stops its group for seconds. */
-    public static final long TRANSFER_RETRY = 10 * SECONDS;
+    public static final long TRANSFER_RETRY = TimingProfile.shortened(10 * SECONDS);
 
     /** The first pause after an aborted slot move. */
     public static final long MOVE_RETRY = SECONDS;

@@ -2,6 +2,7 @@ package io.nextval.server.monitoring.page;
 
 import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.config.ServerLimits;
+import io.nextval.server.config.TimingProfile;
 import io.nextval.server.endpoint.http.AuthorizedRequest;
 import io.nextval.server.endpoint.http.HttpPort;
 import io.nextval.server.endpoint.http.HttpReply;
@@ -71,7 +72,7 @@ public final class Page implements AutoCloseable {
                                 request,
                                 actor,
                                 list -> ReportDownload.of(list, request, accounts)));
-        if (!view.config().embedded()) {
+        if (!view.config().embedded() && TimingProfile.WARMS_UP) {
             var unused = thread.schedule(this::warmUp, WARM_UP_SECONDS, TimeUnit.SECONDS);
         }
     }
