@@ -3,7 +3,7 @@ package io.nextval.server.cache;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.nextval.testkit.Clusters;
+import io.nextval.testkit.ClusterPool;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
@@ -30,7 +30,7 @@ class CacheFaultIT {
     private static final int THREADS = 3;
     private static final int SOME = 200;
 
-    @RegisterExtension final Clusters clusters = new Clusters();
+    @RegisterExtension final ClusterPool pool = new ClusterPool();
 
     private static String start(Orders orders) {
         return Long.toString(orders.next() * Drawn.ORDER);
@@ -51,7 +51,7 @@ class CacheFaultIT {
 
     @Test
     void noDriverServesAnOlderBlockOnceAnOrderHasReturned() throws Exception {
-        TestCluster cluster = clusters.start(3, VALIDITY);
+        TestCluster cluster = pool.lease(VALIDITY);
         Orders orders = new Orders(cluster.url());
         orders.give(1, "CREATE SEQUENCE orders MINVALUE 0 START 0 CACHE 50000");
         try (Drivers drivers = drivers(cluster)) {
@@ -85,7 +85,7 @@ class CacheFaultIT {
 
     @Test
     void aDriverThatStoodStillServesNoOlderBlockWhenItGoesOn() throws Exception {
-        TestCluster cluster = clusters.start(3, VALIDITY);
+        TestCluster cluster = pool.lease(VALIDITY);
         Orders orders = new Orders(cluster.url());
         orders.give(1, "CREATE SEQUENCE orders MINVALUE 0 START 0 CACHE 50000");
         try (Drivers drivers = drivers(cluster)) {
@@ -105,7 +105,7 @@ class CacheFaultIT {
 
     @Test
     void ordersHoldThroughTheDeathOfTheLeader() throws Exception {
-        TestCluster cluster = clusters.start(3, VALIDITY);
+        TestCluster cluster = pool.lease(VALIDITY);
         Orders orders = new Orders(cluster.url());
         orders.give(1, "CREATE SEQUENCE orders MINVALUE 0 START 0 CACHE 50000");
         int group = cluster.groupOf("orders");
@@ -125,7 +125,7 @@ class CacheFaultIT {
 
     @Test
     void aSequenceThatTurnsStrictIsOrderedOverAllDriversFromThenOn() throws Exception {
-        TestCluster cluster = clusters.start(3, VALIDITY);
+        TestCluster cluster = pool.lease(VALIDITY);
         Orders orders = new Orders(cluster.url());
         orders.give(1, "CREATE SEQUENCE orders MINVALUE 0 START 0 CACHE 50000");
         try (Drivers drivers = drivers(cluster)) {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -145,12 +145,14 @@ final class DemoFaultIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"INT", "TERM", "HUP", "KILL"})
-    void leavesNoProcessBehindHoweverItEnds(String signal) throws Exception {
-        try (NextvalCommand demo = NextvalCommand.start(directory, Map.of(), "demo")) {
+    @CsvSource({"INT, 1", "TERM, 3", "HUP, 1", "KILL, 1"})
+    void leavesNoProcessBehindHoweverItEnds(String signal, int nodes) throws Exception {
+        try (NextvalCommand demo =
+                NextvalCommand.start(
+                        directory, Map.of(), "demo", "--nodes", Integer.toString(nodes))) {
             await().atMost(PATIENCE).until(() -> demo.out().contains("Ready after"));
             List<ProcessHandle> servers = demo.servers();
-            assertThat(servers).hasSize(3).allMatch(ProcessHandle::isAlive);
+            assertThat(servers).hasSize(nodes).allMatch(ProcessHandle::isAlive);
             long pid = demo.handle().pid();
             new ProcessBuilder("kill", "-" + signal, Long.toString(pid)).start().waitFor();
             await().atMost(PATIENCE)

@@ -12,7 +12,6 @@ import io.nextval.server.consensus.raft.GroupUnavailableException;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.Requests;
-import io.nextval.testkit.Waits;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,7 +26,6 @@ import java.util.function.Supplier;
 /** A member's address and id, and a data directory that is not the member's. */
 @Timeout(240)
 @Tag("thorough")
-@Waits
 class ForeignDirectoryIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.nextval.server.command.BarrierCommand;
 import io.nextval.server.consensus.raft.GroupReplica;
-import io.nextval.testkit.Waits;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,7 +19,6 @@ import java.util.stream.IntStream;
 /** Real replicas report their load to the planner, whose rules the simulation tests. */
 @Timeout(180)
 @Tag("thorough")
-@Waits
 final class LeaderBalancerIT {
 
     private static final List<String> LAYOUT = List.of("n1", "n2", "n3", "n1");

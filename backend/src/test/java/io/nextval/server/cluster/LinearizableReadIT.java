@@ -9,7 +9,6 @@ import io.nextval.server.consensus.raft.GroupUnavailableException;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.view.SchemaInfo;
-import io.nextval.testkit.Waits;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,7 +22,6 @@ import java.util.concurrent.CompletableFuture;
 
 /** Reads of a group's state on three nodes. */
 @Timeout(180)
-@Waits
 @Tag("thorough")
 class LinearizableReadIT {
     private static final int CATALOG = GroupState.CATALOG_GROUP;

@@ -10,7 +10,6 @@ import io.nextval.server.command.ReserveCommand;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.Slots;
-import io.nextval.testkit.Waits;
 import io.nextval.timeouts.Timeouts;
 import io.nextval.wire.SlotRun;
 import io.nextval.wire.Ticket;
@@ -33,7 +32,6 @@ import java.util.concurrent.TimeUnit;
 
 /** Statements that take something from drivers return when no block is good any more. */
 @Timeout(120)
-@Waits
 @Tag("thorough")
 class HeldStatementsIT {
     private static final long VALID_MILLIS = 1_500;

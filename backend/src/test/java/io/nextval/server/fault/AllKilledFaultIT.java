@@ -2,7 +2,7 @@ package io.nextval.server.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.testkit.Clusters;
+import io.nextval.testkit.ClusterPool;
 import io.nextval.testkit.Seed;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
@@ -24,14 +24,14 @@ import java.util.List;
 class AllKilledFaultIT {
     private static final List<String> SEQUENCES = List.of("orders", "bills", "tickets");
 
-    @RegisterExtension final Clusters clusters = new Clusters();
+    @RegisterExtension final ClusterPool pool = new ClusterPool();
 
     @Test
     void nothingIssuedBeforeIsIssuedAgainWhenAllNodesAreKilledAtOnce() throws SQLException {
         long seed = Seed.next("all killed");
         HistoryRecorder recorder =
                 new HistoryRecorder(seed, SEQUENCES.stream().map(SequenceRule::ascending).toList());
-        TestCluster cluster = clusters.start(3);
+        TestCluster cluster = pool.lease();
         for (String sequence : SEQUENCES) {
             Sql.execute(cluster.url(), "CREATE SEQUENCE " + sequence);
         }

@@ -14,12 +14,14 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Servers that must refuse to start: the exit code, and a message that says what to change. */
+/**
+ * Servers that must refuse to start: the exit code, and a message that says what to change. One
+ * refusal of each kind is that of a process, and the others happen in this JVM.
+ */
 @Timeout(120)
 @Tag("thorough")
 class BadStartFaultIT {
@@ -31,7 +33,9 @@ class BadStartFaultIT {
     @Test
     void refusesAClientPortInUse() throws IOException {
         NodeAddress node = newNode("n1");
-        assertRefusedPort(node, node.clientPort());
+        try (ServerSocket taken = take(node.clientPort())) {
+            assertExits(node, node.arguments(), CAN_NOT_BIND, "127.0.0.1:" + taken.getLocalPort());
+        }
     }
 
     @Test
@@ -49,41 +53,41 @@ class BadStartFaultIT {
     @Test
     void refusesAnUnknownOption() {
         NodeAddress node = newNode("n1");
-        assertRefused(node, with(node, "--quorum", "7"), BAD_USAGE, "--quorum");
+        assertExits(node, with(node, "--quorum", "7"), BAD_USAGE, "--quorum");
     }
 
     @Test
     void refusesAnAddressThatIsNone() {
         NodeAddress node = newNode("n1");
-        assertRefused(node, with(node, "--listen", "127.0.0.1:70000"), BAD_USAGE, "70000");
+        assertExits(node, with(node, "--listen", "127.0.0.1:70000"), BAD_USAGE, "70000");
     }
 
     @Test
     void refusesPeersWithoutItself() {
         NodeAddress node = newNode("n1");
         List<NodeAddress> others = List.of(newNode("n2"), newNode("n3"), newNode("n4"));
-        assertRefused(node, node.arguments(others), BAD_USAGE, "n1");
+        assertRefused(node.arguments(others), BAD_USAGE, "n1");
     }
 
     @Test
     void refusesPeersThatGiveItAnotherRaftAddress() {
         NodeAddress node = newNode("n1");
         String peers = "n1=127.0.0.1:" + FreePorts.next() + ",n2=127.0.0.1:" + FreePorts.next();
-        assertRefused(node, with(node, "--peers", peers), BAD_USAGE, node.raft());
+        assertRefused(with(node, "--peers", peers), BAD_USAGE, node.raft());
     }
 
     @Test
     void refusesAPeerThatIsListedTwice() {
         NodeAddress node = newNode("n1");
         String peers = "n1=" + node.raft() + ",n1=" + node.raft();
-        assertRefused(node, with(node, "--peers", peers), BAD_USAGE, "n1");
+        assertRefused(with(node, "--peers", peers), BAD_USAGE, "n1");
     }
 
     @Test
     void refusesToServeOthersWithoutALogin() {
         NodeAddress node = newNode("n1");
         List<String> open = with(node, "--listen", "0.0.0.0:" + node.clientPort());
-        assertRefused(node, open, BAD_USAGE, "--insecure true if this is intended");
+        assertRefused(open, BAD_USAGE, "--insecure true if this is intended");
     }
 
     @Test
@@ -91,7 +95,7 @@ class BadStartFaultIT {
         NodeAddress node = newNode("n1");
         List<String> open = with(node, "--raft", "0.0.0.0:" + node.raftPort());
         open.addAll(List.of("--peers", "n1=0.0.0.0:" + node.raftPort() + ",n2=192.0.2.1:7651"));
-        assertRefused(node, open, BAD_USAGE, "--tls_ca");
+        assertRefused(open, BAD_USAGE, "--tls_ca");
     }
 
     @Test
@@ -99,7 +103,7 @@ class BadStartFaultIT {
         NodeAddress node = newNode("n1");
         List<String> open = with(node, "--raft", "0.0.0.0:" + node.raftPort());
         open.addAll(List.of("--auth", "scram"));
-        assertRefused(node, open, BAD_USAGE, "--raft 127.0.0.1:" + node.raftPort());
+        assertRefused(open, BAD_USAGE, "--raft 127.0.0.1:" + node.raftPort());
     }
 
     @Test
@@ -107,7 +111,7 @@ class BadStartFaultIT {
         NodeAddress node = newNode("n1");
         List<String> arguments = with(node, "--tls_cert", "absent.pem");
         arguments.addAll(List.of("--tls_key", "absent.key"));
-        assertRefused(node, arguments, BAD_USAGE, "absent.pem");
+        assertRefused(arguments, BAD_USAGE, "absent.pem");
     }
 
     @Test
@@ -115,18 +119,26 @@ class BadStartFaultIT {
         NodeAddress node = newNode("n1");
         List<String> arguments = with(node, "--auth", "scram");
         arguments.addAll(List.of("--superuser_password_file", "absent.txt"));
-        assertRefused(node, arguments, BAD_USAGE, "absent.txt");
+        assertRefused(arguments, BAD_USAGE, "absent.txt");
     }
 
-    private void assertRefusedPort(NodeAddress node, int port) throws IOException {
-        try (ServerSocket taken = new ServerSocket()) {
-            taken.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-            assertRefused(node, node.arguments(), CAN_NOT_BIND, "127.0.0.1:" + port);
+    private static void assertRefusedPort(NodeAddress node, int port) throws IOException {
+        try (ServerSocket taken = take(port)) {
+            assertRefused(node.arguments(), CAN_NOT_BIND, "127.0.0.1:" + taken.getLocalPort());
         }
     }
 
-    private void assertRefused(
-            NodeAddress node, List<String> arguments, int exitCode, String named) {
+    private static ServerSocket take(int port) throws IOException {
+        return new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
+    }
+
+    private static void assertRefused(List<String> arguments, int exitCode, String named) {
+        Refusal refusal = StartInJvm.refusal(arguments);
+        assertThat(refusal.exitCode()).as(refusal.errors()).isEqualTo(exitCode);
+        assertThat(refusal.errors()).contains(named);
+    }
+
+    private void assertExits(NodeAddress node, List<String> arguments, int exitCode, String named) {
         Refusal refusal = clusters.launchInVain(node, arguments);
         assertThat(refusal.exitCode()).as(refusal.errors()).isEqualTo(exitCode);
         assertThat(refusal.errors()).contains(named).doesNotContain("\tat ");

@@ -128,7 +128,9 @@ class CiSkipsTest {
         assertThat(run("maven", "quick", "FailsIT", "PassesIT").code()).isEqualTo(1);
         assertThat(Files.readAllLines(project.resolve("results")))
                 .containsExactly(
-                        "ran 4", "failed sample.FailsIT#asserts", "failed sample.FailsIT#crashes");
+                        "ran 4",
+                        "failed sample.FailsIT#asserts: expected 1",
+                        "failed sample.FailsIT#crashes: closed");
     }
 
     @Test

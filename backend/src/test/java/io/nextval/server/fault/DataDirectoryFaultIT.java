@@ -24,12 +24,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.SQLException;
@@ -63,6 +65,8 @@ class DataDirectoryFaultIT {
             PosixFilePermissions.fromString("rwx------");
     private static final Pattern UUID_NAME = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-.{12}");
 
+    @TempDir static Path shared;
+
     @RegisterExtension final Clusters clusters = new Clusters();
 
     @Test
@@ -72,7 +76,7 @@ class DataDirectoryFaultIT {
         Path data = cluster.nodes().get(0).address().data();
         NodeAddress second = NodeAddress.create("n1", clusters.newDirectory()).withData(data);
 
-        assertRefused(second, second.arguments(), data.toString());
+        assertExits(second, second.arguments(), data.toString());
         assertThat(Sql.next(cluster.url(), "orders")).isEqualTo(1);
     }
 
@@ -81,7 +85,7 @@ class DataDirectoryFaultIT {
         Path file = Files.writeString(clusters.newDirectory().resolve("data"), "no directory");
         NodeAddress node = NodeAddress.create("n1", clusters.newDirectory()).withData(file);
 
-        assertRefused(node, node.arguments(), file.toString());
+        assertRefused(node.arguments(), file.toString());
     }
 
     @Test
@@ -90,7 +94,7 @@ class DataDirectoryFaultIT {
         NodeAddress node =
                 NodeAddress.create("n1", clusters.newDirectory()).withData(file.resolve("data"));
 
-        assertRefused(node, node.arguments(), file.toString());
+        assertRefused(node.arguments(), file.toString());
     }
 
     /** The directory itself, and one that would have to be made in it. */
@@ -113,7 +117,7 @@ class DataDirectoryFaultIT {
         NodeAddress used = usedDirectory();
         NodeAddress other = NodeAddress.create("n9", clusters.newDirectory()).withData(used.data());
 
-        assertRefused(other, other.arguments(), "n9");
+        assertRefused(other.arguments(), "n9");
     }
 
     @Test
@@ -125,7 +129,7 @@ class DataDirectoryFaultIT {
                         NodeAddress.create("n2", clusters.newDirectory()),
                         NodeAddress.create("n3", clusters.newDirectory()));
 
-        assertRefused(used, used.arguments(others), "cluster");
+        assertRefused(used.arguments(others), "cluster");
     }
 
     @Test
@@ -133,7 +137,7 @@ class DataDirectoryFaultIT {
         NodeAddress used = usedDirectory();
         delete(groupDirectories(used.data()).get(0));
 
-        assertRefused(used, used.arguments(), "group");
+        assertRefused(used.arguments(), "group");
     }
 
     @Test
@@ -143,7 +147,7 @@ class DataDirectoryFaultIT {
             delete(group);
         }
 
-        assertRefused(used, used.arguments(), "group");
+        assertRefused(used.arguments(), "group");
     }
 
     /** Ratis would take the group for a new one. */
@@ -152,7 +156,7 @@ class DataDirectoryFaultIT {
         NodeAddress used = usedDirectory();
         delete(groupDirectories(used.data()).get(0).resolve("current"));
 
-        assertRefused(used, used.arguments(), "has lost the log of group");
+        assertRefused(used.arguments(), "has lost the log of group");
     }
 
     /** Ratis would begin with an empty state, to which the rest of the log does not apply. */
@@ -180,7 +184,7 @@ class DataDirectoryFaultIT {
             delete(group.resolve("sm"));
         }
 
-        assertRefused(node.address(), node.address().arguments(), "has lost the log of group");
+        assertRefused(node.address().arguments(), "has lost the log of group");
     }
 
     @Test
@@ -188,7 +192,7 @@ class DataDirectoryFaultIT {
         NodeAddress used = usedDirectory();
         Files.delete(used.data().resolve("node.properties"));
 
-        Refusal refusal = clusters.launchInVain(used, used.arguments());
+        Refusal refusal = StartInJvm.refusal(used.arguments());
 
         assertThat(refusal.exitCode()).as(refusal.errors()).isEqualTo(BAD_DATA);
         assertThat(refusal.errors())
@@ -235,7 +239,7 @@ class DataDirectoryFaultIT {
             Files.writeString(identity, "id=\\u00zz\n");
         }
 
-        assertRefused(used, used.arguments(), "node.properties");
+        assertRefused(used.arguments(), "node.properties");
     }
 
     @Test
@@ -260,7 +264,7 @@ class DataDirectoryFaultIT {
             flip(log, 40);
         }
 
-        assertRefused(used, used.arguments(), used.data().toString());
+        assertExits(used, used.arguments(), used.data().toString());
     }
 
     /** The disk had got to the first sector of the last entry, and nobody had been answered. */
@@ -332,19 +336,38 @@ class DataDirectoryFaultIT {
         Verdicts.assertHeld(recorder);
     }
 
-    /** A directory in which a single node has served and was killed. */
-    private NodeAddress usedDirectory() throws SQLException {
-        TestCluster cluster = clusters.start(1);
-        for (int i = 1; i <= 9; i++) {
-            Sql.execute(cluster.url(), "CREATE SEQUENCE s" + i);
-            assertThat(Sql.next(cluster.url(), "s" + i)).isEqualTo(1);
+    /** A copy of a directory in which a single node has served and was killed. */
+    private NodeAddress usedDirectory() throws IOException, SQLException {
+        Path original = shared.resolve("n1");
+        if (Files.notExists(original)) {
+            TestCluster cluster = clusters.start(1);
+            for (int i = 1; i <= 9; i++) {
+                Sql.execute(cluster.url(), "CREATE SEQUENCE s" + i);
+                assertThat(Sql.next(cluster.url(), "s" + i)).isEqualTo(1);
+            }
+            NodeProcess node = cluster.nodes().get(0);
+            assertThat(node.kill()).isEqualTo(137);
+            Files.move(node.address().data(), original);
         }
-        NodeProcess node = cluster.nodes().get(0);
-        assertThat(node.kill()).isEqualTo(137);
-        return node.address();
+        NodeAddress copy = NodeAddress.create("n1", clusters.newDirectory());
+        try (Stream<Path> files = Files.walk(original)) {
+            for (Path file : files.toList()) {
+                Files.copy(
+                        file,
+                        copy.data().resolve(original.relativize(file)),
+                        StandardCopyOption.COPY_ATTRIBUTES);
+            }
+        }
+        return copy;
     }
 
-    private void assertRefused(NodeAddress node, List<String> arguments, String named) {
+    private static void assertRefused(List<String> arguments, String named) {
+        Refusal refusal = StartInJvm.refusal(arguments);
+        assertThat(refusal.exitCode()).as(refusal.errors()).isEqualTo(BAD_DATA);
+        assertThat(refusal.errors()).contains(named);
+    }
+
+    private void assertExits(NodeAddress node, List<String> arguments, String named) {
         Refusal refusal = clusters.launchInVain(node, arguments);
         assertThat(refusal.exitCode()).as(refusal.errors()).isEqualTo(BAD_DATA);
         assertThat(refusal.errors()).contains(named);

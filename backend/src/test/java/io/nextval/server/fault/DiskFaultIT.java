@@ -44,7 +44,6 @@ import java.util.stream.Stream;
 /** Disks that hang, are slow, fail or fill up under running nodes. */
 @Timeout(240)
 @Tag("thorough")
-@Alone
 class DiskFaultIT {
     private static final Duration WAIT_MAX = Duration.ofSeconds(5);
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -56,6 +55,7 @@ class DiskFaultIT {
     private final Map<NodeProcess, FaultyMachine> machines = new HashMap<>();
 
     @Test
+    @Alone
     void aLeaderWithAHungDiskGivesUpItsGroupsUntilTheDiskAnswers() throws Exception {
         TestCluster cluster = start(3);
         cluster.awaitLeadersWhereTheyBelong();
@@ -107,6 +107,7 @@ class DiskFaultIT {
 
     /** The clients are idle during the election, so they still take that node for the leader. */
     @Test
+    @Alone
     void aFormerLeaderWhoseDiskHangsDuringItsRestartHoldsUpNoClient() throws Exception {
         TestCluster cluster = start(3);
         NodeProcess sick = cluster.nodes().get(0);
@@ -144,11 +145,13 @@ class DiskFaultIT {
 
     /** The log is on disk by then, and a leader that is not ready accepts no further entry. */
     @Test
+    @Alone
     void aNewLeaderWhoseDiskHangsWhileItAppliesItsFirstEntryStepsDown() throws Exception {
         hangDuringTakeover("*/raft-meta.conf*");
     }
 
     @Test
+    @Alone
     void aCandidateWhoseDiskHangsWhileItStoresItsTermOrVoteStallsNoGroup() throws Exception {
         hangDuringTakeover("*/raft-meta.tmp", "*/current");
     }
@@ -194,6 +197,7 @@ class DiskFaultIT {
 
     /** A leader accepts no writes during a transfer, which only its timeout ends here. */
     @Test
+    @Alone
     void aTransferTimesOutAlthoughTheClockOfTheLeaderGoesBack() throws Exception {
         TestCluster cluster = start(3);
         NodeProcess leader = cluster.nodes().get(0);
@@ -229,6 +233,7 @@ class DiskFaultIT {
     }
 
     @Test
+    @Alone
     void aLeaderWithASlowDiskHandsItsGroupsToFasterNodes() throws Exception {
         TestCluster cluster = start(3);
         cluster.awaitLeadersWhereTheyBelong();
@@ -254,6 +259,7 @@ class DiskFaultIT {
     }
 
     @Test
+    @Alone
     void slowDisksKeepServingAndSoDoDisksThatAllHangAndRecover() throws Exception {
         TestCluster cluster = start(3);
         cluster.awaitLeadersWhereTheyBelong();
@@ -310,6 +316,7 @@ class DiskFaultIT {
     }
 
     @Test
+    @Alone
     void aLeaderWhoseDiskFailsOrIsFullStopsAndStartsAgainAfterTheRepair() throws Exception {
         TestCluster cluster = start(3);
         int group = cluster.groupOf("orders");

@@ -25,7 +25,12 @@ class DocumentedTestsTest {
             Pattern.compile("\\b([A-Z]\\w+(?:Test|IT|Soak|Bench))#(\\w+)");
 
     @ParameterizedTest
-    @ValueSource(strings = {"docs/guarantees.md", "docs/decisions/raft.md", "backend/src/test/planted-bugs"})
+    @ValueSource(
+            strings = {
+                "docs/guarantees.md",
+                "docs/decisions/raft.md",
+                "backend/src/test/planted-bugs"
+            })
     void ciRunsEveryCitedTest(String documents) throws IOException {
         StringBuilder text = new StringBuilder();
         try (Stream<Path> files = Files.walk(ROOT.resolve(documents))) {
@@ -42,6 +47,7 @@ class DocumentedTestsTest {
         String text =
                 """
                 KubernetesFaultIT#eachCommandDoesWhatThePageSays
+                UpgradeFaultIT#theSameHoldsForOlderReleases
                 DocumentedTestsTest#ciRunsEveryCitedTest
                 DocumentedTestsTest#renamed
                 DocumentedTestsTest#write
@@ -50,6 +56,7 @@ class DocumentedTestsTest {
         assertThat(notRun(ROOT, text))
                 .containsExactly(
                         "eachCommandDoesWhatThePageSays: CI excludes its tag",
+                        "theSameHoldsForOlderReleases: CI excludes its tag",
                         "renamed: no module that CI builds has it",
                         "write: it is not a test",
                         "measures: CI runs no class of this kind");

@@ -2,7 +2,7 @@ package io.nextval.server.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.testkit.Clusters;
+import io.nextval.testkit.ClusterPool;
 import io.nextval.testkit.Seed;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
@@ -34,19 +34,19 @@ class ExhaustionFaultIT {
     private static final int MAX = 300;
     private static final int CALLS_EACH = 10;
 
-    @RegisterExtension final Clusters clusters = new Clusters();
+    @RegisterExtension final ClusterPool pool = new ClusterPool();
 
     @Test
     void exactlyTheValuesUpToTheMaximumAreHandedOutInAStampede() throws Exception {
         Seed.next("exhaustion");
-        TestCluster cluster = clusters.start(3);
+        TestCluster cluster = pool.lease();
         Sql.execute(cluster.url(), "CREATE SEQUENCE few MAXVALUE " + MAX);
         Sql.execute(cluster.url(), "CREATE SEQUENCE bystander");
 
         List<Long> values = new ArrayList<>();
         List<String> refusals = new ArrayList<>();
         CyclicBarrier together = new CyclicBarrier(THREADS);
-        ExecutorService pool = Executors.newFixedThreadPool(THREADS);
+        ExecutorService threads = Executors.newFixedThreadPool(THREADS);
         try {
             Callable<Void> caller =
                     () -> {
@@ -55,13 +55,13 @@ class ExhaustionFaultIT {
                     };
             List<Future<Void>> callers = new ArrayList<>();
             for (int i = 0; i < THREADS; i++) {
-                callers.add(pool.submit(caller));
+                callers.add(threads.submit(caller));
             }
             for (Future<Void> each : callers) {
                 each.get();
             }
         } finally {
-            pool.shutdownNow();
+            threads.shutdownNow();
         }
 
         assertThat(values)
@@ -73,7 +73,7 @@ class ExhaustionFaultIT {
 
     @Test
     void severalRowsAreAllOrNothingAtTheMaximum() throws Exception {
-        TestCluster cluster = clusters.start(1);
+        TestCluster cluster = pool.lease();
         Sql.execute(cluster.url(), "CREATE SEQUENCE few MAXVALUE 5");
         String fourRows = "SELECT NEXTVAL('few') FROM generate_series(1, 4)";
         Sql.execute(cluster.url(), fourRows);

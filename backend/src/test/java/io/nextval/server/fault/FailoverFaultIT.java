@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.testkit.Alone;
-import io.nextval.testkit.Clusters;
+import io.nextval.testkit.ClusterPool;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.SteadyCaller;
@@ -26,19 +26,18 @@ import java.util.List;
 /** When the lead passes to another node, and when it must not. */
 @Timeout(180)
 @Tag("thorough")
-@Alone
 class FailoverFaultIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     /** On a machine that has nothing else to do it is much less. */
     private static final Duration HAND_OVER_MAX = Duration.ofMillis(1_500);
 
-    @RegisterExtension final Clusters clusters = new Clusters();
+    @RegisterExtension final ClusterPool pool = new ClusterPool();
 
     /** Not after the election timeout: the port of a process that has ended refuses connections. */
     @Test
     void theOthersElectAtOnceWhenTheLeadersProcessHasEnded() throws SQLException {
-        TestCluster cluster = clusters.start(3);
+        TestCluster cluster = pool.lease();
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
         assertThat(Sql.next(cluster.url(), "orders")).isEqualTo(1);
         cluster.awaitLeadersWhereTheyBelong();
@@ -57,8 +56,9 @@ class FailoverFaultIT {
 
     /** All nodes in turn, as for an upgrade: each hands its leads over before it closes. */
     @Test
+    @Alone
     void callersWaitOnlyForAMomentWhenNodesAreToldToStop() throws SQLException {
-        TestCluster cluster = clusters.start(3);
+        TestCluster cluster = pool.lease();
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
         cluster.awaitLeadersWhereTheyBelong();
         try (SteadyCaller caller = new SteadyCaller(cluster.url(), "orders")) {
@@ -78,7 +78,7 @@ class FailoverFaultIT {
     /** Its connection from the leader ended too, but the leader lives. */
     @Test
     void aFollowerThatWasPausedAndGivenUpDoesNotDisturbTheLeader() throws SQLException {
-        TestCluster cluster = clusters.start(3);
+        TestCluster cluster = pool.lease();
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
         int group = cluster.groupOf("orders");
         cluster.awaitLeadersWhereTheyBelong();

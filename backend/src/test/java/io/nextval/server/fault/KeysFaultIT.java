@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nextval.testkit.ClusterPool;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Distribution;
 import io.nextval.testkit.NodeProcess;
@@ -43,11 +44,12 @@ class KeysFaultIT {
     private static final int KEYS = 400;
 
     @RegisterExtension final Clusters clusters = new Clusters();
+    @RegisterExtension final ClusterPool pool = new ClusterPool();
 
     /** Each key is asked for by two callers, and by each of them twice. */
     @Test
     void noNumberIsMissingOrDoubleWhenLeadersAreKilledWhileCallersAskAgain() throws Exception {
-        TestCluster cluster = clusters.start(3);
+        TestCluster cluster = pool.lease();
         Sql.execute(cluster.url(), "CREATE SEQUENCE bills");
         try (Connection connection = DriverManager.getConnection(cluster.url())) {
             assertThat(number(connection, "order 0")).isEqualTo(1); // all nodes live and say yes

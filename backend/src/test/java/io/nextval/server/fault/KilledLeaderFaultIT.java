@@ -23,7 +23,6 @@ import java.util.List;
 /** How long a caller waits when its leader is killed. */
 @Timeout(300)
 @Tag("thorough")
-@Alone
 class KilledLeaderFaultIT {
     private static final int KILLS = 6;
 
@@ -40,6 +39,7 @@ class KilledLeaderFaultIT {
      * That is told by who leads next, however busy the machine is.
      */
     @Test
+    @Alone
     void theFollowerThatStandsFirstWinsThoughOneOfThemLacksEntries() throws SQLException {
         TestCluster cluster = clusters.start(3, SPARE);
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");

@@ -47,22 +47,6 @@ class MovedNodesFaultIT {
         assertThat(Sql.next(cluster.url(List.of(moved)), "orders")).isEqualTo(3);
     }
 
-    @Test
-    void allNodesFindEachOtherWhereTheirPeersSay() throws SQLException {
-        TestCluster cluster = clusters.start(3);
-        Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
-        assertThat(Sql.next(cluster.url(), "orders")).isEqualTo(1);
-        assertThat(cluster.killAll()).containsOnly(KILL_NINE);
-        List<NodeAddress> places = addresses(cluster);
-        places.replaceAll(place -> place.withRaftPort(FreePorts.next()));
-
-        List<NodeProcess> moved =
-                places.stream().map(p -> clusters.launch(p, p.arguments(places))).toList();
-
-        moved.forEach(cluster::awaitAnswering);
-        assertThat(Sql.next(cluster.url(), "orders")).isEqualTo(2);
-    }
-
     /** The last to come remembers the others where they were; they have met since. */
     @Test
     void whatANodeRemembersOfOthersDoesNotPartThem() throws SQLException {
@@ -91,6 +75,7 @@ class MovedNodesFaultIT {
     void nodesThatWereKilledRightAfterTheyMovedFindEachOtherAgain() throws SQLException {
         TestCluster cluster = clusters.start(3);
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
+        assertThat(Sql.next(cluster.url(), "orders")).isEqualTo(1);
         cluster.nodes().forEach(MovedNodesFaultIT::awaitSavedCatalog);
         assertThat(cluster.killAll()).containsOnly(KILL_NINE);
         List<NodeAddress> places = addresses(cluster);
@@ -98,7 +83,7 @@ class MovedNodesFaultIT {
         List<NodeProcess> moved =
                 places.stream().map(p -> clusters.launch(p, p.arguments(places))).toList();
         moved.forEach(cluster::awaitAnswering);
-        assertThat(Sql.next(cluster.url(), "orders")).isEqualTo(1);
+        assertThat(Sql.next(cluster.url(), "orders")).isEqualTo(2);
         assertThat(cluster.killTogether(moved)).containsOnly(KILL_NINE);
 
         places.stream()
@@ -106,7 +91,7 @@ class MovedNodesFaultIT {
                 .toList()
                 .forEach(cluster::awaitAnswering);
 
-        assertThat(Sql.next(cluster.url(), "orders")).isEqualTo(2);
+        assertThat(Sql.next(cluster.url(), "orders")).isEqualTo(3);
     }
 
     private static void awaitSavedCatalog(NodeProcess node) {

@@ -63,7 +63,7 @@ final class NameServerFaultIT {
 
     @Test
     void aNodeThatComesBackAtAnotherAddressBehindItsNameIsFoundSoon() throws IOException {
-        NodeProcess third = start().get(2);
+        NodeProcess third = start(Clusters.SHIPPED_TIMING).get(2);
         third.kill();
         point("127.0.0.2");
 

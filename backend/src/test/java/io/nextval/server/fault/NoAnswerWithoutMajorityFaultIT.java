@@ -2,7 +2,7 @@ package io.nextval.server.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.testkit.Clusters;
+import io.nextval.testkit.ClusterPool;
 import io.nextval.testkit.GroupClient;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Sql;
@@ -33,11 +33,11 @@ class NoAnswerWithoutMajorityFaultIT {
     /** Longer than a leader without followers believes that it leads. */
     private static final Duration REPLY_LIMIT = Duration.ofSeconds(5);
 
-    @RegisterExtension final Clusters clusters = new Clusters();
+    @RegisterExtension final ClusterPool pool = new ClusterPool();
 
     @Test
     void theLeaderHandsOutNothingWhenItsFollowersAreDead() throws Exception {
-        TestCluster cluster = clusters.start(3);
+        TestCluster cluster = pool.lease();
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
         GroupClient group = new GroupClient(cluster, cluster.groupOf("orders"));
         long early = group.register();
@@ -94,7 +94,7 @@ class NoAnswerWithoutMajorityFaultIT {
                 }
             }
         } catch (SocketTimeoutException e) {
-            assertThat(e).isNotNull();
+            // No further reply came within the limit.
         }
         assertThat(believed).as("the leader still believed that it leads").isTrue();
         return reply;
@@ -102,7 +102,7 @@ class NoAnswerWithoutMajorityFaultIT {
 
     private static NextByName next(GroupClient group, long registration, int call) {
         Ticket ticket = new Ticket(registration, call, 1);
-        return new NextByName(group.group(), ticket, "public", "orders", 1, false);
+        return new NextByName(group.group(), ticket, group.schema(), "orders", 1, false);
     }
 
     private static long first(Frame frame) {

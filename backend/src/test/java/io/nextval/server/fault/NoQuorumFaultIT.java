@@ -7,6 +7,7 @@ import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.testkit.Alone;
+import io.nextval.testkit.ClusterPool;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Health;
 import io.nextval.testkit.NextvalScript;
@@ -31,7 +32,6 @@ import java.util.concurrent.CompletableFuture;
 /** Two of three nodes are dead: a clear error in time, and everything again when one is back. */
 @Timeout(300)
 @Tag("thorough")
-@Alone
 class NoQuorumFaultIT {
     private static final Duration RETRY = Duration.ofSeconds(4);
 
@@ -45,11 +45,13 @@ class NoQuorumFaultIT {
     private static final String ALTER = "ALTER SEQUENCE orders MAXVALUE 1000";
 
     @RegisterExtension final Clusters clusters = new Clusters();
+    @RegisterExtension final ClusterPool pool = new ClusterPool();
 
     @Test
+    @Alone
     void callersGetNv001WithinTheRetryTimeoutAndNoValueIsHandedOutTwiceAfterwards()
             throws Exception {
-        TestCluster cluster = clusters.start(3);
+        TestCluster cluster = pool.lease();
         String url = cluster.url() + "?retryTimeout=" + RETRY.toMillis();
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
         assertThat(Sql.next(cluster.url(), "orders")).isEqualTo(1);

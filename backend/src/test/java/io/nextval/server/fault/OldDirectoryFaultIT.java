@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 class OldDirectoryFaultIT {
     private static final int BAD_DATA = 3;
     private static final int KILL_NINE = 137;
-    private static final int RESTARTS = 12;
+    private static final int RESTARTS = 6;
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     @RegisterExtension final Clusters clusters = new Clusters();

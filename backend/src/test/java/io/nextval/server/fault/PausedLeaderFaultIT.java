@@ -3,7 +3,7 @@ package io.nextval.server.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.nextval.testkit.Clusters;
+import io.nextval.testkit.ClusterPool;
 import io.nextval.testkit.GroupClient;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Seed;
@@ -35,7 +35,7 @@ class PausedLeaderFaultIT {
     private static final int STRAIGHT_CLIENTS = 4;
     private static final int CALLS_INTO_THE_PAUSE = 20;
 
-    @RegisterExtension final Clusters clusters = new Clusters();
+    @RegisterExtension final ClusterPool pool = new ClusterPool();
 
     @Test
     void thePausedLeaderServesNothingOutOfOrderWhenItGoesOn() throws Exception {
@@ -45,7 +45,7 @@ class PausedLeaderFaultIT {
         recorder.plan("leader paused");
         recorder.plan("leader changed during the pause");
         recorder.plan("requests waited in the paused leader's sockets");
-        TestCluster cluster = clusters.start(3);
+        TestCluster cluster = pool.lease();
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
         int group = cluster.groupOf("orders");
 

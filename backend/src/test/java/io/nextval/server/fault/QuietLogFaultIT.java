@@ -3,7 +3,6 @@ package io.nextval.server.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.nextval.testkit.Alone;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Sql;
@@ -25,7 +24,6 @@ import java.util.concurrent.CompletableFuture;
 /** What an operator reads while nothing is wrong. */
 @Timeout(480)
 @Tag("thorough")
-@Alone
 class QuietLogFaultIT {
     @RegisterExtension final Clusters clusters = new Clusters();
 

@@ -48,7 +48,6 @@ import java.util.stream.Stream;
  */
 @Timeout(400)
 @Tag("thorough")
-@Alone
 class RegroupingFaultIT {
     private static final List<String> SEQUENCES =
             IntStream.range(0, 60).mapToObj(i -> "s" + i).toList();
@@ -223,6 +222,7 @@ class RegroupingFaultIT {
     }
 
     @Test
+    @Alone
     void aCallerPausesBrieflyWhileItsSlotMoves() throws SQLException {
         TestCluster cluster = clusters.start(3);
         // The first is in group 3, and moves with each statement. The second stays in group 1.

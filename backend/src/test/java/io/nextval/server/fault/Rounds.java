@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.TestCluster;
-import io.nextval.testkit.Workload;
 
 import java.sql.SQLException;
 import java.time.Duration;
@@ -14,6 +13,8 @@ import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 
 /**
  * Callers that repeat a round of statements while a test kills the nodes that lead the groups they
@@ -30,6 +31,10 @@ final class Rounds {
     private final TestCluster cluster;
     private final AtomicBoolean stop = new AtomicBoolean();
     private final AtomicInteger done = new AtomicInteger();
+
+    /** A caller holds the read lock during each round. */
+    private final ReadWriteLock turns = new ReentrantReadWriteLock(true);
+
     private final ConcurrentLinkedQueue<Throwable> failures = new ConcurrentLinkedQueue<>();
     private final List<Thread> callers = new ArrayList<>();
 
@@ -43,9 +48,7 @@ final class Rounds {
                         () -> {
                             try {
                                 for (int i = 0; !stop.get(); i++) {
-                                    round.run(i);
-                                    done.incrementAndGet();
-                                    Workload.yieldToStartingNode();
+                                    run(round, i);
                                 }
                             } catch (SQLException | RuntimeException | AssertionError e) {
                                 failures.add(e);
@@ -57,26 +60,44 @@ final class Rounds {
         caller.start();
     }
 
-    /** Lets some rounds pass, kills the group's leader, and starts it again once another leads. */
-    void killLeaderAfter(int rounds, int group) throws Exception {
+    private void run(Round round, int number) throws SQLException {
+        turns.readLock().lock();
+        try {
+            round.run(number);
+            done.incrementAndGet();
+        } finally {
+            turns.readLock().unlock();
+        }
+    }
+
+    /**
+     * Lets some rounds pass, and kills the group's leader while every caller is in a round. Each
+     * must complete that round without the node, and then rests while the node starts again.
+     */
+    void killLeaderAfter(int rounds, int group) throws InterruptedException {
         int before = done.get();
         await("rounds before the kill of group " + group + "'s leader")
                 .atMost(Duration.ofSeconds(60))
-                .until(() -> done.get() >= before + rounds || !failures.isEmpty());
+                .failFast(() -> assertThat(failures).isEmpty())
+                .until(() -> done.get() >= before + rounds);
         NodeProcess leader = cluster.leaderOf(group);
         assertThat(leader.kill()).isEqualTo(KILL_NINE);
-        assertThat(cluster.awaitOtherLeader(group, leader)).isNotEqualTo(leader);
-        cluster.restart(leader);
+        turns.writeLock().lockInterruptibly();
+        try {
+            assertThat(cluster.awaitOtherLeader(group, leader)).isNotEqualTo(leader);
+            cluster.restart(leader);
+        } finally {
+            turns.writeLock().unlock();
+        }
     }
 
-    /** Ends the callers, whose rounds must all have been right; how many they were. */
-    int end() throws InterruptedException {
+    /** Ends the callers, whose rounds must all have been right. */
+    void end() throws InterruptedException {
         stop.set(true);
         for (Thread caller : callers) {
             caller.join(Duration.ofSeconds(90).toMillis());
             assertThat(caller.isAlive()).as("%s has ended", caller.getName()).isFalse();
         }
         assertThat(failures).isEmpty();
-        return done.get();
     }
 }

@@ -3,6 +3,7 @@ package io.nextval.server.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.nextval.testkit.ClusterPool;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.NextvalScript;
 import io.nextval.testkit.NodeProcess;
@@ -31,10 +32,11 @@ class StatusFaultIT {
     private static final List<String> ORDERS = List.of("orders");
 
     @RegisterExtension final Clusters clusters = new Clusters();
+    @RegisterExtension final ClusterPool pool = new ClusterPool();
 
     @Test
     void allIsWellUnderLoadAndIsNotWhenANodeIsKilled() throws Exception {
-        TestCluster cluster = clusters.start(3);
+        TestCluster cluster = pool.lease();
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
         cluster.awaitLeadersWhereTheyBelong();
         Path directory = clusters.newDirectory();

@@ -50,7 +50,7 @@ final class StraightClient implements AutoCloseable {
         for (int i = 0; i < requests; i++) {
             Ticket ticket = new Ticket(registration, ++lastCall, 1);
             NextByName request =
-                    new NextByName(group.group(), ticket, "public", sequence, 1, false);
+                    new NextByName(group.group(), ticket, group.schema(), sequence, 1, false);
             HistoryRecorder.Call call = recorder.invoke(sequence, 1, name(ticket));
             pending.put(wire.send(request), new Pending(request, call));
         }

@@ -18,7 +18,8 @@ final class TestsOfCi {
     private static final Pattern OTHER_PROFILE =
             Pattern.compile("(?s)<profile>(?:(?!</profile>|<id>(?:all|thorough)<).)*+</profile>");
     private static final Pattern MODULE = Pattern.compile("<module>(.*)</module>");
-    private static final Pattern EXCLUDED_TAGS = Pattern.compile("-DexcludedGroups=([\\w,-]+)");
+    private static final Pattern EXCLUDED_TAGS =
+            Pattern.compile("<(?:thorough|ordinary)\\.tags>[^<]*!([\\w-]+)<");
     private static final Pattern ALLOWED_SKIP =
             Pattern.compile("(?m)^(?:quick|thorough)\\s+(\\S+)");
     private static final Pattern CLASS = Pattern.compile("(?m)^(?:public |final )*class ");
@@ -42,11 +43,8 @@ final class TestsOfCi {
             }
         }
         String run = Files.readString(root.resolve(".ci/run"));
-        classNames = run.contains(" -Pfaults ") ? ".*(Test|IT|Soak)" : ".*(Test|IT)";
-        excludedTags =
-                matches(EXCLUDED_TAGS, run).stream()
-                        .flatMap(tags -> Stream.of(tags.split(",", -1)))
-                        .toList();
+        classNames = run.contains("Soak") ? ".*(Test|IT|Soak)" : ".*(Test|IT)";
+        excludedTags = matches(EXCLUDED_TAGS, pom);
         allowedSkips = matches(ALLOWED_SKIP, Files.readString(root.resolve(".ci/allowed-skips")));
     }
 

@@ -3,6 +3,7 @@ package io.nextval.server.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.nextval.testkit.ClusterPool;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.GroupClient;
 import io.nextval.testkit.NodeProcess;
@@ -38,11 +39,12 @@ class TicketFaultIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     @RegisterExtension final Clusters clusters = new Clusters();
+    @RegisterExtension final ClusterPool pool = new ClusterPool();
 
     @Test
     void givesEachOfManyRequestsUnderWayItsOwnValueAndTheSameAgain() throws Exception {
         Seed.next("tickets under way");
-        TestCluster cluster = clusters.start(1);
+        TestCluster cluster = pool.lease();
         GroupClient group = createOrders(cluster);
         long registration = group.register();
         List<Frame> answers = new ArrayList<>();
@@ -67,7 +69,7 @@ class TicketFaultIT {
     @Test
     void returnsTheSameValueWhenTheLeaderIsKilledBetweenTheTries() throws Exception {
         Seed.next("ticket after failover");
-        TestCluster cluster = clusters.start(3);
+        TestCluster cluster = pool.lease();
         GroupClient group = createOrders(cluster);
         long registration = group.register();
         NextByName answered = next(group, registration, 1);
@@ -92,12 +94,13 @@ class TicketFaultIT {
     @Test
     void returnsTheSameValueWhenAllNodesAreKilledAndRestartedBetweenTheTries() throws Exception {
         Seed.next("ticket after restart");
-        TestCluster cluster = clusters.start(3);
+        TestCluster cluster = pool.lease();
         GroupClient group = createOrders(cluster);
         long registration = group.register();
         NextByName one = next(group, registration, 1);
         NextByName five =
-                new NextByName(group.group(), ticket(registration, 2), "public", "orders", 5, true);
+                new NextByName(
+                        group.group(), ticket(registration, 2), group.schema(), "orders", 5, true);
         Granted first = granted(group.ask(one));
         Granted second = granted(group.ask(five));
 
@@ -205,13 +208,13 @@ class TicketFaultIT {
     /** All answers are kept: no call is ever said to be settled. */
     private static NextByName next(GroupClient group, long registration, int call) {
         return new NextByName(
-                group.group(), ticket(registration, call), "public", "orders", 1, false);
+                group.group(), ticket(registration, call), group.schema(), "orders", 1, false);
     }
 
     /** As {@link #next}, with all earlier calls settled. */
     private static NextByName settled(GroupClient group, long registration, int call) {
         Ticket ticket = new Ticket(registration, call, call);
-        return new NextByName(group.group(), ticket, "public", "orders", 1, false);
+        return new NextByName(group.group(), ticket, group.schema(), "orders", 1, false);
     }
 
     private static Ticket ticket(long registration, int call) {

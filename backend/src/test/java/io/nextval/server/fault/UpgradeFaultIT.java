@@ -19,6 +19,7 @@ import io.nextval.testkit.history.Report;
 import io.nextval.testkit.history.SequenceRule;
 
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,17 +55,26 @@ class UpgradeFaultIT {
     private final HistoryRecorder recorder =
             new HistoryRecorder(seed, SEQUENCES.stream().map(SequenceRule::ascending).toList());
 
-    /** One empty value if there is no release, so that the report shows a skipped test. */
-    static List<Optional<Distribution>> releases() {
-        List<Optional<Distribution>> releases =
+    @Test
+    void everyNodeGetsThisVersionAndThenAnotherDisk() throws SQLException {
+        upgrade(Distribution.released());
+    }
+
+    /** One empty value if there is no such release, so that the report shows a skipped test. */
+    static List<Optional<Distribution>> olderReleases() {
+        List<Optional<Distribution>> all =
                 Distribution.releases().stream().map(Optional::of).toList();
-        return releases.isEmpty() ? List.of(Optional.empty()) : releases;
+        return all.size() < 2 ? List.of(Optional.empty()) : all.subList(0, all.size() - 1);
     }
 
     @ParameterizedTest
-    @MethodSource("releases")
-    void everyNodeGetsThisVersionAndThenAnotherDisk(Optional<Distribution> given)
-            throws SQLException {
+    @MethodSource("olderReleases")
+    @Tag("matrix")
+    void theSameHoldsForOlderReleases(Optional<Distribution> given) throws SQLException {
+        upgrade(given);
+    }
+
+    private void upgrade(Optional<Distribution> given) throws SQLException {
         assumeTrue(given.isPresent(), "no released version in -Dnextval.released");
         Distribution released = given.get();
         Distribution latest = Distribution.find();

@@ -3,7 +3,7 @@ package io.nextval.server.golden;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.nextval.testkit.Clusters;
+import io.nextval.testkit.ClusterPool;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.TestCluster;
 
@@ -27,11 +27,11 @@ import java.util.Properties;
 class RevokeFaultIT {
     private static final int ROUNDS = 15;
 
-    @RegisterExtension final Clusters clusters = new Clusters();
+    @RegisterExtension final ClusterPool pool = new ClusterPool();
 
     @Test
     void grantAndRevokeHoldOnEveryNodeWhenTheyReturnAndAfterAKill() throws SQLException {
-        TestCluster cluster = clusters.start(3);
+        TestCluster cluster = pool.lease();
         List<Connection> sessions = new ArrayList<>();
         try (Connection main = connect(cluster.url(), "")) {
             run(main, "CREATE USER ann");

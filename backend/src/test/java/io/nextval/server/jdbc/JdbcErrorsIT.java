@@ -8,7 +8,6 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 
 import io.nextval.testkit.ClientRelay;
-import io.nextval.testkit.Waits;
 
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -42,7 +41,6 @@ import java.sql.Statement;
  */
 @Timeout(120)
 @Tag("thorough")
-@Waits
 class JdbcErrorsIT {
     private static final String NODE = "jdbc:nextval:mem:jdbc-errors";
     private static final String KEPT = "keeps";

@@ -13,7 +13,6 @@ import io.nextval.server.config.NodeConfig;
 import io.nextval.server.config.SecurityConfig;
 import io.nextval.server.config.TlsConfig;
 import io.nextval.server.node.Node;
-import io.nextval.testkit.Waits;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -36,7 +35,6 @@ import java.util.Map;
 
 /** The rows of the table of errors about logins and privileges, at a node that asks for both. */
 @Timeout(120)
-@Waits
 @Tag("thorough")
 class JdbcLoginErrorsIT {
     private static final Class<? extends SQLException> REFUSED =

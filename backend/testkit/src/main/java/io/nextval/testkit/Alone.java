@@ -8,10 +8,13 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * A test that checks a time bound of a few seconds. The module {@code backend} runs no other test
- * beside it, because a second cluster on two cores more than doubles the measured times.
+ * A test method that asserts a time bound of a few seconds. CI runs no other test beside it,
+ * because a second cluster on two cores more than doubles the measured times. Its nodes keep the
+ * shipped timing.
  */
-@Tag("alone")
-@Target(ElementType.TYPE)
+@Tag(Alone.TAG)
+@Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
-public @interface Alone {}
+public @interface Alone {
+    String TAG = "alone";
+}

@@ -1,6 +1,8 @@
 package io.nextval.testkit;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 import java.io.IOException;
@@ -18,7 +20,7 @@ import java.util.stream.Stream;
  * JUnit extension that starts clusters and single servers for one test. After the test it kills
  * what still runs, prints the end of each node's log if the test failed, and else deletes the data.
  */
-public final class Clusters implements AfterEachCallback {
+public final class Clusters implements BeforeEachCallback, AfterEachCallback {
     /**
      * A setting for a cluster that starts with one sequencer group and splits by itself, as a
      * user's does. Other clusters of several nodes have one group per node, and at least three,
@@ -26,12 +28,20 @@ public final class Clusters implements AfterEachCallback {
      */
     public static final String DEFAULT_GROUPS = "default groups";
 
+    /**
+     * A setting for a test that asserts a time bound. The nodes of other integration tests, except
+     * those that run {@link Alone}, have shorter hold-offs and tenures than a user's.
+     */
+    public static final String SHIPPED_TIMING = "-Dnextval.shortWaits=false";
+
+    private static final String SHORT_WAITS = "-Dnextval.shortWaits=true";
     private static final String GROUPS = "-Dnextval.raft.groups=";
     private static final int TAIL_LINES = 80;
 
     private final List<Path> directories = new ArrayList<>();
     private final List<TestCluster> clusters = new ArrayList<>();
     private final List<NodeProcess> servers = new ArrayList<>();
+    private boolean shortWaits;
 
     /**
      * Starts a cluster with nodes n1, n2, … and waits until every group is led. Settings are
@@ -55,7 +65,7 @@ public final class Clusters implements AfterEachCallback {
 
     /** A cluster of these nodes, which write their output into {@code directory} once started. */
     public TestCluster prepare(List<NodeAddress> addresses, Path directory, String... settings) {
-        List<String> all = new ArrayList<>(List.of(settings));
+        List<String> all = new ArrayList<>(withTiming(List.of(settings), shortWaits));
         if (!all.remove(DEFAULT_GROUPS)
                 && addresses.size() > 1
                 && all.stream().noneMatch(each -> each.startsWith(GROUPS))) {
@@ -68,7 +78,10 @@ public final class Clusters implements AfterEachCallback {
 
     /** Starts a single server with any arguments and does not wait for it. */
     public NodeProcess launch(NodeAddress address, List<String> arguments, String... jvmOptions) {
-        return run(address, Distribution.find().command(List.of(jvmOptions), arguments));
+        return run(
+                address,
+                Distribution.find()
+                        .command(withTiming(List.of(jvmOptions), shortWaits), arguments));
     }
 
     private NodeProcess run(NodeAddress address, List<String> command) {
@@ -112,11 +125,33 @@ public final class Clusters implements AfterEachCallback {
     }
 
     @Override
+    public void beforeEach(ExtensionContext context) {
+        shortWaits = hasShortWaits(context);
+    }
+
+    /** Never in a benchmark or a fault harness, whose class names end differently. */
+    static boolean hasShortWaits(ExtensionContext test) {
+        return test.getRequiredTestClass().getName().endsWith("IT")
+                && !test.getTags().contains(Alone.TAG);
+    }
+
+    static List<String> withTiming(List<String> settings, boolean shortWaits) {
+        return shortWaits && !settings.contains(SHIPPED_TIMING)
+                ? Stream.concat(settings.stream(), Stream.of(SHORT_WAITS)).toList()
+                : settings;
+    }
+
+    @Override
     public void afterEach(ExtensionContext context) {
+        end(context.getExecutionException().isPresent() ? context.getDisplayName() : null);
+    }
+
+    /** Kills what still runs, and keeps the data only if a test has failed. */
+    void end(@Nullable String failedTest) {
         clusters.forEach(TestCluster::close);
         servers.stream().filter(NodeProcess::alive).forEach(NodeProcess::kill);
-        if (context.getExecutionException().isPresent()) {
-            printLogs(context.getDisplayName());
+        if (failedTest != null) {
+            printLogs(failedTest);
         } else {
             directories.forEach(Clusters::delete);
         }

@@ -35,6 +35,11 @@ public final class GroupClient {
         return group;
     }
 
+    /** The schema in which the test's sequences are. */
+    public String schema() {
+        return cluster.schema();
+    }
+
     /** A new registration in the group. */
     public long register() {
         Frame answer = ask(new Register(group, UUID.randomUUID()));

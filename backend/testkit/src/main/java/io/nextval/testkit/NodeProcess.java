@@ -158,6 +158,11 @@ public final class NodeProcess {
         return read(err, errStart);
     }
 
+    /** Lets {@link #errors} and {@link #log} omit the errors and log lines so far. */
+    void forgetErrors() {
+        errStart = err.toFile().length();
+    }
+
     /**
      * The warnings and errors in a node's log, without the slow calls that a busy machine causes.
      */

@@ -22,7 +22,9 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -54,6 +56,7 @@ public final class TestCluster implements AutoCloseable {
     private final Path directory;
     private final List<String> properties;
     private final List<String> options;
+    private String schema = "public";
 
     /** With system properties {@code -Dkey=value} and options {@code --key=value} of each node. */
     TestCluster(
@@ -151,6 +154,15 @@ public final class TestCluster implements AutoCloseable {
         return nodes.stream().filter(node -> node.id().equals(id)).findFirst().orElseThrow();
     }
 
+    /** The schema of {@link #url} and {@link #groupOf}. */
+    public String schema() {
+        return schema;
+    }
+
+    void useSchema(String name) {
+        schema = name;
+    }
+
     /** JDBC URL with all nodes; append properties with {@code ?}. */
     public String url() {
         return url(nodes);
@@ -160,7 +172,7 @@ public final class TestCluster implements AutoCloseable {
     public String url(List<NodeProcess> some) {
         return some.stream()
                 .map(node -> node.address().client())
-                .collect(Collectors.joining(",", "jdbc:nextval://", "/public"));
+                .collect(Collectors.joining(",", "jdbc:nextval://", "/" + schema));
     }
 
     /** Starts a node that was killed and waits until it answers clients and all groups are led. */
@@ -184,6 +196,19 @@ public final class TestCluster implements AutoCloseable {
     /** Starts all nodes again. */
     public void restartAll() {
         start();
+    }
+
+    /** Resumes the paused nodes, starts the dead ones, and waits until every group is led. */
+    void heal() {
+        for (NodeProcess node : nodes) {
+            if (!node.alive()) {
+                node.start();
+            } else if (!node.running()) {
+                node.resume();
+            }
+        }
+        nodes.forEach(this::awaitAnswering);
+        awaitLeaders();
     }
 
     /** Waits until a node accepts clients. */
@@ -224,13 +249,16 @@ public final class TestCluster implements AutoCloseable {
                 .pollInterval(POLL)
                 .until(
                         () -> {
-                            Optional<Topology> topology = anyTopology();
+                            Map<NodeProcess, Topology> all = topologies();
+                            Optional<Topology> topology = all.values().stream().findFirst();
                             return topology.isPresent()
                                     && topology.get().nodes().size() == nodes.size()
                                     && coversAllSlots(topology.get())
                                     && topology.get().groups().stream()
                                             .allMatch(
-                                                    group -> findLeader(group.group()).isPresent());
+                                                    group ->
+                                                            leaderIn(all, group.group())
+                                                                    .isPresent());
                         });
     }
 
@@ -242,11 +270,16 @@ public final class TestCluster implements AutoCloseable {
         await("each group is led by its own node")
                 .atMost(START_LIMIT)
                 .pollInterval(POLL)
-                .until(() -> IntStream.rangeClosed(0, nodes.size()).allMatch(this::isLedByItsNode));
+                .until(this::leadersAreWhereTheyBelong);
     }
 
-    private boolean isLedByItsNode(int group) {
-        return findLeader(group).filter(nodes.get(group % nodes.size())::equals).isPresent();
+    private boolean leadersAreWhereTheyBelong() {
+        Map<NodeProcess, Topology> all = topologies();
+        return IntStream.rangeClosed(0, nodes.size())
+                .allMatch(
+                        group ->
+                                leaderIn(all, group)
+                                        .equals(Optional.of(nodes.get(group % nodes.size()))));
     }
 
     /**
@@ -301,8 +334,14 @@ public final class TestCluster implements AutoCloseable {
 
     /** The node that leads a group, if exactly one running node says that it does. */
     public Optional<NodeProcess> findLeader(int group) {
+        return leaderIn(topologies(), group);
+    }
+
+    private static Optional<NodeProcess> leaderIn(Map<NodeProcess, Topology> all, int group) {
         List<NodeProcess> claims =
-                nodes.stream().filter(NodeProcess::running).filter(n -> leads(n, group)).toList();
+                all.keySet().stream()
+                        .filter(node -> leads(node, Objects.requireNonNull(all.get(node)), group))
+                        .toList();
         return claims.size() == 1 ? Optional.of(claims.get(0)) : Optional.empty();
     }
 
@@ -328,24 +367,22 @@ public final class TestCluster implements AutoCloseable {
         nodes.stream().filter(NodeProcess::alive).forEach(NodeProcess::kill);
     }
 
-    private Optional<Topology> anyTopology() {
-        return nodes.stream()
-                .filter(NodeProcess::running)
-                .map(TestCluster::topology)
-                .flatMap(Optional::stream)
-                .findFirst();
+    /** What each node says that answers, in the order of the nodes. */
+    private Map<NodeProcess, Topology> topologies() {
+        Map<NodeProcess, Topology> all = new LinkedHashMap<>();
+        nodes.forEach(node -> topology(node).ifPresent(topology -> all.put(node, topology)));
+        return all;
     }
 
-    private boolean leads(NodeProcess node, int group) {
-        return topology(node).stream()
-                .flatMap(topology -> topology.groups().stream())
+    private static boolean leads(NodeProcess node, Topology topology, int group) {
+        return topology.groups().stream()
                 .filter(info -> info.group() == group)
                 .map(GroupInfo::leaderNodeId)
                 .anyMatch(node.id()::equals);
     }
 
     private Optional<Integer> findGroup(String sequence) {
-        Prepare prepare = new Prepare("public", "SELECT NEXTVAL('" + sequence + "')");
+        Prepare prepare = new Prepare(schema, "SELECT NEXTVAL('" + sequence + "')");
         for (NodeProcess node : nodes) {
             Optional<Topology> topology = topology(node);
             Optional<Frame> answer = ask(node, prepare);

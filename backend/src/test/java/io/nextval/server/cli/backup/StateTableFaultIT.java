@@ -25,7 +25,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -149,7 +148,14 @@ final class StateTableFaultIT {
                                 : StoredState.Written.COMPLETE;
         StoredState state = new StoredState(cluster.url(), written);
         if (written != StoredState.Written.WITHOUT_KEYS) { // The first release has no dump.
-            assertCopies(state, cluster.url(), written.name().toLowerCase(Locale.ROOT));
+            assertCopies(
+                    state,
+                    cluster.url(),
+                    "release"
+                            + Distribution.releases().stream()
+                                    .map(Distribution::directory)
+                                    .toList()
+                                    .indexOf(release.get().directory()));
         }
 
         node.terminate();

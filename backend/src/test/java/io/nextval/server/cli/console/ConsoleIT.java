@@ -12,7 +12,6 @@ import io.nextval.server.cli.connect.Target;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;
 import io.nextval.server.node.Node;
-import io.nextval.testkit.Waits;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,7 +27,6 @@ import java.util.Map;
 /** The console as a person at a terminal has it, on an embedded node. */
 @Timeout(240)
 @Tag("thorough")
-@Waits
 final class ConsoleIT {
     private static final Target MEMORY = Target.of("jdbc:nextval:mem:console", null, null);
 

@@ -20,7 +20,6 @@ import io.nextval.server.state.NoticeText;
 import io.nextval.server.state.view.TaskInfo;
 import io.nextval.sql.DataType;
 import io.nextval.sql.SequenceDefinition;
-import io.nextval.testkit.Waits;
 import io.nextval.wire.SlotRun;
 
 import org.junit.jupiter.api.Tag;
@@ -36,7 +35,6 @@ import java.util.concurrent.CompletionException;
 
 /** Tasks over the groups of three nodes, each of which leads some of them. */
 @Timeout(180)
-@Waits
 @Tag("thorough")
 class TwoPhaseCommitCoordinatorIT {
     private static final int CATALOG = GroupState.CATALOG_GROUP;

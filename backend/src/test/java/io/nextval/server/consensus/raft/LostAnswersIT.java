@@ -10,7 +10,6 @@ import io.nextval.server.config.StartupException;
 import io.nextval.server.consensus.transport.PeerPort;
 import io.nextval.server.security.tls.ServerTls;
 import io.nextval.server.state.Answer;
-import io.nextval.testkit.Waits;
 import io.nextval.timeouts.Timeouts;
 
 import org.apache.ratis.server.RaftServer;
@@ -37,7 +36,6 @@ import java.util.concurrent.TimeoutException;
 
 /** Followers whose replies are lost, or delayed by a hung disk. */
 @Timeout(180)
-@Waits
 @Tag("thorough")
 class LostAnswersIT {
     private static final Duration LIMIT = Duration.ofSeconds(40);

@@ -10,7 +10,6 @@ import io.nextval.server.config.ServerLimits;
 import io.nextval.server.monitoring.instruments.Meters;
 import io.nextval.server.security.tls.ServerTls;
 import io.nextval.testkit.NodeAddress;
-import io.nextval.testkit.Waits;
 import io.nextval.testkit.WireClient;
 import io.nextval.wire.Envelope;
 import io.nextval.wire.Execute;
@@ -50,7 +49,6 @@ import java.util.concurrent.TimeUnit;
 
 /** A hostile client on real sockets: each limit of a connection, and what is beyond it. */
 @Timeout(120)
-@Waits
 @Tag("thorough")
 class LimitsIT {
     private static final Duration LIMIT = Duration.ofSeconds(40);

@@ -8,7 +8,6 @@ import io.nextval.server.security.auth.Authenticator;
 import io.nextval.server.security.auth.LoginUser;
 import io.nextval.server.security.auth.LoginUsers;
 import io.nextval.server.security.tls.ServerTls;
-import io.nextval.testkit.Waits;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -25,7 +24,6 @@ import java.util.concurrent.CompletableFuture;
 
 /** The HTTP port on real sockets, whatever comes to it. */
 @Timeout(60)
-@Waits
 final class HttpPortIT {
     private static final int PATIENCE_MILLIS = 40_000;
 

@@ -13,7 +13,6 @@ import io.nextval.server.config.StartupException;
 import io.nextval.server.config.TlsConfig;
 import io.nextval.server.config.TlsConfig.Mode;
 import io.nextval.testkit.Sql;
-import io.nextval.testkit.Waits;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -38,7 +37,6 @@ import java.util.Map;
 /** A node's client port with TLS, as drivers see it. */
 @Timeout(180)
 @Tag("thorough")
-@Waits
 final class ServerTlsIT {
     private static final String NAMES = "DNS:localhost,IP:127.0.0.1";
 

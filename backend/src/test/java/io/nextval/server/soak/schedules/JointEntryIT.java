@@ -11,7 +11,6 @@ import io.nextval.server.soak.schedules.LocalNode.Running;
 import io.nextval.server.soak.wire.MessageKind;
 import io.nextval.server.soak.wire.Trigger;
 import io.nextval.testkit.FreePorts;
-import io.nextval.testkit.Waits;
 import io.nextval.testkit.history.HistoryChecker;
 import io.nextval.testkit.history.HistoryRecorder;
 import io.nextval.testkit.history.Report;
@@ -38,7 +37,6 @@ import java.util.stream.IntStream;
  * the network separates it and the new voters from the other old voters.
  */
 @Timeout(180)
-@Waits
 @Tag("thorough")
 class JointEntryIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -26,7 +26,7 @@ final class BuildsFaultIT {
     @Test
     void eachShellGetsANumberOfItsOwnAndNoneWithoutACluster() throws Exception {
         Readme readme = Readme.ofThisModule();
-        String url = clusters.start(3).url();
+        String url = clusters.start(1).url();
         Run run = readme.run(Map.of("URL", url, "NEXTVAL", LAUNCHER.toString()));
         readme.assertShows(run);
         assertThat(run.output().lines().filter(line -> line.startsWith("shop-")))

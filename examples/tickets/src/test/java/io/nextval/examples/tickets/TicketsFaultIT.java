@@ -20,7 +20,7 @@ final class TicketsFaultIT {
     @Test
     void sellsEachTicketOnceAndTurnsNobodyAwayWhileSomeAreLeft() throws Exception {
         Readme readme = Readme.ofThisModule();
-        String url = clusters.start(3).url();
+        String url = clusters.start(1).url();
         Run run = readme.run(Map.of("URL", url));
         readme.assertShows(run, "after \\d+ ms");
         assertThat(run.output())

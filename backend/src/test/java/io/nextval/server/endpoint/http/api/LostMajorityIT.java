@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.config.ServerLimits;
 import io.nextval.server.fixtures.ThreeNodes;
-import io.nextval.testkit.Waits;
 import io.nextval.timeouts.Timeouts;
 
 import org.junit.jupiter.api.Tag;
@@ -24,7 +23,6 @@ import java.util.concurrent.TimeUnit;
 /** Calls at the last of three nodes, when nobody can draw numbers any more. */
 @Tag("thorough")
 @Timeout(240)
-@Waits
 final class LostMajorityIT {
     private static final int BEYOND = 20;
     private static final String NEXT = "/v1/sequences/builds/next";

@@ -2,45 +2,25 @@ package io.nextval.server.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Sql;
-import io.nextval.testkit.TestCluster;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.sql.SQLException;
 
 /**
- * CREATE, ALTER, setval, COMMENT and DROP while the leaders of the groups they go to are killed one
- * after the other. Each statement fails if it is executed twice: CREATE finds the name taken, DROP
- * finds it gone, and a late second ALTER or setval takes the sequence back to numbers that were
- * seen already.
+ * CREATE, ALTER, setval, COMMENT and DROP. Each statement fails if it is executed twice: CREATE
+ * finds the name taken, DROP finds it gone, and a late second ALTER or setval takes the sequence
+ * back to numbers that were seen already.
  */
-@Timeout(240)
-@Tag("thorough")
-class DdlFaultIT {
+final class DdlRounds {
     private static final int CALLERS = 6;
-    private static final int SEQUENCER_GROUPS = 3;
-    private static final int ROUNDS_BETWEEN_KILLS = 12;
 
-    @RegisterExtension final Clusters clusters = new Clusters();
+    private DdlRounds() {}
 
-    @Test
-    void eachStatementIsExecutedOnceThoughTheLeadersOfAllGroupsAreKilled() throws Exception {
-        TestCluster cluster = clusters.start(3);
-        String url = cluster.url();
-        Rounds rounds = new Rounds(cluster);
+    static void start(Rounds rounds, String url) {
         for (int caller = 0; caller < CALLERS; caller++) {
             String name = "c" + caller + "_";
             rounds.repeat(name, round -> life(url, name + round));
         }
-        for (int group = 1; group <= SEQUENCER_GROUPS; group++) {
-            rounds.killLeaderAfter(ROUNDS_BETWEEN_KILLS, group);
-        }
-        assertThat(rounds.end()).isGreaterThan(SEQUENCER_GROUPS * ROUNDS_BETWEEN_KILLS);
     }
 
     private static void life(String url, String name) throws SQLException {

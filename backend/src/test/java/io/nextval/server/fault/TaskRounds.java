@@ -2,14 +2,7 @@ package io.nextval.server.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Sql;
-import io.nextval.testkit.TestCluster;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -19,48 +12,23 @@ import java.sql.Statement;
 import java.util.List;
 
 /**
- * Statements that drop several things at once or grant privileges on them, while the node that
- * works on them is killed again and again.
+ * Statements that drop several things at once or grant privileges on them. Each is all or nothing,
+ * is answered once, and holds when it returns.
  */
-@Timeout(240)
-@Tag("thorough")
-class TaskFaultIT {
-    private static final int CATALOG = 0;
-    private static final int KILLS = 3;
-    private static final int ROUNDS_BETWEEN_KILLS = 6;
+final class TaskRounds {
     private static final String UNDEFINED = "42P01";
     private static final List<String> GRANTED = List.of("g.one", "g.two", "g.three");
 
-    @RegisterExtension final Clusters clusters = new Clusters();
+    private TaskRounds() {}
 
-    @Test
-    void multiDropsAreAllOrNothingAndAnsweredOnceWhenTheCatalogsLeaderIsKilled() throws Exception {
-        TestCluster cluster = clusters.start(3);
-        String url = cluster.url();
-        Rounds rounds = new Rounds(cluster);
-        rounds.repeat("several", round -> several(url, round));
-        rounds.repeat("schemas", round -> schema(url));
-        for (int kill = 0; kill < KILLS; kill++) {
-            rounds.killLeaderAfter(ROUNDS_BETWEEN_KILLS, CATALOG);
-        }
-        assertThat(rounds.end()).isGreaterThan(KILLS * ROUNDS_BETWEEN_KILLS);
-    }
-
-    @Test
-    void multiGrantsAreAllOrNothingAndHoldWhenTheyReturnThoughTheCatalogsLeaderIsKilled()
-            throws Exception {
-        TestCluster cluster = clusters.start(3);
-        String url = cluster.url();
+    static void start(Rounds rounds, String url) throws SQLException {
         Sql.execute(url, "CREATE SCHEMA g");
         for (String name : GRANTED) {
             Sql.execute(url, "CREATE SEQUENCE " + name);
         }
-        Rounds rounds = new Rounds(cluster);
+        rounds.repeat("several", round -> several(url, round));
+        rounds.repeat("schemas", round -> schema(url));
         rounds.repeat("grants", round -> grants(url, round));
-        for (int kill = 0; kill < KILLS; kill++) {
-            rounds.killLeaderAfter(ROUNDS_BETWEEN_KILLS, CATALOG);
-        }
-        assertThat(rounds.end()).isGreaterThan(KILLS * ROUNDS_BETWEEN_KILLS);
     }
 
     /** A second execution of a statement would find nothing any more and be refused. */

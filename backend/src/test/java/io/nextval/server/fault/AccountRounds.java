@@ -2,14 +2,7 @@ package io.nextval.server.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Sql;
-import io.nextval.testkit.TestCluster;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -20,15 +13,16 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Callers draw, settle and make void while the node that leads the sequence is killed. */
-@Timeout(240)
-@Tag("thorough")
-class AccountsFaultIT {
-    private static final int KILLS = 3;
-    private static final int ROUNDS_BETWEEN_KILLS = 60;
+/**
+ * Callers draw, settle and make void, and a reader checks that no number is issued below the
+ * settled mark. Thread-safe.
+ */
+final class AccountRounds {
+    static final String SEQUENCE = "invoices";
+
     private static final int WRITERS = 3;
 
-    @RegisterExtension final Clusters clusters = new Clusters();
+    private final String url;
 
     /** What was said of a number before the cluster was told. */
     private final Set<Long> ended = ConcurrentHashMap.newKeySet();
@@ -36,30 +30,28 @@ class AccountsFaultIT {
     /** How far a reader has read. */
     private final AtomicLong read = new AtomicLong();
 
-    @Test
-    void aReaderThatFollowsSettledNeverSeesASmallerNumberAppearBehindHim() throws Exception {
-        TestCluster cluster = clusters.start(3);
-        String url = cluster.url();
+    AccountRounds(String url) {
+        this.url = url;
+    }
+
+    void start(Rounds rounds) throws SQLException {
         Sql.execute(url, "CREATE SEQUENCE invoices WITH ACCOUNTS");
-        int group = cluster.groupOf("invoices");
-        Rounds rounds = new Rounds(cluster);
         for (int writer = 0; writer < WRITERS; writer++) {
             String name = "writer " + writer;
-            rounds.repeat(name, round -> write(url, name + ' ' + round, round));
+            rounds.repeat(name, round -> write(name + ' ' + round, round));
         }
-        rounds.repeat("reader", round -> read(url));
-        for (int kill = 0; kill < KILLS; kill++) {
-            rounds.killLeaderAfter(ROUNDS_BETWEEN_KILLS, group);
-        }
-        assertThat(rounds.end()).isGreaterThan(KILLS * ROUNDS_BETWEEN_KILLS);
+        rounds.repeat("reader", round -> read());
+    }
 
-        read(url);
+    /** After the rounds have ended: every number is settled or void, and none is missing. */
+    void assertComplete() throws SQLException {
+        read();
         assertThat(read).hasValue(ended.size());
-        assertThat(Sql.next(url, "invoices")).isEqualTo(ended.size() + 1L);
+        assertThat(Sql.next(url, SEQUENCE)).isEqualTo(ended.size() + 1L);
     }
 
     /** Each number is drawn once, and ends once, however often the driver had to ask. */
-    private void write(String url, String key, int round) throws SQLException {
+    private void write(String key, int round) throws SQLException {
         try (Connection connection = DriverManager.getConnection(url)) {
             long before = read.get();
             long number =
@@ -76,7 +68,7 @@ class AccountsFaultIT {
         }
     }
 
-    private void read(String url) throws SQLException {
+    private void read() throws SQLException {
         try (Connection connection = DriverManager.getConnection(url)) {
             long settled = one(connection, "SELECT settled('invoices')");
             long before = read.get();

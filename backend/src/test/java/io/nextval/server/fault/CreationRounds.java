@@ -3,14 +3,7 @@ package io.nextval.server.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Sql;
-import io.nextval.testkit.TestCluster;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.sql.BatchUpdateException;
 import java.sql.Connection;
@@ -19,28 +12,20 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 
-/** Batches that create sequences while the nodes that execute them are killed again and again. */
-@Timeout(300)
-@Tag("thorough")
-class CreationFaultIT {
+/**
+ * Batches that create sequences. A statement that was executed twice would find its own sequence,
+ * and stop the batch. No statement may be executed after the one that fails.
+ */
+final class CreationRounds {
     private static final int STATEMENTS = 60;
-    private static final int ROUNDS_BETWEEN_KILLS = 4;
 
-    @RegisterExtension final Clusters clusters = new Clusters();
+    private CreationRounds() {}
 
-    /** A statement that was executed twice would find its own sequence, and stop the batch. */
-    @Test
-    void eachStatementIsExecutedOnceAndNoneBehindTheOneThatFails() throws Exception {
-        TestCluster cluster = clusters.start(3);
-        String url = cluster.url();
+    static void start(Rounds rounds, String url) throws SQLException {
         Sql.execute(url, "CREATE SEQUENCE there");
-        Rounds rounds = new Rounds(cluster);
-        rounds.repeat("a", round -> batch(url, "a" + round + "_", round * 7 % STATEMENTS));
-        rounds.repeat("b", round -> batch(url, "b" + round + "_", STATEMENTS));
-        for (int group : new int[] {0, 1, 0, 2}) {
-            rounds.killLeaderAfter(ROUNDS_BETWEEN_KILLS, group);
-        }
-        assertThat(rounds.end()).isGreaterThan(4 * ROUNDS_BETWEEN_KILLS);
+        rounds.repeat(
+                "failing batches", round -> batch(url, "a" + round + "_", round * 7 % STATEMENTS));
+        rounds.repeat("whole batches", round -> batch(url, "b" + round + "_", STATEMENTS));
     }
 
     private static void batch(String url, String prefix, int failing) throws SQLException {
