@@ -147,12 +147,18 @@
          (.mvn/jvm.config), which builds three modules at a time (.mvn/maven.config). -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
     <unit-test.compiler>${test.compiler}</unit-test.compiler>
+    <!-- These hold limits of time and look for races: in code that is compiled as users' is. -->
+    <thorough-unit-test.compiler>-XX:+TieredCompilation</thorough-unit-test.compiler>
     <!-- What server processes are started from in tests: the unpacked distribution. -->
     <nextval.distribution>${maven.multiModuleProjectDirectory}/backend/target/nextval-${project.version}</nextval.distribution>
     <nextval.faults.long>false</nextval.faults.long>
     <!-- JUnit's expression for the tags of the tests that run: the quick check. -->
     <tests.run>!thorough</tests.run>
-    <driver-tests.run>${tests.run}</driver-tests.run>
+    <!-- A module's tests in the thorough tier, and those of them that .ci/run takes without its option. -->
+    <thorough.tags>thorough &amp; !kubernetes</thorough.tags>
+    <ordinary.tags>!matrix</ordinary.tags>
+    <!-- Whether .ci/queue runs the thorough tier, so that Maven must not. -->
+    <queued>false</queued>
     <!-- How many classes of the module backend run at a time. A cluster needs about one core. -->
     <integration-test.forks>2</integration-test.forks>
     <!-- build: the newest that run on JDK 17 -->
@@ -871,13 +877,12 @@
            modules for other databases, frameworks and examples. -->
       <id>thorough</id>
       <properties>
-        <tests.run>thorough</tests.run>
-        <!-- Users choose the driver's Java, so all its tests run here too: CI uses the newest. -->
-        <driver-tests.run>any() | none()</driver-tests.run>
+        <tests.run>${thorough.tags}</tests.run>
+        <!-- Only .ci/queue knows which tests may run beside each other. -->
+        <integration-test.forks>1</integration-test.forks>
         <!-- PackagedJarIT reads the driver's Javadoc. -->
         <maven.javadoc.skip>${skipTests}</maven.javadoc.skip>
-        <!-- These hold limits of time and look for races: in code that is compiled as users' is. -->
-        <unit-test.compiler>-XX:+TieredCompilation</unit-test.compiler>
+        <unit-test.compiler>${thorough-unit-test.compiler}</unit-test.compiler>
       </properties>
       <modules>
         <module>backend/interop-tests</module>
@@ -898,6 +903,55 @@
         <module>examples/builds</module>
         <module>examples/tickets</module>
       </modules>
+    </profile>
+    <profile>
+      <!-- Runs the quick tests, and describes each module's tests for .ci/queue. With -Pthorough, it
+           also builds the modules of that tier. -->
+      <id>queue</id>
+      <properties>
+        <queued>true</queued>
+        <tests.run>!thorough</tests.run>
+        <unit-test.compiler>${test.compiler}</unit-test.compiler>
+        <integration-test.forks>2</integration-test.forks>
+        <maven.javadoc.skip>${unpublished}</maven.javadoc.skip>
+      </properties>
+      <modules>
+        <module>backend/test-queue</module>
+      </modules>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>describe-tests</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <echo file="${project.build.directory}/queue.properties" encoding="UTF-8">
+                      classpath=${toString:maven.test.classpath}
+                      thorough.tags=${thorough.tags}
+                      ordinary.tags=${ordinary.tags}
+                      unit-test.options=${test.argLine} ${thorough-unit-test.compiler}
+                      integration-test.options=${test.argLine} ${test.compiler}
+                      -Dbasedir=${project.basedir}
+                      -Djazzer.hooks=false
+                      -Dnextval.distribution=${nextval.distribution}
+                      -Dnextval.docs=${maven.multiModuleProjectDirectory}/docs
+                      -Dnextval.root=${maven.multiModuleProjectDirectory}
+                      -Dnextval.version=${project.version}
+                    </echo>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- A test that is named by -Dit.test runs, whatever its tag. -->

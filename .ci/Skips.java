@@ -19,18 +19,19 @@ import javax.xml.parsers.DocumentBuilderFactory;
  * Checks skipped tests and steps against .ci/allowed-skips. Run from the repository's root:
  *
  * <pre>
- *   java .ci/Skips.java reports RUN        the paths of Surefire's XML reports on standard input
+ *   java .ci/Skips.java reports RUN        the paths of XML reports on standard input
  *   java .ci/Skips.java step NAME REASON   a step that a script leaves out
  * </pre>
  *
  * Exits with 1 if a skip is not on the list, or if a report has a failed test. For the summary of
- * .ci/run, it appends the lines "ran COUNT" and "failed TEST" to the file CI_RESULTS.
+ * .ci/run, it appends the lines "ran COUNT" and "failed TEST: MESSAGE" to the file CI_RESULTS.
  */
 final class Skips {
     private record Skip(String name, String reason) {}
 
     private record Allowed(String run, Pattern name, String reason) {}
 
+    private static final int MESSAGE_CHARS_MAX = 800;
     private static final List<String> FAILED = new ArrayList<>();
     private static int ran;
 
@@ -61,7 +62,7 @@ final class Skips {
             fail("Install what is missing, or add each skip to " + list + " with its reason.");
         }
         if (!FAILED.isEmpty()) {
-            fail("Maven's output above has the failures.");
+            fail("The output above has the stack traces.");
         }
     }
 
@@ -119,7 +120,7 @@ final class Skips {
         for (String kind : List.of("failure", "error")) {
             NodeList problems = suite.getElementsByTagName(kind);
             for (int i = 0; i < problems.getLength(); i++) {
-                FAILED.add(name(testClass, problems.item(i)));
+                FAILED.add(name(testClass, problems.item(i)) + ": " + message(problems.item(i)));
             }
         }
         List<Skip> skips = new ArrayList<>();
@@ -137,6 +138,21 @@ final class Skips {
                             text.strip().lines().findFirst().orElse("no reason given")));
         }
         return skips;
+    }
+
+    /** The failure's message in one line, or its type if it has none. */
+    private static String message(Node problem) {
+        String message = ((Element) problem).getAttribute("message");
+        String line =
+                (message.isBlank() ? ((Element) problem).getAttribute("type") : message)
+                        .strip()
+                        .replaceAll("\\s+", " ");
+        if (line.length() <= MESSAGE_CHARS_MAX) {
+            return line;
+        }
+        // An assertion ends with what was expected, after a value that may be a whole log.
+        int half = MESSAGE_CHARS_MAX / 2;
+        return line.substring(0, half) + " [...] " + line.substring(line.length() - half);
     }
 
     /** Class#method of the test that has this outcome, or the class if it concerns no method. */

@@ -280,40 +280,6 @@
             <configurationParameters>junit.jupiter.testmethod.order.default=</configurationParameters>
           </properties>
         </configuration>
-        <executions>
-          <execution>
-            <id>integration-tests</id>
-            <configuration>
-              <groups>(${tests.run}) &amp; !waits &amp; !alone</groups>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- @Waits: they need next to no processor. -->
-            <id>waiting-integration-tests</id>
-            <goals>
-              <goal>integration-test</goal>
-              <goal>verify</goal>
-            </goals>
-            <configuration>
-              <groups>(${tests.run}) &amp; waits</groups>
-              <forkCount>4</forkCount>
-              <summaryFile>${project.build.directory}/failsafe-reports/waiting-summary.xml</summaryFile>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- @Alone: they measure time bounds. -->
-            <id>timed-integration-tests</id>
-            <goals>
-              <goal>integration-test</goal>
-              <goal>verify</goal>
-            </goals>
-            <configuration>
-              <groups>(${tests.run}) &amp; alone</groups>
-              <forkCount>1</forkCount>
-              <summaryFile>${project.build.directory}/failsafe-reports/timed-summary.xml</summaryFile>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>

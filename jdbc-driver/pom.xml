@@ -12,6 +12,8 @@
   <name>Nextval JDBC driver</name>
   <description>Unique, strictly ordered and durable numbers from a Nextval cluster, over JDBC.</description>
   <properties>
+    <!-- Users choose the driver's Java, so the thorough tier has all its tests: CI runs it on the newest. -->
+    <thorough.tags>any() | none()</thorough.tags>
     <module.directory>${project.build.directory}/module</module.directory>
     <osgi.imports>javax.crypto,javax.crypto.spec,javax.net,javax.net.ssl,javax.security.auth.x500,javax.sql</osgi.imports>
     <!-- of the parts that only those with Hibernate or Spring Boot use -->
@@ -211,7 +213,6 @@
         <configuration>
           <!-- Many of these tests wait for timeouts, and need next to no processor. -->
           <forkCount>4</forkCount>
-          <groups>${driver-tests.run}</groups>
         </configuration>
       </plugin>
       <plugin>

@@ -14,7 +14,8 @@
     dates and PostgreSQL's protocol, compared with PostgreSQL; PostgreSQL's clients.</description>
   <properties>
     <!-- the whole module is a part of -Pthorough -->
-    <tests.run>any() | none()</tests.run>
+    <thorough.tags>any() | none()</thorough.tags>
+    <skipTests>${queued}</skipTests>
     <unpublished>true</unpublished>
   </properties>
   <dependencyManagement>

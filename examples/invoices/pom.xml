@@ -12,7 +12,8 @@
   <name>Nextval example: invoices</name>
   <properties>
     <!-- the whole module is a part of -Pthorough -->
-    <tests.run>any() | none()</tests.run>
+    <thorough.tags>any() | none()</thorough.tags>
+    <skipTests>${queued}</skipTests>
     <unpublished>true</unpublished>
   </properties>
   <dependencyManagement>

@@ -13,7 +13,8 @@
   <description>Tests only: recipes for other frameworks, and the wrapping driver on PostgreSQL and MariaDB.</description>
   <properties>
     <!-- the whole module is a part of -Pthorough -->
-    <tests.run>any() | none()</tests.run>
+    <thorough.tags>any() | none()</thorough.tags>
+    <skipTests>${queued}</skipTests>
     <unpublished>true</unpublished>
   </properties>
   <dependencyManagement>

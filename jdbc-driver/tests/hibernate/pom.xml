@@ -19,10 +19,11 @@
   </modules>
   <properties>
     <!-- these modules are parts of -Pthorough -->
-    <tests.run>any() | none()</tests.run>
-    <unpublished>true</unpublished>
     <!-- Server processes are killed with one version only: it is the driver that copes with it. -->
-    <excluded.tests>**/*FaultIT.java</excluded.tests>
+    <thorough.tags>!one-version</thorough.tags>
+    <ordinary.tags>every-version</ordinary.tags>
+    <skipTests>${queued}</skipTests>
+    <unpublished>true</unpublished>
     <!-- Whether tests write the tables of docs/hibernate.md, instead of comparing them only. -->
     <nextval.docs.write>false</nextval.docs.write>
   </properties>
@@ -220,9 +221,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <excludes>
-            <exclude>${excluded.tests}</exclude>
-          </excludes>
           <systemPropertyVariables>
             <nextval.docs>${maven.multiModuleProjectDirectory}/docs</nextval.docs>
             <nextval.docs.write>${nextval.docs.write}</nextval.docs.write>

@@ -13,7 +13,8 @@
   <description>Tests only: the wrapping driver with plain JDBC on PostgreSQL and H2.</description>
   <properties>
     <!-- the whole module is a part of -Pthorough -->
-    <tests.run>any() | none()</tests.run>
+    <thorough.tags>any() | none()</thorough.tags>
+    <skipTests>${queued}</skipTests>
     <unpublished>true</unpublished>
   </properties>
   <dependencies>

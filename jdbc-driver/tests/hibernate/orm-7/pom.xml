@@ -11,7 +11,9 @@
   <name>Nextval driver tests: Hibernate 7</name>
   <properties>
     <unpublished>true</unpublished>
-    <excluded.tests>none</excluded.tests>
+    <!-- The version on which every CI run has all tests. -->
+    <thorough.tags>any() | none()</thorough.tags>
+    <ordinary.tags>any() | none()</ordinary.tags>
   </properties>
   <dependencies>
     <dependency>

@@ -13,7 +13,9 @@
   <description>Tests only: the packed driver in applications of Spring Boot 3.5.</description>
   <properties>
     <!-- the whole module is a part of -Pthorough -->
-    <tests.run>any() | none()</tests.run>
+    <thorough.tags>any() | none()</thorough.tags>
+    <ordinary.tags>every-version</ordinary.tags>
+    <skipTests>${queued}</skipTests>
     <unpublished>true</unpublished>
   </properties>
   <dependencyManagement>

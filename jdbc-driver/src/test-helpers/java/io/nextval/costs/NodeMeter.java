@@ -7,7 +7,8 @@ import java.util.Map;
 
 /**
  * Counts the node processes among the descendants of this JVM, and their processor time. It reads
- * the process table, so it also sees the nodes of a script or of {@code nextval demo}. Thread-safe.
+ * the process table, so it also sees the nodes of a script or of {@code nextval demo}, but not one
+ * whose parent has exited. Thread-safe.
  */
 final class NodeMeter {
     /** Shorter than the life of any node. The processor time after the last look is missed. */

@@ -24,6 +24,7 @@ import org.hibernate.SessionFactory;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -47,6 +48,7 @@ import javax.sql.DataSource;
 /** The annotation on any attribute that may have it, and on those that cannot get a number. */
 @Timeout(60)
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("every-version")
 final class AttributeIT {
     private Numbers numbers;
     private DataSource database;

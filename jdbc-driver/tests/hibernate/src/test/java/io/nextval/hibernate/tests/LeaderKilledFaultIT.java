@@ -8,6 +8,7 @@ import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.TestCluster;
 
 import org.hibernate.SessionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -25,6 +26,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Entities that are persisted while the leader of their sequence is killed. */
 @Timeout(180)
+@Tag("one-version")
 final class LeaderKilledFaultIT {
     private static final int THREADS = 4;
     private static final int ENOUGH = 300;

@@ -20,6 +20,7 @@ import org.hibernate.Version;
 import org.hibernate.annotations.DynamicUpdate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -44,6 +45,7 @@ import java.util.stream.Stream;
  */
 @Timeout(60)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("every-version")
 final class LifecycleIT {
     private static final String VERSION = Version.getVersionString();
     private static final boolean HIBERNATE_6 = VERSION.startsWith("6.");

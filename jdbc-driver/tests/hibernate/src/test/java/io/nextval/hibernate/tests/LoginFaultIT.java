@@ -9,6 +9,7 @@ import io.nextval.testkit.NodeAddress;
 
 import org.hibernate.SessionFactory;
 import org.hibernate.exception.JDBCConnectionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -25,6 +26,7 @@ import javax.sql.DataSource;
 
 /** A cluster with logins: {@code nextval.user} and {@code nextval.password}. */
 @Timeout(180)
+@Tag("one-version")
 final class LoginFaultIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

@@ -27,6 +27,7 @@ import org.hibernate.annotations.NaturalId;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -47,6 +48,7 @@ import javax.sql.DataSource;
 /** Lifecycles of the mappings that do not fit the table of {@link LifecycleIT}. */
 @Timeout(60)
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("every-version")
 final class MappingsIT {
     /** Whether Hibernate generates values in records and nested embeddables. */
     private static final boolean FULL_EMBEDDABLES = Version.getVersionString().startsWith("7.4.");

@@ -10,6 +10,7 @@ import org.hibernate.SessionFactory;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
@@ -22,6 +23,7 @@ import java.util.Map;
 
 /** Hibernate on a connection to a cluster: what it does with its own generators. */
 @Timeout(60)
+@Tag("every-version")
 final class NextvalDialectIT {
     private Numbers numbers;
 

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -25,6 +26,7 @@ import javax.sql.DataSource;
 /** Ids of a cluster for rows in PostgreSQL, by every way in which Hibernate inserts. */
 @Timeout(120)
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("every-version")
 final class NextvalSequenceIT {
     private static final int ROWS = 120;
 

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -147,6 +148,7 @@ final class SettleIT {
     }
 
     @Test
+    @Tag("every-version")
     void settlesOnlyAfterTheCommit() throws SQLException {
         List<String> atCommit = new ArrayList<>();
         afterCommit = () -> atCommit.addAll(allStates());

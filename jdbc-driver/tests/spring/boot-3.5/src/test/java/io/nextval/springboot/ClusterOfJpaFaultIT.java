@@ -13,6 +13,7 @@ import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
 import jakarta.persistence.EntityManager;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -28,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Transactions, metrics and health of an application that has only {@code nextval.url}. */
 @Timeout(240)
+@Tag("every-version")
 final class ClusterOfJpaFaultIT {
     private static final String HEALTH = "/actuator/health";
 

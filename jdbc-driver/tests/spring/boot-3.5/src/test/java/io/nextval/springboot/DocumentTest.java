@@ -2,6 +2,7 @@ package io.nextval.springboot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.boot.SpringBootVersion;
@@ -15,6 +16,7 @@ import java.util.regex.Pattern;
 
 /** What {@code docs/spring.md} shows is what is tested. */
 @Timeout(30)
+@Tag("every-version")
 final class DocumentTest {
     private static final Pattern JAVA = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
     private static final Path DOCUMENT = Path.of("../../../../docs/spring.md");

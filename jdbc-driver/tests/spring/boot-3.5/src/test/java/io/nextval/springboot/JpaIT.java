@@ -9,6 +9,7 @@ import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
 
 /** Spring Data JPA with entities in PostgreSQL and ids of a cluster. */
 @Timeout(120)
+@Tag("every-version")
 final class JpaIT {
     private static final int ROWS = 60;
 

@@ -7,6 +7,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.nextval.jdbc.NextvalDataSource;
 import io.nextval.jdbc.NextvalDriver;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import javax.sql.DataSource;
 
 /** URLs of Nextval need no driver-class-name, and nothing else changes. */
 @Timeout(60)
+@Tag("every-version")
 final class RecognisedUrlIT {
     private static final String URL = "jdbc:nextval:mem:RecognisedUrlIT";
     private static final String NAME = "spring.datasource.driver-class-name";

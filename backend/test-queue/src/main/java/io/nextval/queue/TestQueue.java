@@ -1,0 +1,117 @@
+package io.nextval.queue;
+
+import com.sun.management.OperatingSystemMXBean;
+
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+
+/**
+ * Gives jobs to workers until none is left. {@code .ci/queue} starts it in the repository's root,
+ * and finds the failed tests in the reports. Used by one thread.
+ */
+public final class TestQueue {
+    private static final Path DURATIONS = Path.of(".ci", "durations");
+
+    /** Long enough for a job that has just started to show its load. */
+    private static final long LOAD_INTERVAL_MILLIS = 3_000;
+
+    private final Path root;
+    private final List<String> java;
+    private final Deque<Job> waiting;
+    private final Map<WorkerProcess, Job> running = new HashMap<>();
+    private final List<WorkerProcess> idle = new ArrayList<>();
+    private final BlockingQueue<WorkerProcess> finished = new LinkedBlockingQueue<>();
+
+    /**
+     * @param java the program for the workers, and JVM options that override the suites'
+     */
+    TestQueue(Path root, List<String> java, List<Job> jobs) {
+        this.root = root;
+        this.java = java;
+        this.waiting = new ArrayDeque<>(jobs);
+    }
+
+    /** Arguments: a {@link Selection}, a pattern for class names, the java program, its options. */
+    public static void main(String[] args) throws IOException, InterruptedException {
+        Path root = Path.of("").toAbsolutePath();
+        Selection selection = Selection.valueOf(args[0].toUpperCase(Locale.ROOT));
+        List<Suite> suites = Suite.findAll(root, selection, Pattern.compile(args[1]));
+        new TestQueue(root, List.of(args).subList(2, args.length), Plan.jobs(suites, durations()))
+                .run();
+    }
+
+    private static Map<String, Integer> durations() throws IOException {
+        Map<String, Integer> seconds = new HashMap<>();
+        for (String line : Files.readAllLines(DURATIONS)) {
+            if (!line.startsWith("#")) {
+                String[] fields = line.split(" ", 2);
+                seconds.put(fields[1], Integer.valueOf(fields[0]));
+            }
+        }
+        return seconds;
+    }
+
+    void run() throws IOException, InterruptedException {
+        OperatingSystemMXBean system =
+                ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+        int cores = Runtime.getRuntime().availableProcessors();
+        double load = 1;
+        while (!waiting.isEmpty() || !running.isEmpty()) {
+            while (!waiting.isEmpty()
+                    && Plan.admits(
+                            waiting.getFirst(), List.copyOf(running.values()), cores, load)) {
+                start(waiting.removeFirst());
+                load = 1;
+            }
+            system.getCpuLoad(); // the next call returns the load since this one
+            WorkerProcess worker = finished.poll(LOAD_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+            if (worker == null) {
+                double measured = system.getCpuLoad();
+                load = measured < 0 ? 1 : measured;
+            } else {
+                retire(worker);
+            }
+        }
+    }
+
+    private void start(Job job) throws IOException {
+        WorkerProcess worker =
+                idle.stream()
+                        .filter(each -> each.suite().equals(job.suite()))
+                        .findFirst()
+                        .orElse(null);
+        if (worker == null) {
+            worker = new WorkerProcess(root, java, job.suite());
+        }
+        idle.remove(worker);
+        running.put(worker, job);
+        worker.start(job, finished::add);
+    }
+
+    /** Keeps the worker if a waiting job can use it. Those that run alone get a new one. */
+    private void retire(WorkerProcess worker) throws IOException, InterruptedException {
+        running.remove(worker);
+        idle.add(worker);
+        for (WorkerProcess each : List.copyOf(idle)) {
+            if (!each.isUsable()
+                    || waiting.stream()
+                            .noneMatch(job -> !job.alone() && job.suite().equals(each.suite()))) {
+                idle.remove(each);
+                each.stop();
+            }
+        }
+    }
+}
