@@ -8,7 +8,6 @@ import io.nextval.testkit.Sql;
 import java.sql.BatchUpdateException;
 import java.sql.Connection;
 import java.sql.DriverManager;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 
@@ -43,14 +42,11 @@ final class CreationRounds {
                 assertThat(stopped.getSQLState()).as(stopped.getMessage()).isEqualTo("42P07");
                 assertThat(stopped.getUpdateCounts()).hasSize(failing);
             }
-            try (ResultSet made =
-                    statement.executeQuery(
-                            "SELECT count(*) FROM nextval.sequences WHERE name LIKE '"
-                                    + prefix.replace("_", "\\_")
-                                    + "%'")) {
-                assertThat(made.next()).isTrue();
-                assertThat(made.getInt(1)).isEqualTo(failing);
-            }
         }
+        String made =
+                "SELECT count(*) FROM nextval.sequences WHERE name LIKE '"
+                        + prefix.replace("_", "\\_")
+                        + "%'";
+        assertThat(Rounds.count(url, made)).isEqualTo(failing);
     }
 }

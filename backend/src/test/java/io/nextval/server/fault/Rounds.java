@@ -6,7 +6,12 @@ import static org.awaitility.Awaitility.await;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.TestCluster;
 
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLWarning;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +27,7 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
  */
 final class Rounds {
     private static final int KILL_NINE = 137;
+    private static final String MAY_BE_STALE = "01NV2";
 
     /** One round; its number is never used twice by a caller. */
     interface Round {
@@ -40,6 +46,28 @@ final class Rounds {
 
     Rounds(TestCluster cluster) {
         this.cluster = cluster;
+    }
+
+    /**
+     * Counts rows of the catalog. During an election a node may list what it last knew, with a
+     * warning; only an answer without that warning must be up to date.
+     */
+    static int count(String url, String query) throws SQLException {
+        try (Connection connection = DriverManager.getConnection(url);
+                Statement statement = connection.createStatement()) {
+            while (true) {
+                try (ResultSet row = statement.executeQuery(query)) {
+                    assertThat(row.next()).isTrue();
+                    SQLWarning warning = statement.getWarnings();
+                    if (warning == null) {
+                        return row.getInt(1);
+                    }
+                    assertThat(warning.getSQLState()).isEqualTo(MAY_BE_STALE);
+                    System.out.println(
+                            "asking again after " + row.getInt(1) + ": " + warning.getMessage());
+                }
+            }
+        }
     }
 
     void repeat(String name, Round round) {

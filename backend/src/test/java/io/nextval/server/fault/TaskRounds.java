@@ -4,11 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.testkit.Sql;
 
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.List;
 
 /**
@@ -65,16 +61,8 @@ final class TaskRounds {
     }
 
     private static int granted(String url, String user) throws SQLException {
-        try (Connection connection = DriverManager.getConnection(url);
-                Statement statement = connection.createStatement();
-                ResultSet rows =
-                        statement.executeQuery(
-                                "SELECT count(*) FROM nextval.grants WHERE grantee = '"
-                                        + user
-                                        + "'")) {
-            assertThat(rows.next()).isTrue();
-            return rows.getInt(1);
-        }
+        return Rounds.count(
+                url, "SELECT count(*) FROM nextval.grants WHERE grantee = '" + user + "'");
     }
 
     private static void schema(String url) throws SQLException {
