@@ -79,6 +79,7 @@ final class ManualTest {
                         "backend/state-machine",
                         "backend/server",
                         "backend/cli",
+                        "backend/testkit",
                         "backend/interop-tests")) {
             files(ROOT.resolve(module).resolve("src"), ".java")
                     .forEach(

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Decides which jobs there are, in which order, and when the next one starts. Stateless. */
 final class Plan {
@@ -14,6 +15,13 @@ final class Plan {
 
     /** Below this processor load, the running jobs are taken to be waiting. */
     private static final double IDLE_LOAD = 0.7;
+
+    private static final int FILLER_SECONDS_MAX = 40;
+
+    /**
+     * @param fillsIn whether the job runs beyond the one per core
+     */
+    record Start(Job job, boolean fillsIn) {}
 
     private Plan() {}
 
@@ -46,16 +54,29 @@ final class Plan {
     }
 
     /**
-     * Whether the next job may start. One job runs per core, and up to twice as many while those
-     * leave the processors idle.
+     * The job to start now, if any. The longest ones run one per core. While they leave the
+     * processors idle, up to as many short ones fill in. A long job must not: it would still run
+     * when the others are busy again, and a starved cluster needs much more processor time.
      *
+     * @param waiting in the order of {@link #jobs}
      * @param load the recent processor load from 0 to 1; 1 if it is unknown
      */
-    static boolean admits(Job next, List<Job> running, int cores, double load) {
-        if (next.alone() || running.stream().anyMatch(Job::alone)) {
-            return running.isEmpty();
+    static Optional<Start> next(List<Job> waiting, List<Start> running, int cores, double load) {
+        if (waiting.isEmpty() || running.stream().anyMatch(each -> each.job().alone())) {
+            return Optional.empty();
         }
-        return running.size() < cores || (running.size() < 2 * cores && load < IDLE_LOAD);
+        Job first = waiting.get(0);
+        long fillers = running.stream().filter(Start::fillsIn).count();
+        if (first.alone() ? running.isEmpty() : running.size() - fillers < cores) {
+            return Optional.of(new Start(first, false));
+        }
+        if (fillers >= cores || load >= IDLE_LOAD) {
+            return Optional.empty();
+        }
+        return waiting.stream()
+                .filter(job -> !job.alone() && job.seconds() <= FILLER_SECONDS_MAX)
+                .findFirst()
+                .map(job -> new Start(job, true));
     }
 
     private static void add(

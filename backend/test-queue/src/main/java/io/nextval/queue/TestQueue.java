@@ -2,17 +2,18 @@ package io.nextval.queue;
 
 import com.sun.management.OperatingSystemMXBean;
 
+import io.nextval.queue.Plan.Start;
+
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -30,8 +31,8 @@ public final class TestQueue {
 
     private final Path root;
     private final List<String> java;
-    private final Deque<Job> waiting;
-    private final Map<WorkerProcess, Job> running = new HashMap<>();
+    private final List<Job> waiting;
+    private final Map<WorkerProcess, Start> running = new HashMap<>();
     private final List<WorkerProcess> idle = new ArrayList<>();
     private final BlockingQueue<WorkerProcess> finished = new LinkedBlockingQueue<>();
 
@@ -41,7 +42,7 @@ public final class TestQueue {
     TestQueue(Path root, List<String> java, List<Job> jobs) {
         this.root = root;
         this.java = java;
-        this.waiting = new ArrayDeque<>(jobs);
+        this.waiting = new ArrayList<>(jobs);
     }
 
     /** Arguments: a {@link Selection}, a pattern for class names, the java program, its options. */
@@ -70,11 +71,11 @@ public final class TestQueue {
         int cores = Runtime.getRuntime().availableProcessors();
         double load = 1;
         while (!waiting.isEmpty() || !running.isEmpty()) {
-            while (!waiting.isEmpty()
-                    && Plan.admits(
-                            waiting.getFirst(), List.copyOf(running.values()), cores, load)) {
-                start(waiting.removeFirst());
-                load = 1;
+            Optional<Start> next = Plan.next(waiting, List.copyOf(running.values()), cores, load);
+            load = 1;
+            if (next.isPresent()) {
+                start(next.get());
+                continue;
             }
             system.getCpuLoad(); // the next call returns the load since this one
             WorkerProcess worker = finished.poll(LOAD_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
@@ -87,7 +88,9 @@ public final class TestQueue {
         }
     }
 
-    private void start(Job job) throws IOException {
+    private void start(Start start) throws IOException {
+        Job job = start.job();
+        waiting.remove(job);
         WorkerProcess worker =
                 idle.stream()
                         .filter(each -> each.suite().equals(job.suite()))
@@ -97,7 +100,7 @@ public final class TestQueue {
             worker = new WorkerProcess(root, java, job.suite());
         }
         idle.remove(worker);
-        running.put(worker, job);
+        running.put(worker, start);
         worker.start(job, finished::add);
     }
 

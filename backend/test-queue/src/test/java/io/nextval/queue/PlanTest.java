@@ -2,6 +2,7 @@ package io.nextval.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.queue.Plan.Start;
 import io.nextval.queue.Suite.TestClass;
 
 import org.junit.jupiter.api.Test;
@@ -37,6 +38,10 @@ class PlanTest {
                     "brief Two",
                     25);
 
+    private static final Job MINUTES = new Job(LONG, List.of("Minutes"), "t", 200, false);
+    private static final Job MOMENT = new Job(LONG, List.of("Moment"), "t", 5, false);
+    private static final Job ALONE = new Job(LONG, List.of("Timed"), "t", 0, true);
+
     private static Suite suite(String module, TestClass... classes) {
         return new Suite(Path.of(module), List.of(), "", "t", List.of(classes));
     }
@@ -55,22 +60,24 @@ class PlanTest {
     }
 
     @Test
-    void runsMoreJobsThanCoresOnlyWhileTheProcessorsAreIdle() {
-        Job job = new Job(BRIEF, List.of("One"), "t", 1, false);
+    void fillsIdleProcessorsOnlyWithShortJobs() {
+        List<Job> waiting = List.of(MINUTES, MOMENT, ALONE);
+        Start main = new Start(MINUTES, false);
+        Start filler = new Start(MOMENT, true);
 
-        assertThat(Plan.admits(job, List.of(job), 2, 1)).isTrue();
-        assertThat(Plan.admits(job, List.of(job, job), 2, 0.9)).isFalse();
-        assertThat(Plan.admits(job, List.of(job, job), 2, 0.3)).isTrue();
-        assertThat(Plan.admits(job, List.of(job, job, job, job), 2, 0)).isFalse();
+        assertThat(Plan.next(waiting, List.of(main, filler), 2, 1)).contains(main);
+        assertThat(Plan.next(waiting, List.of(main, main), 2, 0.9)).isEmpty();
+        assertThat(Plan.next(waiting, List.of(main, main), 2, 0.3)).contains(filler);
+        assertThat(Plan.next(waiting, List.of(main, main, filler, filler), 2, 0)).isEmpty();
+        assertThat(Plan.next(List.of(MINUTES, ALONE), List.of(main, main), 2, 0)).isEmpty();
     }
 
     @Test
     void runsNothingBesideAJobThatRunsAlone() {
-        Job job = new Job(BRIEF, List.of("One"), "t", 1, false);
-        Job alone = new Job(LONG, List.of("Timed"), "t", 1, true);
+        Start alone = new Start(ALONE, false);
 
-        assertThat(Plan.admits(alone, List.of(job), 2, 0)).isFalse();
-        assertThat(Plan.admits(alone, List.of(), 2, 1)).isTrue();
-        assertThat(Plan.admits(job, List.of(alone), 2, 0)).isFalse();
+        assertThat(Plan.next(List.of(ALONE), List.of(new Start(MOMENT, true)), 2, 0)).isEmpty();
+        assertThat(Plan.next(List.of(ALONE), List.of(), 2, 1)).contains(alone);
+        assertThat(Plan.next(List.of(MOMENT), List.of(alone), 2, 0)).isEmpty();
     }
 }
