@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
 @Tag("thorough")
 final class DemoFaultIT {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
-    private static final Pattern DIRECTORY = Pattern.compile("server processes in (.*)");
+    private static final Pattern DIRECTORY = Pattern.compile("server process(?:es)? in (.*)");
     private static final Pattern LEADER = Pattern.compile("leader n(\\d)");
     private static final Pattern VALUE = Pattern.compile(" nextval\\s+-+\\s+(\\d+)");
 
