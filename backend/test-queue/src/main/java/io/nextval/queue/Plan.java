@@ -14,7 +14,7 @@ final class Plan {
     private static final int SPLIT_SECONDS_MIN = 180;
 
     /** Below this processor load, the running jobs are taken to be waiting. */
-    private static final double IDLE_LOAD = 0.7;
+    private static final double IDLE_LOAD = 0.6;
 
     private static final int FILLER_SECONDS_MAX = 40;
 
@@ -55,8 +55,8 @@ final class Plan {
 
     /**
      * The job to start now, if any. The longest ones run one per core. While they leave the
-     * processors idle, up to as many short ones fill in. A long job must not: it would still run
-     * when the others are busy again, and a starved cluster needs much more processor time.
+     * processors idle, up to half as many short ones fill in. A long job must not: it would still
+     * run when the others are busy again, and a starved cluster needs much more processor time.
      *
      * @param waiting in the order of {@link #jobs}
      * @param load the recent processor load from 0 to 1; 1 if it is unknown
@@ -70,7 +70,7 @@ final class Plan {
         if (first.alone() ? running.isEmpty() : running.size() - fillers < cores) {
             return Optional.of(new Start(first, false));
         }
-        if (fillers >= cores || load >= IDLE_LOAD) {
+        if (fillers >= Math.max(1, cores / 2) || load >= IDLE_LOAD) {
             return Optional.empty();
         }
         return waiting.stream()

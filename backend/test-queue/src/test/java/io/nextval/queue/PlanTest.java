@@ -68,7 +68,7 @@ class PlanTest {
         assertThat(Plan.next(waiting, List.of(main, filler), 2, 1)).contains(main);
         assertThat(Plan.next(waiting, List.of(main, main), 2, 0.9)).isEmpty();
         assertThat(Plan.next(waiting, List.of(main, main), 2, 0.3)).contains(filler);
-        assertThat(Plan.next(waiting, List.of(main, main, filler, filler), 2, 0)).isEmpty();
+        assertThat(Plan.next(waiting, List.of(main, main, filler), 2, 0)).isEmpty();
         assertThat(Plan.next(List.of(MINUTES, ALONE), List.of(main, main), 2, 0)).isEmpty();
     }
 

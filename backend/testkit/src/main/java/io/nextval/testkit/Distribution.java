@@ -30,7 +30,7 @@ public final class Distribution {
                     "-Xmx384m",
                     "-XX:+UseSerialGC",
                     "-XX:TieredStopAtLevel=1",
-                    "-XX:CompileThresholdScaling=4",
+                    "-Xshare:auto",
                     "-Dnextval.warmUp=false");
 
     private static @Nullable Distribution found;
