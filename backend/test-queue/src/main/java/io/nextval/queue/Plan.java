@@ -11,7 +11,7 @@ import java.util.Optional;
 /** Decides which jobs there are, in which order, and when the next one starts. Stateless. */
 final class Plan {
     /** A shorter suite is one job, because each further JVM loads its frameworks again. */
-    private static final int SPLIT_SECONDS_MIN = 180;
+    private static final int SPLIT_SECONDS_MIN = 900;
 
     /** Below this processor load, the running jobs are taken to be waiting. */
     private static final double IDLE_LOAD = 0.6;

@@ -28,7 +28,7 @@ class PlanTest {
                     "long Short",
                     10,
                     "long Timed",
-                    200,
+                    900,
                     "long LeasesA",
                     30,
                     "long LeasesB",
