@@ -2,6 +2,7 @@ package io.nextval.server.cli.recovery;
 
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.SequenceName;
+import io.nextval.server.state.Slots;
 import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.SequenceList;
@@ -9,11 +10,15 @@ import io.nextval.server.state.view.SequenceList;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -37,6 +42,9 @@ final class EarlierPositions {
     private final Map<Long, Seen> byId = new HashMap<>();
 
     private final Map<SequenceName, List<Rename>> renames = new HashMap<>();
+
+    /** The slots in which the logs lose track of the names, by the version of their move. */
+    private final NavigableMap<Long, BitSet> untracked = new TreeMap<>();
 
     /** Remembers where some sequences of a group are now. */
     void add(GroupState state, long version, Predicate<SequenceName> which) {
@@ -71,13 +79,20 @@ final class EarlierPositions {
     }
 
     /**
-     * Records a committed rename. Call it in the order of the tasks.
+     * Records a committed rename.
      *
      * @param to null to forget the positions from before the rename
      */
     void renamed(long task, SequenceName from, @Nullable SequenceName to) {
         renames.computeIfAbsent(from, name -> new ArrayList<>())
                 .add(new Rename(SlotCopy.versionOf(task), to));
+    }
+
+    /** Forgets the positions that the sequences of some slots had before their move. */
+    void movedOutOfSight(long task, BitSet slots) {
+        if (!slots.isEmpty()) {
+            untracked.put(SlotCopy.versionOf(task), slots);
+        }
     }
 
     /** All positions, by the names that their sequences have after the renames. */
@@ -108,9 +123,18 @@ final class EarlierPositions {
     }
 
     private @Nullable Rename after(Rename last) {
-        return renames.getOrDefault(last.to(), List.of()).stream()
+        SequenceName name = last.to();
+        if (name == null) {
+            return null;
+        }
+        int slot = Slots.of(name.schema(), name.name());
+        return Stream.concat(
+                        renames.getOrDefault(name, List.of()).stream(),
+                        untracked.entrySet().stream()
+                                .filter(move -> move.getValue().get(slot))
+                                .map(move -> new Rename(move.getKey(), null)))
                 .filter(rename -> rename.version() > last.version())
-                .findFirst()
+                .min(Comparator.comparingLong(Rename::version))
                 .orElse(null);
     }
 

@@ -25,6 +25,7 @@ final class SlotOwners {
     private final List<SlotCopy> groups = new ArrayList<>();
     private final List<SlotCopy> copies = new ArrayList<>();
     private final List<SlotCopy> newest = new ArrayList<>();
+    private final TransferHistory history;
 
     /**
      * Changes nothing yet.
@@ -34,6 +35,7 @@ final class SlotOwners {
      * @throws StartupException if some slot has no copy
      */
     SlotOwners(List<GroupState> states, List<GroupState> older, TransferHistory history) {
+        this.history = history;
         states.forEach(state -> groups.add(SlotCopy.of(state)));
         copies.addAll(groups);
         older.forEach(state -> copies.add(SlotCopy.of(state)));
@@ -105,6 +107,13 @@ final class SlotOwners {
 
     /** Deletes the outdated copies and installs the missing ones. No group may hold locks. */
     void apply(EarlierPositions earlier) {
+        for (TransferHistory.Entry entry : history.entries()) {
+            if (entry.isCommitted() && entry.transfer() instanceof Task.MoveSlots move) {
+                long task = entry.task();
+                earlier.movedOutOfSight(
+                        task, slots(slot -> move.has(slot) && hidesTasksAfter(task, newest(slot))));
+            }
+        }
         for (SlotCopy group : groups) {
             BitSet outdated = outdated(group);
             if (!outdated.isEmpty()) {
@@ -124,6 +133,14 @@ final class SlotOwners {
                         .forEach(range -> to.install(range, from.export(range)));
             }
         }
+    }
+
+    /**
+     * After a task that no log shows, another sequence may have a name. Positions from before the
+     * move are not needed then: the copy has everything that was committed until the move.
+     */
+    private boolean hidesTasksAfter(long move, SlotCopy copy) {
+        return copy.isAfter(move) && !history.covers(move, copy.seenTask());
     }
 
     /** {@link OfflineTransfers} ignores the groups of a move. */

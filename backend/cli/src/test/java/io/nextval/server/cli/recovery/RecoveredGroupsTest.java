@@ -267,6 +267,34 @@ final class RecoveredGroupsTest {
                 .isEqualTo(RANGE + MARGIN + 1);
     }
 
+    /**
+     * The slot leaves, two renames that only a snapshot shows exchange its sequence, it returns.
+     */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void givesNoEarlierPositionToAnotherSequenceInASlotThatCameBack(boolean renamedAgain)
+            throws IOException {
+        String other = nameIn(0, "other");
+        String gone = nameIn(0, "gone");
+        String last = renamedAgain ? nameIn(2048, "last") : B;
+        cluster.create(other, 1);
+        cluster.create(B, 2);
+        cluster.move(B, 1);
+        cluster.rename(B, gone, true);
+        cluster.rename(other, B, true);
+        cluster.move(B, 2);
+        if (renamedAgain) {
+            cluster.rename(B, last, true);
+        }
+
+        RecoveredGroups groups =
+                cluster.recover(List.of(onlySnapshot(0), onlySnapshot(1), whole(2)));
+
+        assertThat(next(groups))
+                .isEqualTo(Map.of(last, RANGE + MARGIN + 1, gone, 2 * RANGE + MARGIN + 1));
+        assertThat(groups.warnings()).isEmpty();
+    }
+
     @Test
     void namesARenamedSequenceThatNoDirectoryHas() throws IOException {
         cluster.create(A, 1);
