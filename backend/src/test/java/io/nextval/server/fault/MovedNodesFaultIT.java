@@ -15,6 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,6 +45,7 @@ class MovedNodesFaultIT {
 
         cluster.awaitAnswering(moved);
         assertThat(Sql.next(cluster.url(List.of(moved)), "orders")).isEqualTo(2);
+        awaitKnown(cluster.nodes().get(1), places.get(2));
         assertThat(cluster.nodes().get(0).kill()).isEqualTo(KILL_NINE);
         assertThat(Sql.next(cluster.url(List.of(moved)), "orders")).isEqualTo(3);
     }
@@ -92,6 +95,14 @@ class MovedNodesFaultIT {
                 .forEach(cluster::awaitAnswering);
 
         assertThat(Sql.next(cluster.url(), "orders")).isEqualTo(3);
+    }
+
+    /** A moved node answers clients before the catalog has told the others its address. */
+    private static void awaitKnown(NodeProcess node, NodeAddress moved) {
+        Path identity = node.address().data().resolve("node.properties");
+        await(node.id() + " knows where " + moved.id() + " is")
+                .atMost(LIMIT)
+                .until(() -> Files.readString(identity).contains(":" + moved.raftPort()));
     }
 
     private static void awaitSavedCatalog(NodeProcess node) {
