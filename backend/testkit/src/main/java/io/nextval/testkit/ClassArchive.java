@@ -10,24 +10,96 @@ import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
-/** Has {@code nextval prepare} run in a distribution before the first test starts a node of it. */
+/** Archives the classes of a distribution before the first test starts a node of it. */
 final class ClassArchive {
     private static final long LIMIT_SECONDS = 240;
+    private static final int FIRST_JAVA_WITH_AOT_CACHE = 25;
+    private static final String JAVA_VERSION = System.getProperty("java.version");
 
     private ClassArchive() {}
 
-    /** The option for JVMs that are to use it; none for a version that has no such command. */
-    static synchronized List<String> options(Path distribution) {
-        Path archive =
-                distribution.resolve("lib/classes-" + System.getProperty("java.version") + ".jsa");
+    /** Writes one file, and returns the JVM options that use it. */
+    private interface Writer {
+        List<String> write() throws IOException, InterruptedException;
+    }
+
+    /** The options for the archive of {@code nextval prepare}; none if there is no such command. */
+    static List<String> shipped(Path distribution) {
+        Path archive = distribution.resolve("lib/classes-" + JAVA_VERSION + ".jsa");
+        return locked(
+                distribution,
+                () -> {
+                    run(List.of(distribution.resolve("bin/nextval").toString(), "prepare"));
+                    return Files.exists(archive)
+                            ? List.of("-XX:SharedArchiveFile=" + archive)
+                            : List.of();
+                });
+    }
+
+    /**
+     * The options for an ahead-of-time cache, with which a cluster starts in a fifth less processor
+     * time; none if this Java cannot write one. {@code bin/nextval} does not use such a cache,
+     * because Java refuses to start if a user's options also name an archive or {@code -Xshare}.
+     */
+    static List<String> aheadOfTime(Path distribution, Path jar) {
+        if (Runtime.version().feature() < FIRST_JAVA_WITH_AOT_CACHE) {
+            return List.of();
+        }
+        Path cache = distribution.resolveSibling("classes-" + JAVA_VERSION + ".aot");
+        return locked(
+                distribution,
+                () ->
+                        isCurrent(cache, distribution) || train(cache, jar)
+                                ? List.of("-XX:AOTCache=" + cache)
+                                : List.of());
+    }
+
+    /** Every build gives its jars the same modification time, so this uses their change time. */
+    private static boolean isCurrent(Path cache, Path distribution) throws IOException {
+        if (!Files.exists(cache)) {
+            return false;
+        }
+        FileTime written = Files.getLastModifiedTime(cache);
+        try (Stream<Path> files = Files.list(distribution.resolve("lib"))) {
+            for (Path jar : files.filter(file -> file.toString().endsWith(".jar")).toList()) {
+                if (written.compareTo((FileTime) Files.getAttribute(jar, "unix:ctime")) < 0) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    private static boolean train(Path cache, Path jar) throws IOException, InterruptedException {
+        Path unfinished = cache.resolveSibling(cache.getFileName() + ".new");
+        boolean trained =
+                run(
+                        List.of(
+                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                                "-XX:+UseSerialGC",
+                                "-XX:TieredStopAtLevel=1",
+                                "-XX:AOTCacheOutput=" + unfinished,
+                                "-cp",
+                                jar.toString(),
+                                "io.nextval.server.cli.ClassArchiveTraining"));
+        if (!trained || !Files.exists(unfinished)) {
+            return false;
+        }
+        Files.move(unfinished, cache, StandardCopyOption.ATOMIC_MOVE);
+        return true;
+    }
+
+    private static synchronized List<String> locked(Path distribution, Writer writer) {
         Path lock = distribution.resolveSibling("class-archive.lock");
         try (FileChannel channel = FileChannel.open(lock, CREATE, WRITE)) {
-            channel.lock(); // one JVM writes the archive while the others wait for it
-            prepare(distribution);
-            return Files.exists(archive) ? List.of("-XX:SharedArchiveFile=" + archive) : List.of();
+            channel.lock(); // one JVM writes the file while the others wait for it
+            return writer.write();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
@@ -36,16 +108,17 @@ final class ClassArchive {
         }
     }
 
-    private static void prepare(Path distribution) throws IOException, InterruptedException {
+    private static boolean run(List<String> command) throws IOException, InterruptedException {
         ProcessBuilder builder =
-                new ProcessBuilder(distribution.resolve("bin/nextval").toString(), "prepare")
+                new ProcessBuilder(command)
                         .redirectErrorStream(true)
                         .redirectOutput(ProcessBuilder.Redirect.DISCARD);
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         Process process = builder.start();
         Leftovers.watch(process);
         if (!process.waitFor(Timeouts.seconds(LIMIT_SECONDS), TimeUnit.SECONDS)) {
-            process.destroyForcibly().waitFor();
+            process.destroyForcibly();
         }
+        return process.waitFor() == 0;
     }
 }

@@ -30,7 +30,6 @@ public final class Distribution {
                     "-Xmx384m",
                     "-XX:+UseSerialGC",
                     "-XX:TieredStopAtLevel=1",
-                    "-Xshare:auto",
                     "-Dnextval.warmUp=false");
 
     private static @Nullable Distribution found;
@@ -38,15 +37,20 @@ public final class Distribution {
     private final Path directory;
     private final List<String> classArchive;
 
-    private Distribution(Path directory) {
+    /** Replaces the archive, except with the shipped options; empty if there is none. */
+    private final List<String> aotCache;
+
+    private Distribution(Path directory, boolean tested) {
         this.directory = directory;
-        this.classArchive = ClassArchive.options(directory);
+        this.classArchive = ClassArchive.shipped(directory);
+        // The releases start too few nodes to repay the training.
+        this.aotCache = tested ? ClassArchive.aheadOfTime(directory, mainJar()) : List.of();
     }
 
     /** The version that is tested. */
     public static synchronized Distribution find() {
         if (found == null) {
-            found = at(given());
+            found = at(given(), true);
         }
         return found;
     }
@@ -56,12 +60,12 @@ public final class Distribution {
      * oldest first, separated by commas.
      */
     public static List<Distribution> releases() {
-        return releasedDirectories().map(Distribution::at).toList();
+        return releasedDirectories().map(Distribution::release).toList();
     }
 
     /** The oldest of the {@link #releases}, for tests of a node that lacks later features. */
     public static Optional<Distribution> firstRelease() {
-        return releasedDirectories().findFirst().map(Distribution::at);
+        return releasedDirectories().findFirst().map(Distribution::release);
     }
 
     /**
@@ -69,12 +73,12 @@ public final class Distribution {
      * accounts but no memory budget, and a driver for wire protocol 4.
      */
     public static Optional<Distribution> secondRelease() {
-        return releasedDirectories().skip(1).findFirst().map(Distribution::at);
+        return releasedDirectories().skip(1).findFirst().map(Distribution::release);
     }
 
     /** The newest of the {@link #releases}. */
     public static Optional<Distribution> released() {
-        return releasedDirectories().reduce((older, newer) -> newer).map(Distribution::at);
+        return releasedDirectories().reduce((older, newer) -> newer).map(Distribution::release);
     }
 
     private static Stream<Path> releasedDirectories() {
@@ -88,13 +92,17 @@ public final class Distribution {
         return given.isEmpty() ? built() : Path.of(given);
     }
 
-    private static Distribution at(Path directory) {
+    private static Distribution release(Path directory) {
+        return at(directory, false);
+    }
+
+    private static Distribution at(Path directory, boolean tested) {
         if (!Files.isDirectory(directory.resolve("lib"))) {
             throw new IllegalStateException(
                     directory + " has no lib directory; `mvn package` makes a distribution");
         }
         try {
-            return new Distribution(directory.toRealPath());
+            return new Distribution(directory.toRealPath(), tested);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -127,7 +135,8 @@ public final class Distribution {
 
     /** The command that runs the server's main class with these arguments. */
     List<String> command(List<String> systemProperties, List<String> arguments) {
-        List<String> options = new ArrayList<>(classArchive);
+        boolean cached = !aotCache.isEmpty() && !systemProperties.contains(shippedOptions());
+        List<String> options = new ArrayList<>(cached ? aotCache : classArchive);
         options.addAll(systemProperties);
         List<String> command = java(options);
         command.addAll(arguments);
@@ -142,10 +151,14 @@ public final class Distribution {
         }
         command.addAll(options);
         command.add("-cp");
-        // Its manifest names the other jars. Version 0.1.0 has the commands in the server jar.
-        command.add(findJar("nextval-cli-").orElseGet(() -> jar("nextval-server-")).toString());
+        command.add(mainJar().toString());
         command.add("io.nextval.server.Main");
         return command;
+    }
+
+    /** Its manifest names the other jars. Version 0.1.0 has the commands in the server jar. */
+    private Path mainJar() {
+        return findJar("nextval-cli-").orElseGet(() -> jar("nextval-server-"));
     }
 
     private Path jar(String name) {
