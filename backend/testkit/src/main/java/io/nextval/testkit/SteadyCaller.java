@@ -46,7 +46,7 @@ public final class SteadyCaller implements AutoCloseable {
                 longestNanos.accumulateAndGet(System.nanoTime() - begin, Math::max);
                 answers.incrementAndGet();
                 LockSupport.parkNanos(PAUSE_NANOS);
-                Workload.yieldToStartingNode();
+                Pace.yieldToStartingNode();
             }
         } catch (SQLException e) {
             error = e;

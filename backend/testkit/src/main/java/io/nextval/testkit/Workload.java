@@ -19,19 +19,14 @@ import java.util.function.LongSupplier;
 
 /**
  * Threads that make calls until they are told to stop, and record what they see. Unless the test
- * supplies its own {@link Client}s, they draw numbers over JDBC, and about every tenth call asks
- * for several rows.
+ * supplies its own {@link Client}s, they draw numbers over JDBC at the {@link Pace} of the test,
+ * and about every tenth call asks for several rows.
  */
 public final class Workload implements AutoCloseable {
     private static final Duration PROGRESS_LIMIT = Duration.ofSeconds(90);
 
-    /** Between the calls of a thread. */
-    private static final long PAUSE_NANOS = 3_000_000;
-
-    /** The same while a node starts, which takes several times as long beside busy callers. */
-    private static final long PAUSE_DURING_START_NANOS = 250_000_000;
-
     private final HistoryRecorder recorder;
+    private final Pace pace;
     private final List<Thread> threads = new ArrayList<>();
     private final Queue<String> exceptions = new ConcurrentLinkedQueue<>();
     private volatile boolean stopped;
@@ -56,27 +51,18 @@ public final class Workload implements AutoCloseable {
             long seed,
             HistoryRecorder recorder) {
         this.recorder = recorder;
+        this.pace = new Pace(size);
         for (int i = 1; i <= size; i++) {
             Caller caller = new Caller(connector, sequences, seed + i, recorder, exceptions);
-            start(name + "-" + i, caller, Workload::pauseNanos);
+            start(name + "-" + i, caller, pace::pauseNanos);
         }
-    }
-
-    /** For a test's own callers: pauses briefly if the test is waiting for a node to start. */
-    public static void yieldToStartingNode() {
-        if (TestCluster.awaitsAStart()) {
-            LockSupport.parkNanos(PAUSE_DURING_START_NANOS);
-        }
-    }
-
-    private static long pauseNanos() {
-        return TestCluster.awaitsAStart() ? PAUSE_DURING_START_NANOS : PAUSE_NANOS;
     }
 
     /** Starts one thread for each client, which pauses between its calls. */
     public Workload(
             String name, List<Client> clients, LongSupplier pauseNanos, HistoryRecorder recorder) {
         this.recorder = recorder;
+        this.pace = new Pace(clients.size());
         for (int i = 0; i < clients.size(); i++) {
             start(name + "-" + (i + 1), clients.get(i), pauseNanos);
         }
@@ -92,10 +78,12 @@ public final class Workload implements AutoCloseable {
     /** Waits until {@code more} further calls were answered, by any workload of the recorder. */
     public void awaitAnswers(long more) {
         long goal = recorder.answers() + more;
-        await(more + " more answers; exceptions so far: " + exceptions)
-                .atMost(PROGRESS_LIMIT)
-                .pollInterval(Duration.ofMillis(20))
-                .until(() -> recorder.answers() >= goal);
+        pace.atFullSpeed(
+                () ->
+                        await(more + " more answers; exceptions so far: " + exceptions)
+                                .atMost(PROGRESS_LIMIT)
+                                .pollInterval(Duration.ofMillis(20))
+                                .until(() -> recorder.answers() >= goal));
     }
 
     /** Lets every thread finish its call, and waits for that. */

@@ -2,6 +2,8 @@ package io.nextval.compatibility;
 
 import static org.awaitility.Awaitility.await;
 
+import io.nextval.testkit.Pace;
+
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -27,11 +29,9 @@ import javax.sql.DataSource;
 final class Load implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 
-    /** Between the calls of a thread: nodes that start again need the processors as well. */
-    private static final long PAUSE_NANOS = 3_000_000;
-
     private final DataSource pool;
     private final String sequence;
+    private final Pace pace;
     private final List<Thread> threads = new ArrayList<>();
     private final Queue<Long> numbers = new ConcurrentLinkedQueue<>();
     private final Queue<String> disorders = new ConcurrentLinkedQueue<>();
@@ -44,6 +44,7 @@ final class Load implements AutoCloseable {
     Load(DataSource pool, String sequence, int size) {
         this.pool = pool;
         this.sequence = sequence;
+        this.pace = new Pace(size);
         for (int i = 1; i <= size; i++) {
             Thread thread = new Thread(this::run, "application-" + i);
             thread.setDaemon(true);
@@ -62,7 +63,11 @@ final class Load implements AutoCloseable {
     /** Waits for so many more numbers than there are now. */
     void awaitAnswers(int more) {
         long goal = answers.get() + more;
-        await("numbers after " + seen()).atMost(PATIENCE).until(() -> answers.get() >= goal);
+        pace.atFullSpeed(
+                () ->
+                        await("numbers after " + seen())
+                                .atMost(PATIENCE)
+                                .until(() -> answers.get() >= goal));
     }
 
     /** What the application saw since the span began. */
@@ -112,7 +117,7 @@ final class Load implements AutoCloseable {
             } catch (SQLException e) {
                 errors.merge(describe(e), 1, Integer::sum);
             }
-            LockSupport.parkNanos(PAUSE_NANOS);
+            LockSupport.parkNanos(pace.pauseNanos());
         }
     }
 
