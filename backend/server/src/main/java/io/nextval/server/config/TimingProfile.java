@@ -17,8 +17,8 @@ public final class TimingProfile {
     private TimingProfile() {}
 
     /**
-     * A wait that only keeps a cluster calm, such as a hold-off. It is a quarter as long with
-     * {@code nextval.shortWaits=true}.
+     * A wait that only keeps a cluster calm, such as a hold-off or the pause between two polls. It
+     * is a quarter as long with {@code nextval.shortWaits=true}.
      */
     public static long shortened(long duration) {
         return duration / DIVISOR;

@@ -3,6 +3,7 @@ package io.nextval.server.cluster.bootstrap;
 import io.nextval.server.cluster.directory.NodeIdentity;
 import io.nextval.server.command.NodeRecord;
 import io.nextval.server.config.HostPort;
+import io.nextval.server.config.TimingProfile;
 import io.nextval.server.consensus.raft.PeerClient;
 import io.nextval.server.consensus.raft.PeerIds;
 import io.nextval.server.security.tls.ServerTls;
@@ -29,7 +30,7 @@ import java.util.function.BooleanSupplier;
  */
 public final class ClusterJoin implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterJoin.class);
-    private static final long ASK_AGAIN_MILLIS = 500;
+    private static final long ASK_AGAIN_MILLIS = TimingProfile.shortened(500);
 
     private final PeerClient client;
     private final Map<String, HostPort> nodes = new TreeMap<>();

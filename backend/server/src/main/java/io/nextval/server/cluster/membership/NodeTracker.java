@@ -5,6 +5,7 @@ import io.nextval.server.cluster.directory.DataDirectory;
 import io.nextval.server.cluster.directory.NodeIdentity;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.StartupException;
+import io.nextval.server.config.TimingProfile;
 import io.nextval.server.consensus.raft.PeerIds;
 import io.nextval.server.consensus.raft.RaftNode;
 import io.nextval.server.security.tls.ServerTls;
@@ -25,7 +26,7 @@ import java.util.function.Consumer;
  * been removed. Thread-safe; may block for an fsync, or while it asks the peers.
  */
 public final class NodeTracker {
-    private static final long ASK_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long ASK_NANOS = TimingProfile.shortened(TimeUnit.SECONDS.toNanos(1));
 
     private final RaftNode raft;
     private final ServerTls tls;
