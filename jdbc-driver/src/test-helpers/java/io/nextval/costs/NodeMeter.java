@@ -11,8 +11,11 @@ import java.util.Map;
  * whose parent has exited. Thread-safe.
  */
 final class NodeMeter {
-    /** Shorter than the life of any node. The processor time after the last look is missed. */
-    private static final long INTERVAL_MILLIS = 200;
+    /**
+     * Shorter than the life of a node that opens its data. The processor time after the last look
+     * is missed.
+     */
+    private static final long INTERVAL_MILLIS = 500;
 
     private static final String MAIN_CLASS = "io.nextval.server.Main";
 

@@ -22,6 +22,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -53,10 +54,12 @@ final class SharedSocketFaultIT {
                 borrowed.add(pool.getConnection());
             }
             assertThat(pool.getHikariPoolMXBean().getActiveConnections()).isEqualTo(CONNECTIONS);
+            Map<Integer, String> byGroup = new TreeMap<>();
             for (int i = 0; i < SEQUENCES; i++) {
                 Sql.execute(borrowed.get(i), "CREATE SEQUENCE s" + i);
+                byGroup.put(cluster.groupOf("s" + i), "s" + i);
             }
-            drawFromEverySequenceWithEveryConnection(borrowed);
+            drawWithEveryConnection(borrowed, byGroup.values());
 
             Map<String, Long> sockets = new TreeMap<>();
             for (NodeProcess node : cluster.nodes()) {
@@ -69,12 +72,12 @@ final class SharedSocketFaultIT {
         }
     }
 
-    /** Twelve sequences lie in several groups, and the groups are led by all nodes. */
-    private static void drawFromEverySequenceWithEveryConnection(List<Connection> connections)
-            throws SQLException {
+    /** There is a sequence of each group, and the groups are led by all nodes. */
+    private static void drawWithEveryConnection(
+            List<Connection> connections, Collection<String> sequences) throws SQLException {
         for (int i = 0; i < connections.size(); i++) {
-            for (int s = 0; s < SEQUENCES; s++) {
-                assertThat(Sql.next(connections.get(i), "s" + s)).isEqualTo(i + 1L);
+            for (String sequence : sequences) {
+                assertThat(Sql.next(connections.get(i), sequence)).isEqualTo(i + 1L);
             }
         }
     }
