@@ -40,7 +40,7 @@ import java.util.stream.IntStream;
 /** Recovers from logs that end at different points of a history of moves and renames. */
 @Timeout(600)
 final class RecoveredGroupsTest {
-    private static final int HISTORIES = Integer.getInteger("nextval.histories", 5);
+    private static final int HISTORIES = Integer.getInteger("nextval.histories", 15);
     private static final int CUTS = 10;
     private static final int NAMES = 12;
     private static final int SEQUENCES = 7;
