@@ -84,6 +84,9 @@ final class ClassArchive {
                                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                                 "-XX:+UseSerialGC",
                                 "-XX:TieredStopAtLevel=1",
+                                // Java 25 confuses cached adapters, and warns on standard output.
+                                "-XX:+UnlockDiagnosticVMOptions",
+                                "-XX:-AOTAdapterCaching",
                                 "-XX:AOTCacheOutput=" + unfinished,
                                 "-cp",
                                 jar.toString(),
