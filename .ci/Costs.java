@@ -20,8 +20,8 @@ import javax.xml.parsers.DocumentBuilderFactory;
  *   java .ci/Costs.java [BUDGET]    the paths of XML reports and of files in target/costs on standard input
  * </pre>
  *
- * Exits with 1 if the tests have started more node processes than the file BUDGET allows. Writes
- * target/durations, which has the format of .ci/durations.
+ * Exits with 1 if the tests have started more node processes than the file BUDGET allows. With a
+ * budget, the run is a whole one, so this also writes target/durations in the format of .ci/durations.
  */
 final class Costs {
     /** The order of shorter classes makes no difference to the queue. */
@@ -54,8 +54,8 @@ final class Costs {
                 .forEach(entry -> print(entry.getValue(), entry.getKey()));
         Cost total = COSTS.values().stream().reduce(new Cost(0, 0, 0, 0), Cost::plus);
         print(total, "total of " + COSTS.size() + " classes");
-        writeDurations();
         if (args.length > 0) {
+            writeDurations();
             checkBudget(Path.of(args[0]), total.starts);
         }
     }
