@@ -18,12 +18,14 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
 
 /**
  * Gives jobs to workers until none is left. {@code .ci/queue} starts it in the repository's root,
  * and finds the failed tests in the reports. Used by one thread.
  */
 public final class TestQueue {
+    private static final int EXIT_USAGE = 2;
     private static final Path DURATIONS = Path.of(".ci", "durations");
 
     /** Long enough for a job that has just started to show its load. */
@@ -49,7 +51,22 @@ public final class TestQueue {
     public static void main(String[] args) throws IOException, InterruptedException {
         Path root = Path.of("").toAbsolutePath();
         Selection selection = Selection.valueOf(args[0].toUpperCase(Locale.ROOT));
-        List<Suite> suites = Suite.findAll(root, selection, Pattern.compile(args[1]));
+        List<Suite> suites = List.of();
+        String problem =
+                "no class that matches " + args[1] + " has tests in the selection " + args[0];
+        try {
+            String names = Pattern.compile(args[1]).pattern();
+            suites = Suite.findAll(root, selection, Pattern.compile("(?:.*\\.)?(?:" + names + ")"));
+        } catch (PatternSyntaxException e) {
+            problem = args[1] + " is not a regular expression: " + e.getDescription();
+        }
+        int classes = suites.stream().mapToInt(suite -> suite.classes().size()).sum();
+        if (classes == 0) {
+            System.err.println(problem + "; use a pattern such as '(Ticket|Keys)FaultIT'");
+            System.exit(EXIT_USAGE);
+        }
+        System.out.println(
+                "Test classes: " + classes + ". Reports: target/queue-reports of each module.");
         new TestQueue(root, List.of(args).subList(2, args.length), Plan.jobs(suites, durations()))
                 .run();
     }
