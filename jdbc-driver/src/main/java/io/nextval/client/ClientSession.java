@@ -13,14 +13,27 @@ import java.util.concurrent.locks.ReentrantLock;
  * ExactlyOnceCall}s. At most {@link ClientLimits#OUTSTANDING_CALLS_MAX} ids are outstanding,
  * counted from the lowest unsettled one, which bounds the responses that the group keeps in its
  * deduplication table. Thread-safe.
+ *
+ * <p><b>Copies of a JVM</b> share the session, and the group would answer the same request id with
+ * the same number. A copy cannot know that it is one before it sends its first call. So whenever no
+ * call is outstanding, the call numbers jump ahead by an amount that the clocks decide, and differ
+ * between copies from then on. A copy also loses its connections, after which the session issues no
+ * id until it can jump. The copy with the lower numbers is told that they are settled, and
+ * registers a session of its own.
  */
 final class ClientSession {
+    private static final int JUMP_BITS = 32;
+
+    /** Leaves room for the last jump. A session that is busy for days gets there. */
+    private static final long CALL_MAX = Long.MAX_VALUE / 2;
+
     private final long number;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition capacity = lock.newCondition();
     private final BitSet settled = new BitSet(ClientLimits.OUTSTANDING_CALLS_MAX);
     private long next = 1;
     private long lowest = 1;
+    private boolean draining;
 
     ClientSession(long number) {
         this.number = number;
@@ -30,7 +43,13 @@ final class ClientSession {
     @Nullable Ticket tryTake() {
         lock.lock();
         try {
-            return next - lowest < ClientLimits.OUTSTANDING_CALLS_MAX
+            if (next == lowest && next > 1 && next < CALL_MAX) {
+                long clocks = System.nanoTime() + (System.currentTimeMillis() << JUMP_BITS);
+                next += clocks * 0x9E3779B97F4A7C15L >>> (Long.SIZE - JUMP_BITS);
+                lowest = next;
+            }
+            draining &= next != lowest;
+            return !draining && next - lowest < ClientLimits.OUTSTANDING_CALLS_MAX
                     ? new Ticket(number, next++, lowest)
                     : null;
         } finally {
@@ -68,6 +87,21 @@ final class ClientSession {
         }
     }
 
+    /** Issues no request id until the outstanding ones are settled. */
+    void drain() {
+        lock.lock();
+        try {
+            draining = true;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Whether the call numbers cannot jump any more. */
+    static boolean isUsedUp(Ticket ticket) {
+        return ticket.call() >= CALL_MAX;
+    }
+
     /** Marks a call as settled: its caller has the response or will not retry. Idempotent. */
     void settle(long call) {
         lock.lock();
@@ -80,6 +114,9 @@ final class ClientSession {
                 settled.clear(slot(lowest));
                 lowest++;
                 capacity.signal();
+            }
+            if (draining && lowest == next) {
+                capacity.signalAll();
             }
         } finally {
             lock.unlock();

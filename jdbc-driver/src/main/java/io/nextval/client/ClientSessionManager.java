@@ -42,6 +42,9 @@ final class ClientSessionManager {
         for (ClientSession session : sessions) {
             Ticket ticket = session.tryTake();
             if (ticket != null) {
+                if (ClientSession.isUsedUp(ticket)) {
+                    retire(session);
+                }
                 return new Issued(session, ticket);
             }
         }
@@ -98,7 +101,12 @@ final class ClientSessionManager {
     }
 
     private boolean register(Deadline deadline) throws ClientException {
-        Register request = new Register(group.number(), UUID.randomUUID());
+        UUID random = UUID.randomUUID(); // copies of a JVM may share the generator's state
+        UUID id =
+                new UUID(
+                        random.getMostSignificantBits(),
+                        random.getLeastSignificantBits() ^ System.nanoTime());
+        Register request = new Register(group.number(), id);
         RetryingCall call = new RetryingCall(cluster, group, request, null);
         Frame reply = call.drive(deadline);
         if (reply == null) {

@@ -45,7 +45,9 @@ import java.util.function.Consumer;
 final class Cluster {
     private static final int CATALOG_GROUP = 0;
     private static final String UNKNOWN_USER = "28000";
-    private static final UUID UNKNOWN = new UUID(0, 0);
+
+    /** The cluster id of a node that has not joined one yet. */
+    static final UUID UNKNOWN = new UUID(0, 0);
 
     private final ClientSettings settings;
     private final Resolver resolver;
@@ -68,6 +70,7 @@ final class Cluster {
         this.resolver = resolver;
         this.connectingPatienceNanos = connectingPatienceNanos;
         this.discovery = new Discovery(this, settings);
+        clusterId.set(settings.clusterId());
     }
 
     long answerTimeoutNanos() {
@@ -122,6 +125,11 @@ final class Cluster {
     /** Returns the deadline of a connection attempt that begins now. */
     long attemptDeadlineNanos() {
         return System.nanoTime() + settings.loginTimeoutMillis() * 1_000_000L;
+    }
+
+    /** See {@link HostSurvey}. */
+    void requireOneCluster(Link first, long deadlineNanos) throws ClientException {
+        new HostSurvey(settings, resolver).run(first, deadlineNanos);
     }
 
     /** Opens a link before the deadline. Rejects a node of another cluster. */

@@ -58,13 +58,15 @@ final class Discovery {
     void connect(long deadlineNanos) throws ClientException {
         Race race = search(settings.endpoints(), deadlineNanos);
         try {
-            if (race.await(deadlineNanos) != null) {
-                return;
+            Link first = race.await(deadlineNanos);
+            if (first == null) {
+                race.cancel("has not answered in time");
+                first = race.await(System.nanoTime() + REFRESH_NANOS_MIN);
             }
-            race.cancel("has not answered in time");
-            if (race.await(System.nanoTime() + REFRESH_NANOS_MIN) == null) {
+            if (first == null) {
                 throw new Unreachable("no node answered in time", false);
             }
+            cluster.requireOneCluster(first, deadlineNanos);
         } catch (IOException e) {
             boolean mismatch = e instanceof Unreachable all && all.isMismatch();
             throw new ClientException(

@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  * checked as well.
  */
 final class ExactlyOnceCall {
+    private static final String ALREADY_SETTLED = "NV003";
+
     private final Cluster cluster;
     private final WriteRequest request;
     private final @Nullable CombinedBatch batch;
@@ -97,10 +99,20 @@ final class ExactlyOnceCall {
                 if (!backoff.pause(deadline)) {
                     return null;
                 }
+            } else if (isSettledByACopy(reply)) {
+                requireNonNull(group).sessions().retire(requireNonNull(session));
+                if (current.outcomeUnknown() && begunMillis != Long.MAX_VALUE) {
+                    throw request.unknown("a copy of this JVM has used the same client session");
+                }
             } else if (!(reply instanceof Failure failure) || !request.shouldRetryAfter(failure)) {
                 return reply;
             }
         }
+    }
+
+    /** This client has not settled the call, so another has: see {@link ClientSession}. */
+    private static boolean isSettledByACopy(Frame reply) {
+        return reply instanceof Failure failure && failure.sqlState().equals(ALREADY_SETTLED);
     }
 
     /**
@@ -216,6 +228,7 @@ final class ExactlyOnceCall {
         RetryingCall begun =
                 new RetryingCall(
                         cluster, owner, request.frame(owner.number(), taken.ticket()), batch);
+        begun.belongsTo(taken.session());
         call = begun;
         return begun;
     }

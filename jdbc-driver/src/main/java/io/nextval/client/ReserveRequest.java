@@ -2,6 +2,7 @@ package io.nextval.client;
 
 import io.nextval.client.blocks.BlockServer;
 import io.nextval.client.blocks.Reservation;
+import io.nextval.client.blocks.Restores;
 import io.nextval.wire.Failure;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Reserve;
@@ -23,6 +24,7 @@ record ReserveRequest(SequenceHandle sequence, long count) implements WriteReque
             throws ClientException {
         long begunNanos = System.nanoTime();
         long begunMillis = System.currentTimeMillis();
+        long restores = Restores.OF_THE_JVM.count();
         ExactlyOnceCall call =
                 new ExactlyOnceCall(sequence.cluster(), new ReserveRequest(sequence, count), null);
         Frame reply = call.run(deadline);
@@ -36,7 +38,7 @@ record ReserveRequest(SequenceHandle sequence, long count) implements WriteReque
         if (reply instanceof Reserved reserved && reserved.count() <= count) {
             sequence.learn(reserved.sequenceId());
             BlockServer server = sequence.cluster().server(call.answeredBy());
-            return new Reservation(reserved, begunNanos, begunMillis, server);
+            return new Reservation(reserved, begunNanos, begunMillis, restores, server);
         }
         throw RetryingCall.failure(reply);
     }

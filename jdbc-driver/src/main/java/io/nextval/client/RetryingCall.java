@@ -77,6 +77,9 @@ final class RetryingCall {
     /** Null unless this is a call with a key. */
     private @Nullable Guard guard;
 
+    /** The session of the request id in the frame; null if it has none. */
+    private @Nullable ClientSession session;
+
     /** Gets the first attempt of a request that any node can serve. */
     private @Nullable Node preferred;
 
@@ -210,6 +213,13 @@ final class RetryingCall {
                 return null;
             }
         }
+    }
+
+    /**
+     * Makes the session {@linkplain ClientSession#drain drain} if this call loses its connection.
+     */
+    void belongsTo(ClientSession issuer) {
+        session = issuer;
     }
 
     void handTo(Thread waiter) {
@@ -353,6 +363,9 @@ final class RetryingCall {
     }
 
     private void unreachable(Node at, IOException cause) {
+        if (session != null) {
+            session.drain();
+        }
         cluster.discovery().connectionLost();
         unreachable = at;
         refusal = null;

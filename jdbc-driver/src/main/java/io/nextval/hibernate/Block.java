@@ -1,5 +1,7 @@
 package io.nextval.hibernate;
 
+import io.nextval.client.blocks.Restores;
+
 import org.hibernate.HibernateException;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +35,7 @@ final class Block {
     private long[] values = NONE;
     private int given;
     private int size;
+    private long restores;
 
     /** Makes the block of the definition's sequence, or of a tenant's own. */
     Block(NextvalCluster cluster, Definition definition, SequenceName sequence) {
@@ -70,9 +73,12 @@ final class Block {
     long next() {
         lock.lock();
         try {
-            if (given == values.length) {
+            long now = Restores.OF_THE_JVM.count();
+            if (given == values.length
+                    || now != restores) { // a copy of this JVM has the same values
                 values = draw();
                 given = 0;
+                restores = now;
             }
             return values[given++];
         } finally {

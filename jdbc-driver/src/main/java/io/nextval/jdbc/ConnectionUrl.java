@@ -19,6 +19,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -110,6 +111,7 @@ record ConnectionUrl(
 
     ClientSettings settings() {
         int connectMillis = DriverProperty.CONNECT_TIMEOUT.number(values);
+        String cluster = DriverProperty.CLUSTER_ID.text(values);
         return new ClientSettings(
                 endpoints,
                 embedded,
@@ -121,7 +123,9 @@ record ConnectionUrl(
                 connectMillis,
                 LOGIN_TIMES * connectMillis,
                 DriverProperty.ANSWER_TIMEOUT.number(values),
-                DriverProperty.TCP_KEEP_ALIVE.flag(values));
+                DriverProperty.TCP_KEEP_ALIVE.flag(values),
+                cluster.isEmpty() ? null : UUID.fromString(cluster),
+                false);
     }
 
     /** The same for another user, whatever the URL says. */

@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.UUID;
 
 /**
  * The connection properties, which can be set as URL parameters, in {@link Properties} or on a data
@@ -157,7 +158,18 @@ public enum DriverProperty {
             "prefer,require,disable",
             "Whether SCRAM authentication is bound to the TLS connection. prefer uses"
                     + " channel binding if the server supports it, require rejects a server that"
-                    + " does not, and disable never uses it.");
+                    + " does not, and disable never uses it."),
+
+    /** The id of the only cluster to use. */
+    CLUSTER_ID(
+            "clusterId",
+            "",
+            Kind.UUID,
+            0,
+            36,
+            "The id of the cluster, as nextval status shows it. The driver then ignores hosts"
+                    + " of any other cluster. Without it, the driver refuses to connect if"
+                    + " its hosts belong to different clusters.");
 
     static final int LOGIN_SECONDS_MAX = 600;
 
@@ -166,6 +178,7 @@ public enum DriverProperty {
         TEXT,
         SECRET,
         SCHEMAS,
+        UUID,
         NUMBER,
         FLAG
     }
@@ -289,6 +302,10 @@ public enum DriverProperty {
                         .findFirst()
                         .orElse(null);
             }
+            case UUID ->
+                    value.matches("|\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}")
+                            ? null
+                            : "must be " + allowed();
             case TEXT, SECRET -> textComplaint(value);
         };
     }
@@ -335,6 +352,7 @@ public enum DriverProperty {
         return switch (kind) {
             case FLAG, CHOICE -> choices.replace(",", ", ").replaceFirst(", (?=[^,]*$)", " or ");
             case NUMBER -> range();
+            case UUID -> "a UUID";
             case TEXT, SECRET, SCHEMAS -> range() + " characters";
         };
     }

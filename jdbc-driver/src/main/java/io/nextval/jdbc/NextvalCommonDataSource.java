@@ -107,6 +107,15 @@ abstract class NextvalCommonDataSource implements CommonDataSource, Serializable
         put(DriverProperty.APPLICATION_NAME, value);
     }
 
+    /** See {@link DriverProperty#CLUSTER_ID}. */
+    public String getClusterId() {
+        return text(DriverProperty.CLUSTER_ID);
+    }
+
+    public void setClusterId(@Nullable String value) {
+        put(DriverProperty.CLUSTER_ID, value);
+    }
+
     /** See {@link DriverProperty#CONNECT_TIMEOUT}. */
     public int getConnectTimeout() {
         return Integer.parseInt(text(DriverProperty.CONNECT_TIMEOUT));

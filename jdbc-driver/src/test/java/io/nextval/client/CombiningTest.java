@@ -81,10 +81,9 @@ class CombiningTest {
         List<Next> combined = cluster.node(0).requests(Next.class);
         assertThat(combined).extracting(Next::count).containsExactly(1L, 19L);
         assertThat(combined).extracting(Next::atomic).containsOnly(false);
-        assertThat(combined).extracting(next -> next.ticket().call()).containsExactly(2L, 3L);
+        assertThat(combined.get(0).ticket().call()).isLessThan(combined.get(1).ticket().call());
         assertThat(combined)
-                .extracting(next -> next.ticket().answeredBelow())
-                .containsExactly(2L, 3L);
+                .allMatch(next -> next.ticket().answeredBelow() == next.ticket().call());
     }
 
     @Test

@@ -65,6 +65,12 @@ class LoginTest {
         return settings(user, password, ChannelBindingMode.PREFER);
     }
 
+    /** With more hosts, the client would also log in to ask each for its cluster. */
+    private ClientSettings firstHost() {
+        ClientSettings all = settings("anna", PASSWORD);
+        return all.withEndpoints(all.endpoints().subList(0, 1));
+    }
+
     private void ask(ScriptedLogin asked) {
         cluster.node(0).login(asked);
         cluster.node(1).login(asked);
@@ -86,7 +92,7 @@ class LoginTest {
     @Test
     void logsInAndUsesTheConnection() throws Exception {
         ask(login);
-        Client client = patientClient(settings("anna", PASSWORD));
+        Client client = patientClient(firstHost());
         connect(client);
         client.ping(SECONDS_20);
         assertThat(login.succeeded()).isEqualTo(1);
@@ -105,7 +111,7 @@ class LoginTest {
     @Test
     void logsInAgainAfterALostConnection() throws Exception {
         ask(login);
-        Client client = patientClient(settings("anna", PASSWORD));
+        Client client = patientClient(firstHost());
         connect(client);
         cluster.node(0).dropConnections();
         client.ping(SECONDS_20);
@@ -116,7 +122,7 @@ class LoginTest {
     @Test
     void logsInAgainWhenTheUserWasDroppedAndRecreated() throws Exception {
         ask(login);
-        Client client = patientClient(settings("anna", PASSWORD));
+        Client client = patientClient(firstHost());
         connect(client);
         Failure gone = new Failure("28000", Retry.NEVER, "role does not exist", "", "", 0);
         cluster.node(0).once(Ping.class, new ScriptedNode.Say(gone));

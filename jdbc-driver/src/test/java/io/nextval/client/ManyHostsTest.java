@@ -97,7 +97,7 @@ class ManyHostsTest {
         assertConnects(odd(OddHost.blackHole()), odd(OddHost.blackHole()), good());
         for (OddHost host : odd) {
             await().until(host::isLeft);
-            assertThat(host.accepted()).isEqualTo(1);
+            assertThat(host.accepted()).as("to connect, and to ask for its cluster").isEqualTo(2);
         }
     }
 

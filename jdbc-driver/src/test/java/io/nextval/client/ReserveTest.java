@@ -68,7 +68,7 @@ class ReserveTest {
         assertThatThrownBy(() -> reserve(200))
                 .isInstanceOfSatisfying(
                         ClientException.class, e -> assertThat(e.sqlState()).isEqualTo("2200H"));
-        assertThat(sent()).extracting(r -> r.ticket().call()).containsExactly(1L, 2L, 3L);
+        assertThat(sent()).extracting(r -> r.ticket().call()).hasSize(3).doesNotHaveDuplicates();
     }
 
     @Test

@@ -20,6 +20,7 @@ final class Block {
                             new Reserved(0, 0, 0, 0, 0, 1),
                             0,
                             0,
+                            0,
                             new BlockServer(new Peer("", Welcome.UNKNOWN, ""), Assurance.NONE)),
                     null);
 
@@ -39,6 +40,7 @@ final class Block {
     private final long increment;
     private final long endNanos;
     private final long endMillis;
+    private final long restores;
     private final BlockServer server;
     private final @Nullable BlockTaker reservedBy;
 
@@ -65,6 +67,7 @@ final class Block {
         this.first = values.first();
         this.count = values.count();
         this.increment = values.increment();
+        this.restores = reservation.restores();
         this.server = reservation.server();
         this.reservedBy = reservedBy;
         long validNanos = values.validMillis() * 1_000_000L;
@@ -103,8 +106,8 @@ final class Block {
      * the claim.
      *
      * <p>The wall clock is checked too, because the monotonic clock stops while the machine is
-     * suspended. Setting the wall clock forward expires leases early, which only loses numbers.
-     * Setting it back has no effect.
+     * suspended. Setting the wall clock forward expires leases early, which only loses numbers. A
+     * {@linkplain Restores restore from an image} ends the lease too.
      */
     long leftNanos() {
         return leftNanos(System.nanoTime(), System.currentTimeMillis());
@@ -112,7 +115,9 @@ final class Block {
 
     /** The same, by clocks that were read after the claim. */
     long leftNanos(long nowNanos, long nowMillis) {
-        return nowMillis < endMillis ? endNanos - nowNanos : -1;
+        return nowMillis < endMillis && Restores.OF_THE_JVM.count(nowNanos, nowMillis) == restores
+                ? endNanos - nowNanos
+                : -1;
     }
 
     boolean isOfSequenceOf(Block other) {

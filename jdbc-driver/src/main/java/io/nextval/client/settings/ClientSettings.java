@@ -5,6 +5,7 @@ import io.nextval.client.tls.TlsSettings;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.UUID;
 
 /**
  * The settings that connections must have in common to share one client.
@@ -16,6 +17,7 @@ import java.util.List;
  * @param loginTimeoutMillis how long the whole attempt may take, including TLS, Hello, the login
  *     and any topology request
  * @param answerTimeoutMillis how long a node may stay silent before its requests are sent elsewhere
+ * @param clusterId the only cluster to use; null for the one that the endpoints lead to
  * @param gateway whether a node uses the client to serve PostgreSQL and HTTP clients
  */
 public record ClientSettings(
@@ -30,6 +32,7 @@ public record ClientSettings(
         int loginTimeoutMillis,
         int answerTimeoutMillis,
         boolean tcpKeepAlive,
+        @Nullable UUID clusterId,
         boolean gateway) {
     /** A node in this JVM: the kind is {@code mem} or {@code embedded}. */
     public record Embedded(String kind, String nameOrDir) {}
@@ -63,6 +66,7 @@ public record ClientSettings(
                 loginTimeoutMillis,
                 answerTimeoutMillis,
                 tcpKeepAlive,
+                null,
                 false);
     }
 
@@ -111,6 +115,7 @@ public record ClientSettings(
                 loginTimeoutMillis,
                 answerTimeoutMillis,
                 tcpKeepAlive,
+                clusterId,
                 gateway);
     }
 }

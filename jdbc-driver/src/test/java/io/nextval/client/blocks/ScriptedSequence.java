@@ -170,6 +170,7 @@ final class ScriptedSequence implements BlockSource {
                     strict ? new Reserved(id, 0, 0, increment, 0, 1) : block(count),
                     nanos,
                     millis,
+                    Restores.OF_THE_JVM.count(),
                     SERVER);
         } catch (InterruptedException e) {
             throw new AssertionError("interrupted while the driver talks to a server", e);

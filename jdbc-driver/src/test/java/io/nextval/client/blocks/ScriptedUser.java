@@ -100,7 +100,8 @@ final class ScriptedUser implements BlockSource {
         if (values.count() > 0) {
             given.put(values.first(), values.value(values.count() - 1));
         }
-        return new Reservation(values, reserved.begunNanos(), reserved.begunMillis(), server);
+        return new Reservation(
+                values, reserved.begunNanos(), reserved.begunMillis(), reserved.restores(), server);
     }
 
     @Override

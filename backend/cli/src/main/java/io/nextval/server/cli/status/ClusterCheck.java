@@ -10,17 +10,22 @@ import io.nextval.server.config.HostPort;
 import io.nextval.server.monitoring.clusterstatus.Problem.Kind;
 import io.nextval.server.threads.DaemonThreads;
 import io.nextval.wire.GroupInfo;
+import io.nextval.wire.NodeInfo;
 import io.nextval.wire.Welcome;
+
+import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.Stream;
 
 /**
  * What every node of a cluster says when it is asked itself, from where the clients are. One node
@@ -29,52 +34,107 @@ import java.util.concurrent.Executors;
 final class ClusterCheck {
     private final Map<String, NodeProbe> answers = new TreeMap<>();
     private final Map<String, String> silences = new TreeMap<>();
+    private final List<Problem> rivals = new ArrayList<>();
 
-    /** What a node answered, or why it did not. */
-    private record Heard(String node, Object what) {}
+    /** What an address answered, or else why it did not. */
+    private record Heard(@Nullable NodeProbe answer, String silence) {}
 
-    private ClusterCheck(List<Heard> heard) {
-        for (Heard from : heard) {
-            if (from.what instanceof NodeProbe answer) {
-                answers.put(from.node, answer);
-            } else {
-                silences.put(from.node, from.what.toString());
-            }
-        }
-    }
+    private ClusterCheck() {}
 
-    /** Asks all nodes of a status at the same time, and adds what they say. */
-    static ClusterStatus complete(ClusterStatus status, ClientSettings settings) {
+    /**
+     * Asks all nodes of a status and all hosts of the URL at the same time, and adds what they say.
+     */
+    static ClusterStatus complete(
+            ClusterStatus status, List<HostPort> hosts, ClientSettings settings) {
         ExecutorService threads = Executors.newCachedThreadPool(DaemonThreads.named("status"));
         try {
-            List<CompletableFuture<Heard>> asked =
-                    status.nodes().stream()
-                            .map(
-                                    n ->
+            Map<String, CompletableFuture<Heard>> asked = new LinkedHashMap<>();
+            Stream.concat(
+                            status.nodes().stream().map(Node::address),
+                            hosts.stream().map(HostPort::toString))
+                    .distinct()
+                    .forEach(
+                            address ->
+                                    asked.put(
+                                            address,
                                             CompletableFuture.supplyAsync(
-                                                    () -> ask(n, status.cluster(), settings),
-                                                    threads))
-                            .toList();
-            return new ClusterCheck(asked.stream().map(CompletableFuture::join).toList())
-                    .onto(status);
+                                                    () -> ask(address, settings), threads)));
+            ClusterCheck check = new ClusterCheck();
+            status.nodes()
+                    .forEach(
+                            node ->
+                                    check.note(
+                                            node,
+                                            Objects.requireNonNull(asked.get(node.address()))
+                                                    .join(),
+                                            status.cluster()));
+            asked.forEach(
+                    (address, heard) -> check.noteRival(address, heard.join().answer, status));
+            return check.onto(status);
         } finally {
             threads.shutdownNow();
         }
     }
 
-    /** A node is down if another one answers at its address. */
-    private static Heard ask(Node node, String cluster, ClientSettings settings) {
+    private static Heard ask(String address, ClientSettings settings) {
         try {
-            NodeProbe answer = NodeProbe.of(HostPort.parse(node.address()), settings);
-            Welcome other = answer.welcome();
-            boolean sameCluster = cluster.isEmpty() || cluster.equals(other.clusterId().toString());
-            if (sameCluster && other.nodeId().equals(node.id())) {
-                return new Heard(node.id(), answer);
-            }
-            String name = "node " + other.nodeId() + (sameCluster ? "" : " of another cluster");
-            return new Heard(node.id(), name + " runs at its address");
+            return new Heard(NodeProbe.of(HostPort.parse(address), settings), "");
         } catch (IOException | IllegalArgumentException e) {
-            return new Heard(node.id(), String.valueOf(e.getMessage()));
+            return new Heard(null, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** A node is down if another one answers at its address. */
+    private void note(Node node, Heard heard, String cluster) {
+        if (heard.answer == null) {
+            silences.put(node.id(), heard.silence);
+            return;
+        }
+        Welcome other = heard.answer.welcome();
+        boolean sameCluster = cluster.isEmpty() || cluster.equals(other.clusterId().toString());
+        if (sameCluster && other.nodeId().equals(node.id())) {
+            answers.put(node.id(), heard.answer);
+        } else {
+            silences.put(
+                    node.id(),
+                    "node "
+                            + other.nodeId()
+                            + (sameCluster ? "" : " of another cluster")
+                            + " runs at its address");
+        }
+    }
+
+    /**
+     * Notes a host that serves another cluster. A copy of a data directory has the same cluster id,
+     * so it also counts if the two sides have a leader each, and one does not know the other's.
+     */
+    private void noteRival(String address, @Nullable NodeProbe answer, ClusterStatus status) {
+        if (answer == null || answer.topology().nodes().isEmpty()) {
+            return;
+        }
+        String id = answer.welcome().clusterId().toString();
+        List<String> theirs =
+                answer.topology().nodes().stream().map(NodeInfo::id).sorted().toList();
+        List<String> ours = status.nodes().stream().map(Node::id).sorted().toList();
+        String theirLeader = believed(answer, 0);
+        String ourLeader = status.groups().isEmpty() ? "" : status.groups().get(0).leader();
+        boolean split =
+                !theirLeader.isEmpty()
+                        && !ourLeader.isEmpty()
+                        && !(ours.contains(theirLeader) && theirs.contains(ourLeader));
+        if (split || !(status.cluster().isEmpty() || status.cluster().equals(id))) {
+            rivals.add(
+                    new Problem(
+                            "two_clusters",
+                            "the cluster",
+                            "%s serves cluster %s with the nodes %s, but this status is of cluster %s with the nodes %s"
+                                    .formatted(
+                                            address,
+                                            id,
+                                            String.join(", ", theirs),
+                                            status.cluster(),
+                                            String.join(", ", ours)),
+                            "both may issue the same numbers; stop the node that does not belong, or correct the URL"));
         }
     }
 
@@ -82,6 +142,7 @@ final class ClusterCheck {
         List<Node> nodes = status.nodes().stream().map(this::complete).toList();
         List<Group> groups = status.groups().stream().map(this::complete).toList();
         Map<String, Problem> problems = new LinkedHashMap<>();
+        rivals.forEach(rival -> problems.put(rival.text(), rival));
         silences.keySet()
                 .forEach(
                         id ->

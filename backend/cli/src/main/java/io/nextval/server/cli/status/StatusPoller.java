@@ -61,7 +61,10 @@ public final class StatusPoller implements AutoCloseable {
                 ClusterStatus status = StatusQueries.read(open, cluster);
                 remember(address, status);
                 boolean older = status.nodes().stream().allMatch(n -> n.activity() == null);
-                return (probeAll || older ? ClusterCheck.complete(status, settings) : status)
+                return (probeAll || older
+                                ? ClusterCheck.complete(
+                                        status, ClusterUrl.addresses(target.url()), settings)
+                                : status)
                         .with(endings(open));
             } catch (IOException | SQLException e) {
                 close();

@@ -99,6 +99,7 @@ public final class Gateway implements AutoCloseable {
                         LOGIN_MILLIS,
                         ANSWER_MILLIS,
                         true,
+                        null,
                         true);
         try {
             Clients.Lease lease =

@@ -1,0 +1,72 @@
+package io.nextval.server.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.nextval.server.cli.connect.NodeProbe;
+import io.nextval.server.cli.connect.ProbeSettings;
+import io.nextval.server.cli.connect.Target;
+import io.nextval.server.cli.status.StatusPoller;
+import io.nextval.server.config.HostPort;
+import io.nextval.server.config.NodeConfig;
+import io.nextval.server.node.Node;
+import io.nextval.testkit.Sql;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.UUID;
+
+/** A URL whose hosts lead to two clusters, as after a node has founded its own. */
+@Timeout(120)
+class TwoClustersIT {
+    @Test
+    void theDriverRefusesUnlessTheUrlPinsOneAndStatusFails(@TempDir Path directory)
+            throws Exception {
+        try (Node one = start(directory.resolve("one"));
+                Node other = start(directory.resolve("other"))) {
+            String url =
+                    "jdbc:nextval://"
+                            + one.clientAddress()
+                            + ","
+                            + other.clientAddress()
+                            + "/public";
+            String alone = "jdbc:nextval://" + other.clientAddress() + "/public";
+            Sql.execute(alone, "CREATE SEQUENCE orders START 100");
+            UUID id =
+                    NodeProbe.of(
+                                    other.clientAddress(),
+                                    ProbeSettings.of(Target.of(alone, null, null)))
+                            .welcome()
+                            .clusterId();
+
+            assertThatThrownBy(() -> Sql.next(url, "orders"))
+                    .hasFieldOrPropertyWithValue("SQLState", "08001")
+                    .hasMessageContainingAll(
+                            "different clusters",
+                            " at " + one.clientAddress(),
+                            "cluster " + id + " at " + other.clientAddress());
+            assertThat(Sql.next(url + "?clusterId=" + id, "orders")).isEqualTo(100);
+            assertThatThrownBy(() -> Sql.next(url + "?clusterId=" + UUID.randomUUID(), "orders"))
+                    .hasMessageContaining("belongs to another cluster");
+            assertThatThrownBy(() -> Sql.next(url + "?clusterId=main", "orders"))
+                    .hasMessageContaining("must be a UUID");
+
+            try (StatusPoller poller = new StatusPoller(Target.of(url, null, null))) {
+                assertThat(poller.poll(true).toString())
+                        .contains("two_clusters", other.clientAddress() + " serves cluster " + id);
+            }
+        }
+    }
+
+    private static Node start(Path data) throws InterruptedException {
+        HostPort any = new HostPort("127.0.0.1", 0);
+        Node node = Node.start(new NodeConfig("n1", data, any, null, any, any, Map.of()));
+        assertThat(node.awaitReady(Duration.ofSeconds(60))).isTrue();
+        return node;
+    }
+}
