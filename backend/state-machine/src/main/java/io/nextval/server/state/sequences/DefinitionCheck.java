@@ -45,6 +45,11 @@ final class DefinitionCheck {
      * before.
      */
     static @Nullable String ambiguity(@Nullable SequenceDefinition before, SequenceDefinition d) {
+        if (before != null
+                && before.numbering().equals(d.numbering())
+                && before.maxValue() == d.maxValue()) {
+            return null; // it has the flaw only if it had it
+        }
         boolean hadIt =
                 before != null
                         && before.numbering().formats().equals(d.numbering().formats())
