@@ -76,7 +76,16 @@ class ConsistencyFaultIT {
             cluster.awaitAnswering(n3);
             assertReported(n3, n1, "replicas_differ", "on node n3 differs from that on n1, n2");
 
-            Inconsistencies.secondLeader(n1);
+            assertThat(Sql.rows(cluster.url(List.of(n1)), "SELECT * FROM nextval.problems"))
+                    .anyMatch(
+                            text ->
+                                    text.matches(
+                                            ".*node n3 does not lead group \\d.*ALTER CLUSTER REMOVE NODE.*"));
+
+            assertThat(Sql.next(cluster.url(List.of(n3)), "orders")).isLessThan(1_000_000);
+
+            Inconsistencies.heartbeatOf("n2", n1);
+            Inconsistencies.heartbeatOf("n3", n1);
             assertReported(n1, n3, "two_leaders", "had more than one leader in term");
         }
     }

@@ -67,8 +67,8 @@ final class Inconsistencies {
         return found;
     }
 
-    /** Sends a node one heartbeat of a second leader, n9, in the current term of a group. */
-    static void secondLeader(NodeProcess node) throws IOException {
+    /** Sends a node one heartbeat in the name of another, in the current term of a group. */
+    static void heartbeatOf(String sender, NodeProcess node) throws IOException {
         Path vote = files(node, "raft-meta").get(0);
         long term = Long.parseLong(Files.readString(vote).replaceAll("(?s).*term=(\\d+).*", "$1"));
         UUID group = UUID.fromString(vote.getName(vote.getNameCount() - 3).toString());
@@ -76,7 +76,7 @@ final class Inconsistencies {
                 AppendEntriesRequestProto.newBuilder().setLeaderTerm(term);
         heartbeat
                 .getServerRequestBuilder()
-                .setRequestorId(ByteString.copyFromUtf8("n9"))
+                .setRequestorId(ByteString.copyFromUtf8(sender))
                 .setReplyId(ByteString.copyFromUtf8(node.id()))
                 .getRaftGroupIdBuilder()
                 .setId(RaftGroupId.valueOf(group).toByteString());

@@ -24,7 +24,6 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * A copy of a node's directory in the place of the directory itself, as after a restored backup.
@@ -151,18 +150,8 @@ class OldDirectoryFaultIT {
                 .doesNotContain("\tat ");
     }
 
-    /** A copy at one moment, as of a file system's snapshot. */
     private Path copy(NodeProcess node) throws IOException {
-        Path copy = clusters.newDirectory().resolve("copy");
-        node.pause();
-        try (Stream<Path> files = Files.walk(node.address().data())) {
-            for (Path file : files.toList()) {
-                Files.copy(file, copy.resolve(node.address().data().relativize(file).toString()));
-            }
-        } finally {
-            node.resume();
-        }
-        return copy;
+        return node.copyOfData(clusters.newDirectory().resolve("copy"));
     }
 
     /** Until each has written twice what it knows, the second time from the beginning. */

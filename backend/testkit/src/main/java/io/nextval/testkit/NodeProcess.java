@@ -203,4 +203,17 @@ public final class NodeProcess {
         }
         return process;
     }
+
+    /** Copies the data directory at one moment, as a file system's snapshot does. */
+    public Path copyOfData(Path copy) throws IOException {
+        pause();
+        try (Stream<Path> files = Files.walk(address.data())) {
+            for (Path file : files.toList()) {
+                Files.copy(file, copy.resolve(address.data().relativize(file).toString()));
+            }
+        } finally {
+            resume();
+        }
+        return copy;
+    }
 }

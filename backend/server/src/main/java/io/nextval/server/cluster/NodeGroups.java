@@ -3,9 +3,12 @@ package io.nextval.server.cluster;
 import io.nextval.server.cluster.bootstrap.ClusterBootstrap;
 import io.nextval.server.cluster.bootstrap.ClusterJoin;
 import io.nextval.server.cluster.bootstrap.ControlRequestHandler;
+import io.nextval.server.cluster.bootstrap.MemberNotice;
 import io.nextval.server.cluster.bootstrap.NodeIntroduction;
 import io.nextval.server.cluster.bootstrap.NodeRegistration;
+import io.nextval.server.cluster.bootstrap.NoticeSender;
 import io.nextval.server.cluster.bootstrap.SequencerGroups;
+import io.nextval.server.cluster.bootstrap.SoleVoterGuard;
 import io.nextval.server.cluster.bootstrap.StaleDataDirectoryGuard;
 import io.nextval.server.cluster.consistency.ConsistencyCheck;
 import io.nextval.server.cluster.control.ControlPlane;
@@ -59,6 +62,8 @@ public final class NodeGroups implements AutoCloseable {
     private final ServerTls tls;
     private final Consumer<StartupException> fatal;
     private volatile @Nullable StaleDataDirectoryGuard staleGuard;
+    private final SoleVoterGuard soleVoter;
+    private @Nullable NoticeSender notices;
     private @Nullable RaftNode raft;
     private volatile @Nullable NodeTracker tracker;
     private final PeerStatusExchange others;
@@ -92,6 +97,8 @@ public final class NodeGroups implements AutoCloseable {
             directory.close();
             throw e;
         }
+        this.soleVoter = new SoleVoterGuard(SoleVoterGuard::catalogKnows);
+        port.onNotice(this::noticed);
         try {
             this.identity = known();
         } catch (RuntimeException e) {
@@ -167,10 +174,13 @@ public final class NodeGroups implements AutoCloseable {
             }
         }
         if (known != null && known.formed()) {
-            staleGuard = new StaleDataDirectoryGuard(known, config, directory, port, tls, fatal);
+            staleGuard =
+                    new StaleDataDirectoryGuard(
+                            known, config, directory, port, tls, soleVoter, fatal);
         }
         RaftNode opened = open(known);
         raft = opened;
+        soleVoter.opened();
         Heartbeat starting =
                 Heartbeat.starting(
                         ClusterVersion.CURRENT, HeapPlan.ofNode(config.embedded()).heapBytes());
@@ -180,9 +190,11 @@ public final class NodeGroups implements AutoCloseable {
                         () -> nodeIntroduction(incarnation),
                         opened.replicas(),
                         this::answerStaleCheck,
-                        others::answer));
+                        others::answer,
+                        tls));
         // Last, because a node that serves this call and no questions passes for the first release.
         port.announce(peerList(known));
+        boolean founds = known == null && config.peers().size() <= 1;
         if (known == null) {
             known = saveIdentity(ClusterBootstrap.find(opened, port, config, directory, stopped));
             opened.belongTo(known.clusterId(), known.groups());
@@ -200,16 +212,51 @@ public final class NodeGroups implements AutoCloseable {
                     known.id());
         }
         if (staleGuard == null) {
-            staleGuard = new StaleDataDirectoryGuard(known, config, directory, port, tls, fatal);
+            staleGuard =
+                    new StaleDataDirectoryGuard(
+                            known, config, directory, port, tls, soleVoter, fatal);
         }
-        staleGuard.check(opened);
+        try {
+            staleGuard.check(opened, opened.replicas().get(0), stopped);
+        } catch (StartupException e) {
+            if (founds) {
+                forget(); // so that the node can join with this directory
+            }
+            throw e;
+        }
         return startServices(opened, known, record, starting);
+    }
+
+    /** Deletes the groups and the identity of a node that has never served. */
+    private void forget() {
+        Objects.requireNonNull(raft).close();
+        raft = null;
+        directory.forget();
+    }
+
+    private void noticed(String text) {
+        MemberNotice notice = MemberNotice.parse(text);
+        soleVoter.received(notice);
+        StaleDataDirectoryGuard guard = staleGuard;
+        if (guard != null) {
+            guard.noticed(notice);
+        }
     }
 
     private ClusterView startServices(
             RaftNode opened, NodeIdentity known, NodeRecord record, Heartbeat starting) {
         NodeTracker nodes = new NodeTracker(opened, tls, known, directory, fatal);
         tracker = nodes;
+        notices =
+                new NoticeSender(
+                        this::otherNodes,
+                        peer ->
+                                MemberNotice.of(
+                                        known,
+                                        peer,
+                                        port.address(),
+                                        opened.replicas().get(0).state()),
+                        tls);
         TwoPhaseCommitCoordinator running = new TwoPhaseCommitCoordinator(opened.replicas());
         coordinator = running;
         RaftGroups groups = new RaftGroups(opened, known, directory, nodes, running);
@@ -261,9 +308,7 @@ public final class NodeGroups implements AutoCloseable {
             throw new StartupException(
                     StartupException.EXIT_FAILURE, "stopped before the cluster admitted this node");
         } else if (!refusal.isEmpty()) {
-            Objects.requireNonNull(raft).close();
-            raft = null;
-            directory.forget();
+            forget();
             throw new StartupException(
                     StartupException.EXIT_DATA,
                     "the cluster refused to admit this node: " + refusal);
@@ -349,6 +394,9 @@ public final class NodeGroups implements AutoCloseable {
 
     @Override
     public void close() {
+        if (notices != null) {
+            notices.close();
+        }
         if (consistency != null) {
             consistency.close();
         }

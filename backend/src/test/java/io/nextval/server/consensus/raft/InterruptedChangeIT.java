@@ -133,9 +133,12 @@ class InterruptedChangeIT {
         try (LocalGroup nodes = new LocalGroup(directory, FOUR_IDS)) {
             Roles roles = Roles.withLearner(nodes);
             List<String> others = List.of(roles.second(), roles.third());
-            assertThatThrownBy(
-                            () -> nodes.changeWithout(others, now -> now.without(roles.fourth())))
-                    .isInstanceOf(IOException.class);
+            GroupReplica first = nodes.group(roles.leader());
+            others.forEach(nodes::refuseEntries);
+            JointChange.begin(first, first.peers().without(roles.fourth())); // as up to 0.3.0
+            assertThat(first.peers().settled()).isFalse();
+            others.forEach(nodes::stop);
+
             nodes.restart(roles.second());
             GroupReplica leader = nodes.group(nodes.leader());
             assertThat(leader.learners()).isEmpty();

@@ -57,14 +57,17 @@ final class LocalGroup implements AutoCloseable {
      * entries at first: stopping takes so long that the leader might step down before the change.
      */
     void changeWithout(List<String> ids, UnaryOperator<GroupPeers> change) throws IOException {
-        for (String id : ids) {
-            PeerRpcType.refuseEntries(Objects.requireNonNull(group(id).division()).getRaftServer());
-        }
+        ids.forEach(this::refuseEntries);
         try {
             change(change);
         } finally {
             ids.forEach(this::stop);
         }
+    }
+
+    /** The node gets no more entries until it is restarted. */
+    void refuseEntries(String id) {
+        PeerRpcType.refuseEntries(Objects.requireNonNull(group(id).division()).getRaftServer());
     }
 
     String leader() {

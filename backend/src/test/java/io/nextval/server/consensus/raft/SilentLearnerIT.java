@@ -6,30 +6,23 @@ import static org.awaitility.Awaitility.await;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.consensus.transport.PeerPort;
 import io.nextval.server.security.tls.ServerTls;
-import io.nextval.server.soak.testbed.Patience;
-import io.nextval.server.state.GroupState;
 import io.nextval.testkit.FreePorts;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.Future;
 
 /** A node that never answers does not block the membership changes of a group. */
 @Timeout(60)
-@Tag("thorough")
 class SilentLearnerIT {
     @TempDir Path directory;
 
     @Test
-    void aBusyGroupAbandonsTheAdditionOfASilentLearner() throws Exception {
+    void aGroupAddsAndRemovesASilentLearnerWithoutWaitingForIt() throws Exception {
         try (PeerPort port = PeerPort.bind(HostPort.parse("127.0.0.1:0"));
                 RaftNode node =
                         new RaftNode(
@@ -47,24 +40,11 @@ class SilentLearnerIT {
             node.find(Map.of("n2", HostPort.parse("127.0.0.1:" + FreePorts.next(1).get(0))));
             GroupPeers before = replica.peers();
 
-            Future<Boolean> change =
-                    Patience.inBackground(
-                            () -> {
-                                node.change(replica, before, before.withLearner("n2"));
-                                return true;
-                            });
-            await("the end of the change")
-                    .atMost(Duration.ofSeconds(30))
-                    .until(
-                            () -> {
-                                replica.read(GroupState::appliedEntries).join(); // commits an entry
-                                return change.isDone();
-                            });
+            node.change(replica, before, before.withLearner("n2"));
+            assertThat(replica.learners()).containsExactly("n2");
+            assertThat(replica.following()).isEmpty();
+            node.change(replica, replica.peers(), before);
 
-            assertThat(change)
-                    .failsWithin(Duration.ZERO)
-                    .withThrowableThat()
-                    .withCauseInstanceOf(IOException.class);
             assertThat(replica.peers()).isEqualTo(before);
         }
     }

@@ -1,6 +1,7 @@
 package io.nextval.server.cluster.bootstrap;
 
 import io.nextval.server.cluster.directory.NodeIdentity;
+import io.nextval.server.cluster.health.HeartbeatCodec;
 import io.nextval.server.cluster.peers.PeerStatusExchange;
 import io.nextval.server.command.AdmitNodeCommand;
 import io.nextval.server.command.Batch;
@@ -8,8 +9,11 @@ import io.nextval.server.command.BatchCodec;
 import io.nextval.server.command.ClusterVersion;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.NodeRecord;
+import io.nextval.server.config.HostPort;
 import io.nextval.server.consensus.raft.GroupReplica;
+import io.nextval.server.consensus.raft.PeerClient;
 import io.nextval.server.consensus.raft.PeerRequests;
+import io.nextval.server.security.tls.ServerTls;
 import io.nextval.server.state.Answer;
 
 import org.slf4j.Logger;
@@ -45,11 +49,13 @@ public final class ControlRequestHandler implements UnaryOperator<String> {
     public static final String LATER = "later";
 
     private static final int WAIT_SECONDS = 3;
+    private static final long VERSION_MILLIS = 1_500;
 
     private final Supplier<NodeIntroduction> introduction;
     private final List<GroupReplica> groups;
     private final UnaryOperator<String> staleCheck;
     private final UnaryOperator<String> status;
+    private final ServerTls tls;
 
     /**
      * @param groups this node's replicas; empty while it belongs to no cluster
@@ -60,7 +66,9 @@ public final class ControlRequestHandler implements UnaryOperator<String> {
             Supplier<NodeIntroduction> introduction,
             List<GroupReplica> groups,
             UnaryOperator<String> staleCheck,
-            UnaryOperator<String> status) {
+            UnaryOperator<String> status,
+            ServerTls tls) {
+        this.tls = tls;
         this.introduction = introduction;
         this.groups = groups;
         this.staleCheck = staleCheck;
@@ -108,6 +116,15 @@ public final class ControlRequestHandler implements UnaryOperator<String> {
             if (!older.isEmpty()) {
                 return LATER + " it admits no node while " + ClusterVersion.describe(older);
             }
+            int needed = groups.get(0).state().clusterVersion();
+            if (needed >= ClusterVersion.V0_3) {
+                int version = versionOf(command.node());
+                if (version == ClusterVersion.UNKNOWN) {
+                    return LATER + " it cannot reach this node at " + command.node().raftAddress();
+                } else if (version < needed) {
+                    return "this node runs an older release than the cluster, and could not read its log; install the release of the other nodes";
+                }
+            }
             Answer answer = groups.get(0).submit(command).get(WAIT_SECONDS, TimeUnit.SECONDS);
             return answer instanceof Answer.Rejected no ? PeerRequests.text(no) : YES;
         } catch (ExecutionException | TimeoutException e) {
@@ -116,5 +133,21 @@ public final class ControlRequestHandler implements UnaryOperator<String> {
             Thread.currentThread().interrupt();
         }
         return LATER + " its catalog has no leader that answers";
+    }
+
+    /** Asks a node for its version. All releases before 0.3.0 count as 0.2.0. */
+    private int versionOf(NodeRecord node) throws InterruptedException {
+        try (PeerClient client =
+                PeerClient.asking(Map.of(node.id(), HostPort.parse(node.raftAddress())), tls)) {
+            String answer =
+                    client.questioned(node.id(), PeerStatusExchange.HEARTBEAT, VERSION_MILLIS)
+                            .get();
+            return answer.isEmpty()
+                    ? ClusterVersion.V0_2
+                    : HeartbeatCodec.decode(answer.substring(answer.indexOf(' ') + 1)).version();
+        } catch (ExecutionException e) {
+            LOG.debug("{} does not report its version", node.id(), e);
+            return ClusterVersion.UNKNOWN;
+        }
     }
 }

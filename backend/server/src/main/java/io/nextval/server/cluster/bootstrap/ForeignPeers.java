@@ -47,7 +47,9 @@ final class ForeignPeers {
      *     was found, or may still start at one of them
      */
     synchronized void searched(String peer, Map<HostPort, UUID> clusters) {
-        if (clusters.isEmpty() || clusters.containsValue(identity.clusterId())) {
+        if (clusters.isEmpty()
+                || !identity.peers().containsKey(peer)
+                || clusters.containsValue(identity.clusterId())) {
             foreign.remove(peer);
             return;
         }

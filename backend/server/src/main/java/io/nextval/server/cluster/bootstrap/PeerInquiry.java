@@ -18,8 +18,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -28,7 +30,8 @@ import java.util.concurrent.TimeUnit;
  * StaleDataDirectoryGuard} supplies the request. Each peer is polled by its own thread.
  *
  * <p>A peer that is down delays no other peer, and is asked when it returns. Polling also finds a
- * peer whose address has changed.
+ * peer whose address has changed. A node that the directory does not list may have joined after a
+ * copy was taken, so it is asked too, and its messages fail until then.
  */
 final class PeerInquiry implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeerInquiry.class);
@@ -36,13 +39,14 @@ final class PeerInquiry implements AutoCloseable {
     /** How long the start waits for answers. Running peers answer well within this time. */
     private static final long FIRST_ANSWERS_MILLIS = 1_000;
 
+    private static final int PEERS_MAX = 256;
     private static final long ASK_AGAIN_MILLIS = 100;
     private static final long ASK_AGAIN_MILLIS_MAX = 1_000;
 
     private final Peers peers;
     private final ForeignPeers foreign;
     private final ServerTls tls;
-    private final Map<String, CompletableFuture<Void>> answered = new TreeMap<>();
+    private final Map<String, CompletableFuture<Void>> answered = new ConcurrentHashMap<>();
     private final CompletableFuture<Void> begun = new CompletableFuture<>();
     private final ExecutorService threads =
             Executors.newCachedThreadPool(DaemonThreads.named("peer-inquiry"));
@@ -78,7 +82,35 @@ final class PeerInquiry implements AutoCloseable {
 
     private CompletableFuture<Void> admitted(String peer) {
         CompletableFuture<Void> answer = answered.get(peer);
-        return answer == null ? begun : CompletableFuture.allOf(answer, begun);
+        if (answer != null) {
+            return CompletableFuture.allOf(answer, begun);
+        }
+        CompletableFuture<Void> refusal =
+                new CompletableFuture<>(); // slow, because a leader retries at once
+        CompletableFuture.delayedExecutor(ASK_AGAIN_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
+                .execute(
+                        () ->
+                                refusal.completeExceptionally(
+                                        new IOException("this node does not know the sender")));
+        return refusal;
+    }
+
+    /** Asks a peer that was not known at the start, unless that has been done. Never blocks. */
+    void include(String peer) {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        if (begun.isDone()
+                && answered.size() < PEERS_MAX
+                && answered.putIfAbsent(peer, done) == null) {
+            try {
+                threads.execute(() -> ask(peer, done, new CompletableFuture<>()));
+            } catch (RejectedExecutionException e) {
+                LOG.debug("this node is stopping", e);
+            }
+        }
+    }
+
+    boolean includes(String peer) {
+        return answered.containsKey(peer);
     }
 
     /** Asks all peers concurrently, and returns once the running ones have answered. */

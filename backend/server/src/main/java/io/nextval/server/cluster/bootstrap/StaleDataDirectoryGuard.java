@@ -30,6 +30,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,6 +48,8 @@ import java.util.stream.Stream;
  *   <li>the committed entries that the node had fsynced ({@link PeerLogs}),
  *   <li>how often the node was started ({@link StartCount}).
  * </ul>
+ *
+ * <p>A node that is its own quorum may know none of its peers: see {@link SoleVoterGuard}.
  *
  * <p>No crash can remove either from the node's real directory, so a normal start is never refused,
  * even if an answer arrives late. A refusal is permanent, because the peers that have the evidence
@@ -75,6 +78,7 @@ public final class StaleDataDirectoryGuard implements PeerInquiry.Peers, AutoClo
     private final StartCount starts;
     private final PeerInquiry peerInquiry;
     private final PeerPort port;
+    private final SoleVoterGuard soleVoter;
 
     /** Addresses that peers reported for themselves or for each other; possibly outdated. */
     private final Map<String, HostPort> reportedAddresses = new ConcurrentHashMap<>();
@@ -100,6 +104,7 @@ public final class StaleDataDirectoryGuard implements PeerInquiry.Peers, AutoClo
             DataDirectory directory,
             PeerPort port,
             ServerTls tls,
+            SoleVoterGuard soleVoter,
             Consumer<StartupException> fatal) {
         String refused = directory.refusal(identity);
         if (!refused.isEmpty()) {
@@ -110,6 +115,7 @@ public final class StaleDataDirectoryGuard implements PeerInquiry.Peers, AutoClo
         this.directory = directory;
         this.fatal = fatal;
         this.port = port;
+        this.soleVoter = soleVoter;
         this.logs = new PeerLogs(directory.path().resolve("peers"), identity.clusterId());
         this.starts = new StartCount(directory, identity);
         Collection<String> others = new TreeSet<>(identity.peers().keySet());
@@ -121,11 +127,17 @@ public final class StaleDataDirectoryGuard implements PeerInquiry.Peers, AutoClo
     /**
      * Asks the peers, admits them, and starts tracking their logs. Fast if the peers are running.
      *
+     * @param catalog the group that lists the cluster's nodes
+     * @param stopped cancels the wait of a sole voter
      * @throws StartupException if a peer knows of more than the directory contains
      */
-    public void check(RaftNode opened) {
+    public void check(RaftNode opened, GroupReplica catalog, BooleanSupplier stopped) {
         raft = opened;
         peerInquiry.ask();
+        // No peer can know an address that the operating system has just chosen.
+        if (config.raft().port() != 0) {
+            obey(soleVoter.listen(identity, catalog, () -> stopped.getAsBoolean() || isRefused()));
+        }
         synchronized (this) {
             if (refusal != null) {
                 throw refusal;
@@ -134,7 +146,41 @@ public final class StaleDataDirectoryGuard implements PeerInquiry.Peers, AutoClo
         }
         peerInquiry.admit();
         Periodic.withDelay(
-                thread, "stale directory check", TICK_MILLIS, TICK_MILLIS, () -> tick(opened));
+                thread,
+                "stale directory check",
+                TICK_MILLIS,
+                TICK_MILLIS,
+                () -> tick(opened, catalog));
+    }
+
+    private synchronized boolean isRefused() {
+        return refusal != null;
+    }
+
+    /** Notes the address of a node that has joined while this one was down. Never blocks. */
+    public void noticed(MemberNotice notice) {
+        if (notice.cluster().equals(identity.clusterId())
+                && !identity.peers().containsKey(notice.sender())) {
+            peerInquiry.include(notice.sender());
+            if (peerInquiry.includes(notice.sender())) {
+                reportedAddresses.put(notice.sender(), notice.address());
+            }
+        }
+    }
+
+    private void obey(@Nullable MemberNotice objection) {
+        if (objection == null) {
+            return;
+        }
+        String sender = PeerIds.node(objection.sender());
+        Map<String, HostPort> member = Map.of(sender, objection.address());
+        if (objection.cluster().equals(identity.clusterId())) {
+            refuse(
+                    "it does not know all the nodes that have joined, according to " + sender,
+                    member);
+        } else {
+            stop(LostDirectoryMessages.foundedBeside(config, member, objection.cluster()));
+        }
     }
 
     /** Answers a peer's request with what this node knows about that peer. Thread-safe. */
@@ -207,12 +253,13 @@ public final class StaleDataDirectoryGuard implements PeerInquiry.Peers, AutoClo
         for (String line : answer.lines().toList()) {
             String objection = objection(opened, line.split(" ", -1));
             if (!objection.isEmpty()) {
-                refuse(objection + ", according to " + PeerIds.node(peer));
+                refuse(objection + ", according to " + PeerIds.node(peer), Map.of(peer, at));
                 return false;
             }
         }
         opened.find(Map.of(peer, at));
-        if (!at.equals(identity.peers().get(peer))) { // persist the new address
+        HostPort before = identity.peers().get(peer);
+        if (before != null && !at.equals(before)) { // persist the new address
             directory.update(known -> known.withPeer(peer, at));
         }
         return true;
@@ -250,8 +297,12 @@ public final class StaleDataDirectoryGuard implements PeerInquiry.Peers, AutoClo
         }
     }
 
-    private void tick(RaftNode raft) {
+    private void tick(RaftNode raft, GroupReplica catalog) {
         try {
+            obey(soleVoter.objection(identity, catalog));
+            raft.peerIds().stream()
+                    .filter(peer -> !peer.equals(identity.peerId()))
+                    .forEach(peerInquiry::include);
             logs.learn(raft.replicas());
             if (++ticks % TICKS_PER_SAVE == 0) {
                 logs.save();
@@ -264,7 +315,7 @@ public final class StaleDataDirectoryGuard implements PeerInquiry.Peers, AutoClo
             if (RemovalCheck.removed(raft, identity)) {
                 stop(RemovalCheck.removal(identity.id()));
             } else {
-                refuse(objection);
+                refuse(objection, identity.peers());
             }
         } catch (IllegalStateException e) { // a group is closing
             LOG.debug("the check for a stale data directory failed; retrying", e);
@@ -272,11 +323,11 @@ public final class StaleDataDirectoryGuard implements PeerInquiry.Peers, AutoClo
     }
 
     /** Marks the directory as refused and stops the node. */
-    private void refuse(String why) {
+    private void refuse(String why, Map<String, HostPort> nodes) {
         StartupException reason =
                 LostDirectoryMessages.of(
                         config,
-                        identity.peers(),
+                        nodes,
                         "holds stale data of node "
                                 + identity.id()
                                 + ", probably from a copy or a backup ("

@@ -6,6 +6,7 @@ import io.nextval.server.consensus.raft.ReplicaEvidence;
 import io.nextval.server.consensus.replication.Witness;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Compares this node's replica of one group with those of the other nodes, round after round. It
@@ -34,6 +36,11 @@ final class Comparison {
 
     /** The first term with two leaders. It stays until this node restarts. */
     private Optional<Finding> twoLeaders = Optional.empty();
+
+    /**
+     * Whether the latest comparison with an agreeing majority of the voters showed a difference.
+     */
+    private Optional<Boolean> outvoted = Optional.empty();
 
     private long comparisons;
     private long ownApplied = -1;
@@ -57,6 +64,55 @@ final class Comparison {
     /** How often a digest was compared with another node's. */
     long comparisons() {
         return comparisons;
+    }
+
+    /**
+     * Whether this node's replica differs from an agreeing majority of the voters; empty until the
+     * evidence has decided that. Doubt decides nothing: a tie, replicas that all differ, a silent
+     * node, or another version.
+     */
+    Optional<Boolean> outvoted() {
+        return outvoted;
+    }
+
+    /**
+     * Updates {@link #outvoted} from the latest index at which a majority agrees.
+     *
+     * @param voters the peer ids of the group's voters
+     */
+    void vote(Round round, List<String> voters) {
+        ReplicaEvidence own = round.own().replica(group);
+        if (own == null) {
+            return;
+        }
+        List<ReplicaEvidence> ballots =
+                Stream.concat(Stream.of(round.own()), round.others().stream())
+                        .filter(
+                                node ->
+                                        voters.contains(node.peer())
+                                                && node.version().equals(round.own().version()))
+                        .map(node -> node.replica(group))
+                        .filter(Objects::nonNull)
+                        .toList();
+        int majority = Math.max(2, voters.size() / 2 + 1);
+        new TreeMap<>(own.digests())
+                .forEach(
+                        (index, digest) -> {
+                            List<String> digests =
+                                    ballots.stream()
+                                            .map(ballot -> ballot.digests().get(index))
+                                            .filter(Objects::nonNull)
+                                            .toList();
+                            digests.stream()
+                                    .filter(
+                                            each ->
+                                                    Collections.frequency(digests, each)
+                                                            >= majority)
+                                    .findAny()
+                                    .ifPresent(
+                                            agreed ->
+                                                    outvoted = Optional.of(!agreed.equals(digest)));
+                        });
     }
 
     /**
@@ -171,6 +227,15 @@ final class Comparison {
         return own.applied() == ownApplied && own.applied() < othersApplied
                 ? "it does not apply the committed entries"
                 : "";
+    }
+
+    /** The finding about a replica that is {@linkplain #outvoted outvoted}. */
+    Finding diverged(String self) {
+        return new Finding(
+                Kind.REPLICAS_DIFFER,
+                group,
+                "node %s does not lead %s, because its state differs from an agreeing majority of the voters; replace that node: remove it with ALTER CLUSTER REMOVE NODE, and let it join with an empty data directory"
+                        .formatted(self, name()));
     }
 
     private String name() {

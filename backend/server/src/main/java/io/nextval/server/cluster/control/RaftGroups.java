@@ -97,7 +97,7 @@ public final class RaftGroups implements LocalGroups, AutoCloseable {
                     replica.leader(),
                     replica.leading(),
                     replica.term(),
-                    replica.keepsUp(),
+                    replica.keepsUp() && !replica.diverges(),
                     replica.following(),
                     counts,
                     fills.observe(replica, log(GroupState.CATALOG_GROUP).leading()),

@@ -5,6 +5,7 @@ import io.nextval.server.config.NodeConfig;
 import io.nextval.server.config.StartupException;
 
 import java.util.Map;
+import java.util.UUID;
 
 /**
  * Builds the error for a data directory that is lost, incomplete or stale, with instructions for
@@ -38,6 +39,31 @@ public final class LostDirectoryMessages {
                         + "; serving from it, or from a copy or a backup of it, could issue"
                         + " numbers twice. "
                         + remedy);
+    }
+
+    /**
+     * Returns the error that stops a single node which another cluster lists as a member.
+     *
+     * @param member the name and address of a node of that cluster
+     */
+    public static StartupException foundedBeside(
+            NodeConfig config, Map<String, HostPort> member, UUID cluster) {
+        Map.Entry<String, HostPort> other = member.entrySet().iterator().next();
+        return new StartupException(
+                StartupException.EXIT_DATA,
+                "node "
+                        + other.getKey()
+                        + " at "
+                        + other.getValue()
+                        + " counts on node "
+                        + config.id()
+                        + " as a member of cluster "
+                        + cluster
+                        + ", but the data directory "
+                        + config.data()
+                        + " does not belong to that cluster; serving beside it could issue numbers twice. If that cluster is abandoned, stop its nodes and start this one again. Otherwise this node has lost its directory: correct --data if that still exists. "
+                        + replacement(config, other.getValue())
+                                .replaceFirst("^Replace", "If not, replace"));
     }
 
     private static String replacement(NodeConfig config, HostPort other) {

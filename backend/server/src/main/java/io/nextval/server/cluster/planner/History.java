@@ -27,7 +27,7 @@ public record History(
 
     private static final int TRANSFER_DOUBLINGS = 2;
     private static final int STEP_DOUBLINGS = 4;
-    private static final int MOVE_DOUBLINGS = 5;
+    private static final int MOVE_DOUBLINGS = 8;
 
     /** The latest of {@code count} failures in a row, and the pause after it. */
     public record Failure(int count, long atNanos, long pauseNanos, String problem) {}

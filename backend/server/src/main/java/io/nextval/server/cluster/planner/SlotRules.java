@@ -31,6 +31,9 @@ import java.util.Optional;
 final class SlotRules {
     private static final int CATALOG = GroupState.CATALOG_GROUP;
 
+    /** After so many aborts in a row, a planned move no longer keeps the load from being spread. */
+    private static final int ABORTS_MAX = 4;
+
     private final Settings settings;
     private final CatalogSummary catalog;
     private final ClusterHealth health;
@@ -71,18 +74,22 @@ final class SlotRules {
         if (catalog.groups() < catalog.wantedGroups()) {
             actions.add(addGroup(catalog.groups() + 1));
         }
-        if (!catalog.moves().isEmpty()) {
-            actions.add(move(nextMove(), shares()));
-        } else if (health.catalog().contents().version() >= ClusterVersion.V0_3) {
-            new SpreadRules(settings, catalog, health)
-                    .next(history.saturation())
-                    .map(
-                            remedy ->
-                                    remedy.move() == null
-                                            ? split(remedy.reason())
-                                            : move(remedy.move(), remedy.reason()))
-                    .ifPresent(actions::add);
+        boolean planned = !catalog.moves().isEmpty();
+        Optional<Action> spreading = Optional.empty();
+        if ((!planned || history.moves().aborted() >= ABORTS_MAX)
+                && health.catalog().contents().version() >= ClusterVersion.V0_3) {
+            spreading =
+                    new SpreadRules(settings, catalog, health)
+                            .next(history.saturation())
+                            .map(
+                                    remedy ->
+                                            remedy.move() == null
+                                                    ? split(remedy.reason())
+                                                    : move(remedy.move(), remedy.reason()));
         }
+        spreading
+                .or(() -> planned ? Optional.of(move(nextMove(), shares())) : Optional.empty())
+                .ifPresent(actions::add);
         actions.replaceAll(action -> action.unless(obstacleToAll()));
         return actions;
     }

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /**
  * Finds a remedy for a group that saturates its leader, or is close to a fixed limit: moving one
  * heavy slot to another group, or else one more group. The catalog's leader asks while no slots are
- * left to move.
+ * left to move, or while those moves keep being aborted.
  *
  * <p><b>Why it does not flap.</b> Groups are never merged. A slot moves only if that lowers the
  * higher of two weights by a minimum gain, so under a steady load the same rule cannot move it

@@ -33,9 +33,10 @@ final class Campaign {
         return member.getInfo().isFollower() && leader.equals(member.getInfo().getLeaderId());
     }
 
-    /** Whether this node is a running follower and a voter. */
+    /** Whether this node is a running follower and a voter, and fit to lead. */
     static boolean mayStart(RaftServer.Division member) {
         return member.getInfo().isFollower()
+                && !Divergence.of(member)
                 && member.getInfo().getLifeCycleState() == LifeCycle.State.RUNNING
                 && member.getRaftConf().getCurrentPeers().stream()
                         .anyMatch(voter -> voter.getId().equals(member.getId()));

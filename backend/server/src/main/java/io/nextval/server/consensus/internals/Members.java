@@ -42,6 +42,13 @@ final class Members {
                 in -> in.findVirtual(owner, name, MethodType.methodType(result, parameters)));
     }
 
+    MethodHandle constructor(Class<?> owner, Class<?>... parameters) {
+        return find(
+                owner,
+                "<init>",
+                in -> in.findConstructor(owner, MethodType.methodType(void.class, parameters)));
+    }
+
     MethodHandle getter(Class<?> owner, Class<?> type, String name) {
         return find(owner, name, in -> in.findGetter(owner, name, type));
     }

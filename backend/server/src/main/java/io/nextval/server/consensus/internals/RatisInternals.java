@@ -1,10 +1,12 @@
 package io.nextval.server.consensus.internals;
 
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer.Division;
-import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.TimeoutExecutor;
@@ -12,12 +14,14 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.lang.invoke.MethodHandle;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Timer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 
 /**
  * The non-public members of Ratis that Nextval uses. Each is resolved once, with its full type;
@@ -37,6 +41,10 @@ public final class RatisInternals {
     private static final Class<?> PHASE = FIND.type("server.impl.StateMachineUpdater$State");
     private static final Class<?> WORKER =
             FIND.type("server.raftlog.segmented.SegmentedRaftLogWorker");
+    private static final Class<?> TASK =
+            FIND.type("server.raftlog.segmented.SegmentedRaftLog$Task");
+    private static final Class<?> SEGMENTS =
+            FIND.type("server.raftlog.segmented.SegmentedRaftLogCache$TruncationSegments");
 
     private static final MethodHandle GET_STATE = FIND.method(SERVER, STATE, "getState");
     private static final MethodHandle GET_ROLE = FIND.method(SERVER, ROLE, "getRole");
@@ -75,12 +83,20 @@ public final class RatisInternals {
             FIND.method(ROLE, CompletableFuture.class, "shutdownLeaderElection");
     private static final MethodHandle GET_LEADER =
             FIND.method(ROLE, Optional.class, "getLeaderState");
-    private static final MethodHandle IS_STAGING =
-            FIND.method(LEADER, boolean.class, "inStagingState");
+    private static final MethodHandle ADD_APPENDERS =
+            FIND.method(
+                    LEADER,
+                    Collection.class,
+                    "addSenders",
+                    Collection.class,
+                    long.class,
+                    boolean.class);
+    private static final MethodHandle REMOVE_APPENDERS =
+            FIND.method(LEADER, void.class, "stopAndRemoveSenders", Predicate.class);
     private static final MethodHandle NOTIFY_APPENDERS =
             FIND.method(LEADER, void.class, "notifySenders");
-    private static final MethodHandle CATCH_UP =
-            FIND.method(FIND.type("server.impl.FollowerInfoImpl"), void.class, "catchUp");
+    private static final MethodHandle FORGET_ENTRY =
+            FIND.method(SERVER, void.class, "notifyTruncatedLogEntry", LogEntryProto.class);
 
     private static final MethodHandle GET_PHASE = FIND.getter(UPDATER, PHASE, "state");
     private static final MethodHandle RELOAD = FIND.constant(PHASE, "RELOAD");
@@ -94,6 +110,16 @@ public final class RatisInternals {
                     WORKER,
                     FIND.type("server.raftlog.segmented.SegmentedRaftLogOutputStream"),
                     "out");
+    private static final MethodHandle NEW_SEGMENTS =
+            FIND.constructor(
+                    SEGMENTS,
+                    String.class,
+                    FIND.type("server.raftlog.segmented.SegmentedRaftLogCache$SegmentFileInfo"),
+                    List.class);
+    private static final MethodHandle PURGE = FIND.method(WORKER, TASK, "purge", SEGMENTS);
+    private static final MethodHandle TASK_FUTURE =
+            FIND.method(TASK, CompletableFuture.class, "getFuture");
+
     private static final MethodHandle GET_TIMERS =
             FIND.getter(FIND.type("util.TimeoutTimer"), List.class, "timers");
     private static final MethodHandle SET_MEMOIZED =
@@ -188,10 +214,25 @@ public final class RatisInternals {
         change(member, () -> SET_CONFIGURATION.invoke(GET_STATE.invoke(member), configuration));
     }
 
-    /** Whether this leader is waiting for a new learner to catch up before it adds it. */
-    public static boolean isAddingLearner(Division leader) {
-        requireMonitor(leader);
-        return get(() -> (boolean) IS_STAGING.invoke(leaderState(leader)));
+    /**
+     * Makes a leader replicate to a node of its configuration, from the end of its log backwards.
+     */
+    public static void startAppender(Division leader, RaftPeer follower) {
+        long next = leader.getRaftLog().getNextIndex() - 1;
+        change(
+                leader,
+                () -> {
+                    Object added =
+                            ADD_APPENDERS.invoke(
+                                    leaderState(leader), List.of(follower), next, true);
+                    ((Collection<?>) added).forEach(appender -> ((LogAppender) appender).start());
+                });
+    }
+
+    /** Makes a leader stop replicating to a node. Does not wait for the appender's thread. */
+    public static void stopAppender(Division leader, RaftPeerId follower) {
+        Predicate<LogAppender> which = appender -> appender.getFollowerId().equals(follower);
+        change(leader, () -> REMOVE_APPENDERS.invoke(leaderState(leader), which));
     }
 
     /** Tells this leader's appenders that the log has a new entry. */
@@ -199,11 +240,22 @@ public final class RatisInternals {
         change(leader, () -> NOTIFY_APPENDERS.invoke(leaderState(leader)));
     }
 
+    /** Drops the configuration or the pending request of an entry that is about to be truncated. */
+    public static void forgetEntry(Division member, LogEntryProto entry) {
+        change(member, () -> FORGET_ENTRY.invoke(member, entry));
+    }
+
     /**
-     * Makes a leader treat a follower as caught up, and no longer as a node that is being added.
+     * Completes once the log's worker has done all the writes and truncations that are queued now.
+     * It queues a purge of nothing behind them.
      */
-    public static void markCaughtUp(Division leader, FollowerInfo follower) {
-        change(leader, () -> CATCH_UP.invoke(follower));
+    public static CompletableFuture<?> queuedWrites(RaftLog log) {
+        return get(
+                () -> {
+                    Object nothing = NEW_SEGMENTS.invoke("nothing", null, List.of());
+                    return (CompletableFuture<?>)
+                            TASK_FUTURE.invoke(PURGE.invoke(GET_WORKER.invoke(log), nothing));
+                });
     }
 
     /**

@@ -1,12 +1,9 @@
 package io.nextval.server.consensus.raft;
 
 import io.nextval.server.consensus.internals.RatisInternals;
-import io.nextval.server.consensus.replication.VoterEntries;
+import io.nextval.server.consensus.replication.MemberEntries;
 
-import org.apache.ratis.protocol.ClientId;
-import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.server.RaftServer;
 
 import java.io.IOException;
@@ -14,25 +11,21 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 
 /**
  * Proposes the configurations of the groups that this node leads. Thread-safe; blocks.
  *
- * <p>A step either adds and removes learners, or changes the role of one node. Ratis performs the
- * first kind, in which the quorum stays the same, and {@link VoterEntries} the second. A role
- * changes only after the leader has committed an entry of its own term and the previous
- * configuration. Without that rule, two leaders could start different changes from one
- * configuration, and the results could have disjoint quorums.
+ * <p>A step either adds and removes learners, or changes the role of one node. It begins only after
+ * the leader has committed an entry of its own term and the previous configuration. Without that
+ * rule, two leaders could start different changes from one configuration, and the results could
+ * have disjoint quorums. Every step has a deadline.
  */
 final class ConfigurationChanges {
     private static final long COMMIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(3);
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    private final ClientId clientId = ClientId.randomId();
-    private final AtomicLong callIds = new AtomicLong();
     private final Function<List<String>, List<RaftPeer>> withAddresses;
 
     ConfigurationChanges(Function<List<String>, List<RaftPeer>> withAddresses) {
@@ -42,14 +35,29 @@ final class ConfigurationChanges {
     /** See {@link RaftNode#change}. */
     void change(RaftServer.Division leader, GroupPeers before, GroupPeers after)
             throws IOException {
-        if (Set.copyOf(before.voters()).equals(Set.copyOf(after.voters()))) {
-            changeLearners(leader, before, after);
-        } else if (members(before).equals(members(after))) {
-            changeRole(leader, before, after);
-        } else {
+        boolean sameVoters = Set.copyOf(before.voters()).equals(Set.copyOf(after.voters()));
+        if (!sameVoters && !members(before).equals(members(after))) {
             throw new IllegalArgumentException(
                     "only learners may join or leave, but " + before + " would become " + after);
         }
+        long term;
+        long index;
+        synchronized (leader) {
+            if (!leader.getInfo().isLeaderReady()
+                    || !GroupPeers.of(leader)
+                            .equals(new GroupPeers(before.voters(), before.learners(), true))) {
+                throw new IOException(
+                        leader.getMemberId() + " is not the leader of a settled " + before);
+            }
+            term = leader.getInfo().getCurrentTerm();
+            index =
+                    sameVoters
+                            ? MemberEntries.appendLearners(
+                                    leader, withAddresses.apply(after.learners()))
+                            : MemberEntries.append(leader, withAddresses.apply(after.voters()));
+            RatisInternals.notifyAppenders(leader);
+        }
+        awaitCommit(leader, term, index, after);
     }
 
     private static Set<String> members(GroupPeers peers) {
@@ -58,50 +66,9 @@ final class ConfigurationChanges {
         return members;
     }
 
-    private void changeLearners(RaftServer.Division leader, GroupPeers before, GroupPeers after)
+    private static void awaitCommit(
+            RaftServer.Division leader, long term, long index, GroupPeers after)
             throws IOException {
-        RaftClientReply reply =
-                leader.getRaftServer()
-                        .setConfiguration(
-                                new SetConfigurationRequest(
-                                        clientId,
-                                        leader.getId(),
-                                        leader.getMemberId().getGroupId(),
-                                        callIds.incrementAndGet(),
-                                        SetConfigurationRequest.Arguments.newBuilder()
-                                                .setMode(
-                                                        SetConfigurationRequest.Mode
-                                                                .COMPARE_AND_SET)
-                                                .setServersInCurrentConf(
-                                                        withAddresses.apply(before.voters()))
-                                                .setListenersInCurrentConf(
-                                                        withAddresses.apply(before.learners()))
-                                                .setServersInNewConf(
-                                                        withAddresses.apply(after.voters()))
-                                                .setListenersInNewConf(
-                                                        withAddresses.apply(after.learners()))
-                                                .build()));
-        if (!reply.isSuccess()) {
-            throw new IOException(leader.getMemberId() + ": " + reply.getException());
-        }
-    }
-
-    private void changeRole(RaftServer.Division leader, GroupPeers before, GroupPeers after)
-            throws IOException {
-        long term;
-        long index;
-        synchronized (leader) {
-            if (!leader.getInfo().isLeaderReady()
-                    || RatisInternals.isAddingLearner(leader)
-                    || !GroupPeers.of(leader)
-                            .equals(new GroupPeers(before.voters(), before.learners(), true))) {
-                throw new IOException(
-                        leader.getMemberId() + " is not the leader of a settled " + before);
-            }
-            term = leader.getInfo().getCurrentTerm();
-            index = VoterEntries.append(leader, withAddresses.apply(after.voters()));
-            RatisInternals.notifyAppenders(leader);
-        }
         long end = System.nanoTime() + COMMIT_NANOS_MAX;
         while (true) {
             boolean committed = leader.getRaftLog().getLastCommittedIndex() >= index;

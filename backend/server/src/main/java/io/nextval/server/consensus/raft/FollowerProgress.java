@@ -1,8 +1,11 @@
 package io.nextval.server.consensus.raft;
 
+import io.nextval.server.consensus.replication.PeerRpcType;
+
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 
 import java.util.HashSet;
@@ -28,7 +31,11 @@ final class FollowerProgress {
             }
             for (ServerRpcProto follower :
                     leader.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList()) {
-                if (follower.getLastRpcElapsedTimeMs() < HEARD_MILLIS) {
+                // A new learner answers before it has received anything, however short the log.
+                if (follower.getLastRpcElapsedTimeMs() < HEARD_MILLIS
+                        && PeerRpcType.matchIndex(
+                                        leader, RaftPeerId.valueOf(follower.getId().getId()))
+                                >= 0) {
                     following.add(node(follower.getId()));
                 }
             }

@@ -28,6 +28,7 @@ import java.util.UUID;
  *   current/raft-meta           term and vote
  *   current/raft-meta.spare     its last complete version, see {@link SpareVote}
  *   current/raft-meta.conf      the configuration: voters, learners, and its log index
+ *   current/differs             see {@link DivergenceMark}
  *   current/log_0-99            a closed segment, see {@link StoredLog}
  *   current/log_inprogress_100  the open segment
  *   sm/snapshot.TERM_INDEX      see {@link SnapshotFiles}
@@ -137,6 +138,9 @@ final class GroupDirectory {
             throw new IOException(directory + " has lost its log, or a part of it");
         }
         if (snapshot != null) {
+            if (log.shrinks()) {
+                var unused = SnapshotFiles.verified(snapshot); // before its entries are deleted
+            }
             install(snapshot.getFile().getPath());
         }
         SpareVote.recover(current);

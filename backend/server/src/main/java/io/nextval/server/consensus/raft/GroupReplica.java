@@ -48,6 +48,7 @@ public final class GroupReplica implements GroupLog, AutoCloseable {
     private volatile RaftServer.@Nullable Division division;
     private final EntrySubmitter entries;
     private final Proposer proposer;
+    private final DivergenceMark divergence = new DivergenceMark();
     private final LargeProposals large = new LargeProposals();
     private final LeaderWaitQueue leaderWaitQueue = new LeaderWaitQueue(this::leaderless);
     private final LinearizableReads reads;
@@ -147,6 +148,21 @@ public final class GroupReplica implements GroupLog, AutoCloseable {
                 && applied != null
                 && hasAppliedTerm()
                 && applied.getIndex() >= d.getRaftLog().getLastCommittedIndex() - LAG_ENTRIES;
+    }
+
+    /** Whether this replica is known to differ from an agreeing majority of the voters. */
+    public boolean diverges() {
+        return divergence.isSet();
+    }
+
+    /** Records the result of a comparison. A replica that differs serves no call. Blocks. */
+    public void diverges(boolean differs) {
+        divergence.set(differs);
+        followIfOvertaken();
+    }
+
+    DivergenceMark divergence() {
+        return divergence;
     }
 
     /** Submits a proposal. Its callbacks report every outcome; this method does not throw. */
@@ -425,6 +441,9 @@ public final class GroupReplica implements GroupLog, AutoCloseable {
     }
 
     void lead(long stateTimeMillis) {
+        if (diverges()) {
+            return;
+        }
         LOG.info("group {}: leading", group);
 
         stampIfReadable(state());
@@ -444,7 +463,7 @@ public final class GroupReplica implements GroupLog, AutoCloseable {
      */
     private void followIfOvertaken() {
         RaftServer.Division d = division;
-        if (d != null && proposer.leading() && !d.getInfo().isLeader()) {
+        if (d != null && proposer.leading() && (diverges() || !d.getInfo().isLeader())) {
             follow();
         }
     }

@@ -4,6 +4,7 @@ import io.nextval.server.command.Batch;
 import io.nextval.server.command.BatchCodec;
 import io.nextval.server.command.CommandFormatException;
 import io.nextval.server.config.StartupException;
+import io.nextval.server.consensus.election.Divergence;
 import io.nextval.server.consensus.replication.LoadHint;
 import io.nextval.server.consensus.replication.PeerRpcType;
 import io.nextval.server.consensus.replication.ReceivedConfiguration;
@@ -60,7 +61,7 @@ import java.util.function.Function;
  * <p>Only the group's apply thread changes {@link #state}, or the installation of a snapshot while
  * that thread is paused. Other threads may call the thread-safe methods of {@link GroupState}.
  */
-final class GroupStateMachine extends BaseStateMachine implements LoadHint {
+final class GroupStateMachine extends BaseStateMachine implements LoadHint, Divergence {
     private static final Logger LOG = LoggerFactory.getLogger(GroupStateMachine.class);
     private static final long SAVE_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -171,6 +172,7 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint {
                 .startAndTransition(
                         () -> {
                             snapshots.init(raftStorage);
+                            replica.divergence().open(snapshots.logDirectory());
                             loadSnapshot();
                         });
         replica.attach(this);
@@ -196,6 +198,21 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint {
             RatisTimers.forget(id, times);
         }
         super.close();
+    }
+
+    /** Ratis is about to queue the truncation of the log's files; an exception prevents that. */
+    @Override
+    public CompletableFuture<Void> truncate(long index) {
+        RaftServer.Division member = replica.division();
+        if (member != null) {
+            PeerRpcType.assertions(member.getRaftServer()).truncating(member, index);
+        }
+        return super.truncate(index);
+    }
+
+    @Override
+    public boolean diverges() {
+        return replica.divergence().isSet();
     }
 
     /** Ratis is about to fsync the log; a failure here fails the log. */
@@ -278,7 +295,7 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint {
 
     /** The log entry for the request of another node; null to refuse it. */
     private @Nullable ByteString forwarded(ByteString content) {
-        return PeerRequests.acceptable(content, replica::allSupport)
+        return !diverges() && PeerRequests.acceptable(content, replica::allSupport)
                 ? PeerRequests.entry(
                         content,
                         replica.leading()

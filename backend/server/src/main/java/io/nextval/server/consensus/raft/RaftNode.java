@@ -150,6 +150,11 @@ public final class RaftNode implements AutoCloseable {
         }
     }
 
+    /** The peer ids of the nodes whose addresses are known, this one included. */
+    public List<String> peerIds() {
+        return addresses.all().stream().map(peer -> peer.getId().toString()).toList();
+    }
+
     /** The current address of the node with this peer id; null if it is unknown. */
     public @Nullable HostPort address(String id) {
         return addresses.get(id);

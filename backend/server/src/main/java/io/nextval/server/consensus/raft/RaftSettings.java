@@ -85,7 +85,7 @@ final class RaftSettings {
         RaftServerConfigKeys.Log.setWriteBufferSize(
                 p, SizeInBytes.valueOf(entryMax.getSizeInt() + 8));
         RaftServerConfigKeys.Log.Appender.setBufferByteLimit(p, entryMax);
-        RaftServerConfigKeys.Log.Appender.setBufferElementLimit(p, 128);
+
         RaftServerConfigKeys.Log.Appender.setWaitTimeMin(p, TimeDuration.ZERO);
         RaftServerConfigKeys.Log.Appender.setInstallSnapshotEnabled(p, true);
         RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(p, entryMax);

@@ -224,6 +224,15 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
      * @throws IOException if it cannot be read or does not match its checksum
      */
     static Loaded read(SingleFileSnapshotInfo info) throws IOException {
+        return new Loaded(GroupState.restore(verified(info)), info.getTermIndex());
+    }
+
+    /**
+     * The contents of a snapshot.
+     *
+     * @throws IOException if it cannot be read or does not match its checksum
+     */
+    static ByteBuffer verified(SingleFileSnapshotInfo info) throws IOException {
         File file = info.getFile().getPath().toFile();
         MD5Hash digest = info.getFile().getFileDigest();
         if (digest == null) {
@@ -240,7 +249,7 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
                             + ", but its checksum file contains "
                             + digest);
         }
-        return new Loaded(GroupState.restore(snapshot), info.getTermIndex());
+        return snapshot;
     }
 
     /**

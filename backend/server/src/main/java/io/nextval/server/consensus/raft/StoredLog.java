@@ -32,11 +32,19 @@ import java.util.regex.Pattern;
  * a crash left behind. A starting node repairs the directory accordingly, and {@code nextval
  * recover} reads the same segments without changing them. Not thread-safe; blocks.
  *
- * <p><b>Why deleting is safe.</b> A segment is obsolete only if it is empty or the snapshot covers
- * all its entries. That is the case before a gap, which an interrupted purge leaves, and in a log
- * that does not reach the snapshot, which an interrupted snapshot installation leaves. Ratis could
- * not open the former and could not append to the latter. Any subset of the repairs leaves a
- * directory that is sorted the same way, so a crash may interrupt them too.
+ * <p><b>Why deleting is safe.</b> A segment is deleted only if it is empty, if the snapshot covers
+ * all its entries, or if it contradicts the snapshot. The snapshot's last entry is committed, so no
+ * entry that follows a different one at that index can ever be committed.
+ *
+ * <p><b>Why it is needed.</b> Ratis cannot open a log with a gap, which an interrupted purge
+ * leaves, and cannot append to one that does not reach the snapshot. Releases up to 0.3.0 also kept
+ * uncommitted entries below an installed snapshot, and sent them to followers as committed. Once
+ * there is a later snapshot, nothing tells those entries from committed ones, so no segment that
+ * the snapshot covers survives a start. A segment holds the entries of one term, so the one that
+ * extends beyond the snapshot is either right or wrong as a whole.
+ *
+ * <p>Segments are deleted one at a time, in an order that leaves a directory which is sorted the
+ * same way. So a crash may interrupt the repair too.
  */
 final class StoredLog {
     private static final Logger LOG = LoggerFactory.getLogger(StoredLog.class);
@@ -89,6 +97,33 @@ final class StoredLog {
             }
         }
         complete &= kept.isEmpty() || kept.get(0).first <= snapshotIndex + 1;
+        if (complete && snapshot != null && contradicts(snapshot)) {
+            while (!kept.isEmpty()) {
+                obsolete.add(kept.remove(kept.size() - 1).file);
+            }
+        }
+    }
+
+    /**
+     * Whether the entries after the snapshot continue another history. If they begin a segment of a
+     * term that can follow the snapshot, they stay, whatever precedes them: the replica may have
+     * acknowledged them after it installed the snapshot.
+     */
+    private boolean contradicts(TermIndex snapshot) throws IOException {
+        for (Segment segment : kept) {
+            if (segment.last() > snapshotIndex) {
+                long term =
+                        (segment.scan != null
+                                        ? segment.scan
+                                        : SegmentScan.of(
+                                                segment.file, segment.first, segment.first))
+                                .lastTerm();
+                return segment.first <= snapshotIndex
+                        ? term != snapshot.getTerm()
+                        : term > 0 && term < snapshot.getTerm();
+            }
+        }
+        return false;
     }
 
     private static List<Segment> segments(List<Path> files) {
@@ -143,11 +178,20 @@ final class StoredLog {
         return kept.stream().map(Segment::file).toList();
     }
 
+    /** Whether {@link #repair} deletes anything. */
+    boolean shrinks() {
+        return !obsolete.isEmpty() || (!kept.isEmpty() && kept.get(0).last() <= snapshotIndex);
+    }
+
     /** Brings a complete log into the form that Ratis expects. The caller fsyncs the directory. */
     void repair() throws IOException {
+        while (!kept.isEmpty() && kept.get(0).last() <= snapshotIndex) {
+            obsolete.add(kept.remove(0).file);
+        }
         for (Path file : obsolete) {
-            LOG.info("deleting {}, which has no entry after the latest snapshot", file);
+            LOG.debug("deleting {}, which the latest snapshot replaces", file);
             Files.delete(file);
+            Fsync.parentOf(file);
         }
         for (Segment segment : kept) {
             if (segment.scan != null && segment.scan.torn()) {

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  *
  * <p>Ratis asks for them just before a new leader's first entry, while it holds the replica's
  * monitor. That is when a joint configuration which an earlier release left in the log is made safe
- * ({@link VoterEntries#leaveJointConfiguration}).
+ * ({@link MemberEntries#leaveJointConfiguration}).
  *
  * <p>Such a configuration has a node as a voter in one half and as a learner in the other. Ratis
  * then asks for two appenders for that node, and fails because their followers are the same: the
@@ -43,19 +43,17 @@ final class Appenders {
         if (twice == null) {
             twice = inBothRoles(leader.getRaftConf());
             inBothRoles.put(state, twice);
-            VoterEntries.leaveJointConfiguration(leader);
+            MemberEntries.leaveJointConfiguration(leader);
         }
-        return twice.remove(follower.getId()) || isDropped(leader, state, follower)
+        return twice.remove(follower.getId()) || isDropped(leader, follower)
                 ? new Placeholder(leader, state, follower)
                 : new PipelinedAppender(leader, state, follower);
     }
 
-    private static boolean isDropped(
-            RaftServer.Division leader, LeaderState state, FollowerInfo follower) {
-        return !state.isFollowerBootstrapping(follower)
-                && Stream.of(RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER)
-                        .flatMap(role -> leader.getRaftConf().getCurrentPeers(role).stream())
-                        .noneMatch(peer -> peer.getId().equals(follower.getId()));
+    private static boolean isDropped(RaftServer.Division leader, FollowerInfo follower) {
+        return Stream.of(RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER)
+                .flatMap(role -> leader.getRaftConf().getCurrentPeers(role).stream())
+                .noneMatch(peer -> peer.getId().equals(follower.getId()));
     }
 
     private static Set<RaftPeerId> inBothRoles(RaftConfiguration configuration) {

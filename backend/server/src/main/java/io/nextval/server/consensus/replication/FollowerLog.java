@@ -82,6 +82,20 @@ final class FollowerLog {
         }
     }
 
+    /** Removes the entries from this index on, if there are any, and their configurations. */
+    static void truncate(RaftServer.Division member, long index) throws IOException {
+        RaftLog log = member.getRaftLog();
+        if (log.getTermIndex(index) == null) {
+            return;
+        }
+        boolean wasLearner = member.getInfo().isListener();
+        for (long next = index; next < log.getNextIndex(); next++) {
+            RatisInternals.forgetEntry(member, log.get(next));
+        }
+        var unused = log.truncate(index);
+        updateRole(member, wasLearner);
+    }
+
     private static boolean hasConfiguration(AppendEntriesRequestProto request) {
         for (int i = 0; i < request.getEntriesCount(); i++) {
             if (request.getEntries(i).hasConfigurationEntry()) {

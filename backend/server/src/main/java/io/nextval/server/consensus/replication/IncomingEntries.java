@@ -17,8 +17,6 @@ import org.apache.ratis.util.JavaUtils;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -114,6 +112,11 @@ public final class IncomingEntries {
         return ready.contains(group);
     }
 
+    /** The groups that accept entries. Thread-safe. */
+    Set<RaftGroupId> readyGroups() {
+        return ready;
+    }
+
     /** Makes a group accept entries from now on. Thread-safe. */
     void begin(RaftGroupId group) {
         ready.add(group);
@@ -145,7 +148,7 @@ public final class IncomingEntries {
             }
             return intakes.computeIfAbsent(group, id -> new Intake()).take(member, request);
         } catch (IOException | RuntimeException e) {
-            return CompletableFuture.failedFuture(e);
+            return refuseSlowly(e); // as for a group that this node has not created yet
         }
     }
 
@@ -173,18 +176,6 @@ public final class IncomingEntries {
         return intake.lockHolders::decrementAndGet;
     }
 
-    /**
-     * A snapshot has replaced the group's log. Ratis discards the queued writes without completing
-     * their futures, so their requests fail here; otherwise all later ones would wait for them.
-     */
-    void logReplaced(RaftGroupId group) {
-        Intake intake = intakes.get(group);
-        if (intake != null) {
-            IOException replaced = new IOException("a snapshot has replaced the log");
-            intake.unanswered.forEach(answer -> answer.completeExceptionally(replaced));
-        }
-    }
-
     /** The state of one group's incoming requests. */
     private final class Intake {
         /** Completes when the latest request has been passed to Ratis. */
@@ -197,9 +188,6 @@ public final class IncomingEntries {
 
         /** The number of entries that are waiting for the disk. */
         private final AtomicInteger unwritten = new AtomicInteger();
-
-        /** Ratis' answers to the latest requests with entries, oldest first. */
-        private final Deque<CompletableFuture<?>> unanswered = new ArrayDeque<>();
 
         /** The number of calls on other threads that may hold the replica's monitor. */
         private final AtomicInteger lockHolders = new AtomicInteger();
@@ -233,10 +221,6 @@ public final class IncomingEntries {
             if (entries == 0) {
                 return answer.thenApply(reply -> onDisk(member, reply));
             }
-            while (!unanswered.isEmpty() && unanswered.getFirst().isDone()) {
-                unanswered.removeFirst();
-            }
-            unanswered.addLast(answer);
             unwritten.addAndGet(entries);
             CompletableFuture<?> ended =
                     answer.handle((reply, failure) -> unwritten.addAndGet(-entries));

@@ -12,9 +12,11 @@ import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.util.IOUtils;
+import org.apache.ratis.util.TimeDuration;
 
 import java.io.IOException;
-import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Installs the snapshots that leaders send, chunk by chunk. Thread-safe; blocks.
@@ -22,9 +24,21 @@ import java.util.concurrent.Executor;
  * <p>Two kinds of chunk never reach Ratis. It adopts the configuration of a snapshot even if it
  * refuses the snapshot, so a former leader could roll the configuration back. And it would install
  * a snapshot of entries that the log has, believe that the log ends there, and close the group at
- * the next entry; a leader sends such a snapshot when it adds a node at the second attempt.
+ * the next entry; a leader sends such a snapshot when a reply was lost.
+ *
+ * <p><b>A snapshot replaces the whole log</b> (section 5.1 of Ongaro's thesis). Ratis deletes only
+ * the segments that end at or before the snapshot, and would later send the entries of the others
+ * as if they were committed. So the log is first truncated at the snapshot's index. The entry there
+ * contradicts a committed one, so neither it nor a later one can ever be committed. Earlier entries
+ * stay until the snapshot is durable: they may be committed, although this replica does not know.
+ *
+ * <p><b>The log's worker must be idle.</b> Ratis discards its queue, which may hold that truncation
+ * or the creation of a segment, and resets its position under a write that is in progress.
  */
 public final class IncomingSnapshots {
+    /** After this time the chunk fails, and the leader sends the snapshot again. */
+    private static final TimeDuration WRITES_LIMIT = TimeDuration.valueOf(10, TimeUnit.SECONDS);
+
     private final IncomingEntries entries;
     private final Candidacies candidacies;
     private final DiskWatch disk;
@@ -35,27 +49,22 @@ public final class IncomingSnapshots {
         this.disk = disk;
     }
 
-    /**
-     * @param loop the event loop of the Raft port, which learns of the installation before it can
-     *     see the leader's next entries
-     */
     InstallSnapshotReplyProto install(
-            RaftServer.Division member, InstallSnapshotRequestProto request, Executor loop)
-            throws IOException {
+            RaftServer.Division member, InstallSnapshotRequestProto request) throws IOException {
         // Ratis accepts a snapshot even while it opens the group.
         if (!entries.ready(member.getMemberId().getGroupId())) {
             throw new ServerNotReadyException(member.getMemberId() + " is starting or closing");
         }
         return candidacies.asFollower(
-                member, request.getLeaderTerm(), () -> installLocked(member, request, loop));
+                member, request.getLeaderTerm(), () -> installLocked(member, request));
     }
 
     private InstallSnapshotReplyProto installLocked(
-            RaftServer.Division member, InstallSnapshotRequestProto request, Executor loop)
-            throws IOException {
+            RaftServer.Division member, InstallSnapshotRequestProto request) throws IOException {
         if (request.getLeaderTerm() < member.getInfo().getCurrentTerm()) {
             return reply(member, request, InstallSnapshotResult.NOT_LEADER);
         } else if (isKnown(member.getRaftLog(), request)) {
+            awaitQueuedWrites(member); // the leader counts these entries as durable here
             return reply(member, request, InstallSnapshotResult.ALREADY_INSTALLED);
         }
         // When Ratis finishes loading a snapshot, it clears the flag that asks for a reload.
@@ -64,13 +73,25 @@ public final class IncomingSnapshots {
             throw new ServerNotReadyException(
                     member.getMemberId() + " is still loading the previous snapshot");
         }
+        if (request.getSnapshotChunk().getDone()) {
+            FollowerLog.truncate(member, request.getSnapshotChunk().getTermIndex().getIndex());
+            awaitQueuedWrites(member);
+        }
         InstallSnapshotReplyProto reply = FollowerLog.install(member, request);
         if (reply.getResult() == InstallSnapshotResult.SUCCESS
                 && request.getSnapshotChunk().getDone()) {
-            loop.execute(() -> entries.logReplaced(member.getMemberId().getGroupId()));
+
             DurableVotes.forceTerm(member, request.getLeaderTerm(), disk);
         }
         return reply;
+    }
+
+    /** The worker never needs the replica's monitor, which the caller holds. */
+    private static void awaitQueuedWrites(RaftServer.Division member) throws IOException {
+        IOUtils.getFromFuture(
+                RatisInternals.queuedWrites(member.getRaftLog()),
+                () -> "the queued writes of " + member.getMemberId(),
+                WRITES_LIMIT);
     }
 
     /** Whether the replica has the snapshot's last entry, and therefore all earlier ones. */

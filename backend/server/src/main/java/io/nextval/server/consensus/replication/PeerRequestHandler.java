@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
+import io.nextval.server.consensus.election.Divergence;
 import io.nextval.server.consensus.election.FailoverCandidateSelector;
 import io.nextval.server.consensus.election.LeaderExitDetector;
 import io.nextval.server.consensus.election.LeaderSilenceDetector;
@@ -12,6 +13,7 @@ import io.nextval.server.consensus.transport.Misaddressed;
 import io.nextval.server.consensus.transport.PeerCall;
 import io.nextval.server.consensus.transport.PeerFrames;
 import io.nextval.server.consensus.transport.PeerPort;
+import io.nextval.server.security.tls.ServerTls;
 
 import org.apache.ratis.client.impl.ClientProtoUtils;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -22,6 +24,7 @@ import org.apache.ratis.proto.RaftProtos.RaftClientRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -103,6 +106,9 @@ public final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBu
         if (call == null) {
             throw new IOException("unknown call " + kind);
         }
+        if (ServerTls.carriesOnlyNotices(context.channel()) && !isNotice(call, frame)) {
+            throw new IOException("this connection may carry only notices");
+        }
         try {
             handle(context, call, number, frame.nioBuffer());
         } catch (Misaddressed e) {
@@ -110,6 +116,11 @@ public final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBu
                     context.writeAndFlush(PeerFrames.error(context.alloc(), number, e))
                             .addListener(ChannelFutureListener.CLOSE);
         }
+    }
+
+    private static boolean isNotice(PeerCall call, ByteBuf frame) throws IOException {
+        return call == PeerCall.QUESTION
+                && StringValue.parseFrom(frame.nioBuffer()).getValue().startsWith(PeerPort.NOTICE);
     }
 
     /** A node that answered for another would be counted twice in a quorum. */
@@ -153,22 +164,14 @@ public final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBu
                         call,
                         number,
                         request.getServerRequest(),
-                        () ->
-                                snapshots.install(
-                                        division(request.getServerRequest()),
-                                        request,
-                                        context.executor()));
+                        () -> snapshots.install(division(request.getServerRequest()), request));
             }
             case START_LEADER_ELECTION -> {
                 StartLeaderElectionRequestProto request =
                         StartLeaderElectionRequestProto.parseFrom(message);
                 requireOwn(request.getServerRequest());
                 runWriting(
-                        context,
-                        call,
-                        number,
-                        request.getServerRequest(),
-                        () -> server.startLeaderElection(request));
+                        context, call, number, request.getServerRequest(), () -> takeOver(request));
             }
             case CLIENT_REQUEST -> {
                 RaftClientRequestProto request = RaftClientRequestProto.parseFrom(message);
@@ -216,7 +219,7 @@ public final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBu
      */
     private CompletableFuture<AppendEntriesReplyProto> take(AppendEntriesRequestProto request) {
         CompletableFuture<Void> heard = port.heard(request.getServerRequest().getRequestorId());
-        return heard.isDone()
+        return heard.isDone() && !heard.isCompletedExceptionally()
                 ? entries.take(request)
                 : heard.thenCompose(
                         done ->
@@ -282,9 +285,18 @@ public final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBu
         RequestVoteReplyProto reply = votes.answer(member, request, leaderSilent);
         DurableVotes.force(server, request, disk);
         if (reply.getServerReply().getSuccess()) {
+            PeerRpcType.assertions(server).voting(request);
             loop.execute(() -> silent.agreed(member.getMemberId().getGroupId(), request));
         }
         return reply;
+    }
+
+    private StartLeaderElectionReplyProto takeOver(StartLeaderElectionRequestProto request)
+            throws IOException {
+        if (Divergence.of(division(request.getServerRequest()))) {
+            throw new IOException("this replica differs from the others, and does not lead");
+        }
+        return server.startLeaderElection(request);
     }
 
     private RaftServer.Division division(RaftRpcRequestProto header) throws IOException {

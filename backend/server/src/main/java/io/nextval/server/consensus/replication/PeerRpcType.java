@@ -68,6 +68,11 @@ public final class PeerRpcType implements RpcType {
         return ((PeerService) server.getServerRpc()).witness();
     }
 
+    /** The assertions about the replicas of a server. */
+    public static ReplicaAssertions assertions(RaftServer server) {
+        return ((PeerService) server.getServerRpc()).assertions();
+    }
+
     /** The peers at whose address another node has recently answered a server. */
     public static List<WrongNode> wrongNodes(RaftServer server) {
         return ((PeerService) server.getServerRpc()).wrongNodes();

@@ -110,6 +110,9 @@ final class PeerService implements RaftServerRpc {
     private final IncomingEntries entries;
     private final DiskWatch disk;
     private final StalledLogs logs;
+    private final StalledCommits commits;
+    private final DivergedReplicas diverged;
+    private final ReplicaAssertions assertions;
 
     PeerService(RaftServer server, RpcType type, ServerTls tls, PeerPort port) {
         this.server = server;
@@ -128,6 +131,9 @@ final class PeerService implements RaftServerRpc {
         StepDown stepDown = new StepDown(server, waiting);
         leads = new CheckQuorum(server, stepDown);
         logs = new StalledLogs(server, disk, stepDown);
+        commits = new StalledCommits(server, logs, stepDown);
+        diverged = new DivergedReplicas(server, silent, logs, stepDown);
+        assertions = new ReplicaAssertions(disk::fail);
         entries = new IncomingEntries(server, waiting, silent, disk, candidacies, witness);
         snapshots = new IncomingSnapshots(entries, candidacies, disk);
     }
@@ -183,6 +189,9 @@ final class PeerService implements RaftServerRpc {
                         }
                     });
             check("quorums", leads::tick);
+            check("stalled commits", commits::tick);
+            check("diverged replicas", diverged::tick);
+            check("invariants", this::checkInvariants);
             disk.start();
         } catch (RuntimeException e) {
             throw new IOException("cannot listen on " + port.address(), e);
@@ -202,6 +211,16 @@ final class PeerService implements RaftServerRpc {
         Periodic.withDelay(loops, "check for " + name, period, period, unlessClosing);
     }
 
+    private void checkInvariants() {
+        for (RaftGroupId group : entries.readyGroups()) {
+            try {
+                assertions.check(server.getDivision(group), logs.followers(group).values());
+            } catch (IOException e) {
+                LOG.debug("{}: the group is closing", group, e);
+            }
+        }
+    }
+
     /** Called when a group has started. Thread-safe. */
     void opened(RaftGroupId group) {
         entries.begin(group);
@@ -209,6 +228,8 @@ final class PeerService implements RaftServerRpc {
                 () -> {
                     leads.opened(group);
                     logs.opened(group);
+                    commits.opened(group);
+                    diverged.opened(group);
                 });
     }
 
@@ -276,6 +297,14 @@ final class PeerService implements RaftServerRpc {
                 .toList();
     }
 
+    StalledCommits commits() {
+        return commits;
+    }
+
+    ReplicaAssertions assertions() {
+        return assertions;
+    }
+
     StalledLogs logs() {
         return logs;
     }
@@ -334,6 +363,11 @@ final class PeerService implements RaftServerRpc {
         RaftRpcRequestProto header = request.getServerRequest();
         RaftGroupId group = RaftGroupId.valueOf(header.getRaftGroupId().getId());
         RaftServer.Division candidate = server.getDivision(group);
+        if (request.getPreVote() && diverged.abstains(candidate)) {
+            throw new IOException(
+                    "this node does not campaign: its replica differs from the others");
+        }
+        assertions.voting(request);
         DivisionInfo info = candidate.getInfo();
         BooleanSupplier campaigning =
                 () -> info.isCandidate() && info.isAlive() && !candidacies.isEnding(candidate);

@@ -1,5 +1,6 @@
 package io.nextval.server.consensus.replication;
 
+import io.nextval.server.consensus.election.Divergence;
 import io.nextval.server.consensus.transport.PeerCall;
 import io.nextval.server.consensus.transport.PeerConnection;
 import io.nextval.server.consensus.transport.PeerReply;
@@ -16,6 +17,8 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppenderBase;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.util.Timestamp;
@@ -30,6 +33,7 @@ import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.Iterator;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -51,6 +55,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * above the match index. The follower recognizes entries that it receives twice. Until the
  * follower's first successful reply, and after each error, only one request with entries is in
  * flight.
+ *
+ * <p><b>No exception ends the thread.</b> Ratis would replace the appender with one that treats the
+ * follower as a node that is being added, and ignores its higher term.
  *
  * <p><b>Spare followers.</b> With three voters, the leader and one follower form a quorum. A
  * follower is spare if the entries of its last acknowledgement were already committed without it.
@@ -107,7 +114,8 @@ final class PipelinedAppender extends LogAppenderBase {
     private final PeerConnection connection;
 
     private final StalledLogs logs;
-    private final JoiningFollower joining;
+    private final StalledCommits commits;
+
     private final long timeoutMillis;
     private final AtomicLong callIds = new AtomicLong();
     private final AtomicBoolean pumping = new AtomicBoolean();
@@ -147,7 +155,7 @@ final class PipelinedAppender extends LogAppenderBase {
                         server.getMemberId().getGroupId(),
                         server.getInfo().getCurrentTerm(),
                         server.getId());
-        this.joining = new JoiningFollower(server, state, follower, service);
+        this.commits = service.commits();
     }
 
     @Override
@@ -297,8 +305,8 @@ final class PipelinedAppender extends LogAppenderBase {
     }
 
     /** Ratis throws if the term changes while a request is built, which needs no warning. */
-    private void logFailure(String what, Exception cause) {
-        LOG.atLevel(getServer().getInfo().isLeader() && isRunning() ? Level.WARN : Level.DEBUG)
+    private void logFailure(String what, Throwable cause) {
+        LOG.atLevel(isRunning() && gate.opens(what) ? Level.WARN : Level.DEBUG)
                 .setCause(cause)
                 .log("{}: {} could not be sent", this, what);
     }
@@ -330,8 +338,20 @@ final class PipelinedAppender extends LogAppenderBase {
     /** Null if there is nothing to send, or if the entries must wait. */
     private @Nullable AppendEntriesRequestProto nextRequest(long callId, boolean withoutEntries)
             throws RaftLogIOException {
-        AppendEntriesRequestProto request = newAppendEntriesRequest(callId, withoutEntries);
-        return request != null && request.getEntriesCount() > 0 && mustWait() ? null : request;
+        long next = getFollower().getNextIndex();
+        TermIndex previous = getPrevious(next);
+        List<LogEntryProto> entries = List.of();
+        if (!withoutEntries) {
+            entries = previous == null && next > 0 ? entries : LogBatch.read(getRaftLog(), next);
+            if (entries.isEmpty() || mustWait()) {
+                return null;
+            }
+        } else if (pendingEntries > 0) {
+            previous = null; // the follower may not have that entry yet
+        }
+        // This throws if the term has changed, after which the log may have been truncated.
+        return getLeaderState()
+                .newAppendEntriesRequestProto(getFollower(), entries, previous, callId);
     }
 
     /**
@@ -350,28 +370,29 @@ final class PipelinedAppender extends LogAppenderBase {
      * own thread.
      */
     @Override
-    public void run() throws InterruptedException, IOException {
-        // Ratis adds a node only after an attempt to send it a snapshot. That condition is
-        // unnecessary here, because the match index shows whether the node has caught up.
-        getFollower().setAttemptedToInstallSnapshot();
+    public void run() throws InterruptedException {
         while (isRunning()) {
-            SnapshotInfo snapshot = shouldSendAppendEntries() ? shouldInstallSnapshot() : null;
-            if (!connection.worthTrying()) {
-                LOG.trace("{}: the follower cannot be reached", this);
-            } else if (snapshot != null) {
-                installSnapshot(snapshot);
-            } else {
+            try {
                 sendWhatIsDue();
+            } catch (IOException | RuntimeException | Error e) {
+                logFailure("entries", e);
             }
             resetIfUnresponsive();
-            joining.check();
-            getLeaderState().checkHealth(getFollower());
+
             long wait = Math.min(getHeartbeatWaitTimeMs(), WAIT_MILLIS_MAX);
             getEventAwaitForSignal().await(Math.max(1, wait), TimeUnit.MILLISECONDS);
         }
     }
 
-    private void sendWhatIsDue() throws RaftLogIOException {
+    private void sendWhatIsDue() throws IOException {
+        if (!connection.worthTrying()) {
+            return;
+        }
+        SnapshotInfo snapshot = shouldSendAppendEntries() ? shouldInstallSnapshot() : null;
+        if (snapshot != null && !Divergence.of(getServer())) {
+            installSnapshot(snapshot);
+            return;
+        }
         if (getHeartbeatWaitTimeMs() <= 0
                 || getFollower().getLastRpcSendTime().elapsedTimeMs() >= HEARTBEAT_MILLIS) {
             send(true);
@@ -421,6 +442,7 @@ final class PipelinedAppender extends LogAppenderBase {
                 if (!reply.getServerReply().getSuccess()) {
                     break;
                 }
+                commits.sentChunk(getServer(), getFollowerId());
             }
         } catch (IOException | RuntimeException e) {
             snapshotNotBefore = System.nanoTime() + SNAPSHOT_RETRY_NANOS;
@@ -449,11 +471,10 @@ final class PipelinedAppender extends LogAppenderBase {
                 // A follower that already has the snapshot, because its last reply was lost, does
                 // not report the index.
                 long index = snapshot.getTermIndex().getIndex();
-                getFollower().setSnapshotIndex(index);
-                getFollower().setAttemptedToInstallSnapshot();
+                raiseMatchIndex(index);
                 LOG.info("{}: the follower has the snapshot up to entry {}", this, index);
             }
-            case SNAPSHOT_UNAVAILABLE -> getFollower().setAttemptedToInstallSnapshot();
+
             case NOT_LEADER -> onFollowerTerm(reply.getTerm());
             default -> LOG.info("{}: snapshot: {}", this, reply.getResult());
         }
@@ -480,6 +501,9 @@ final class PipelinedAppender extends LogAppenderBase {
 
     private void onReply(long callId, AppendEntriesReplyProto reply) {
         Pending request = remove(callId);
+        if (isImpossible(reply)) {
+            return;
+        }
         FollowerInfo follower = getFollower();
         if (request != null) {
             follower.updateLastRespondedAppendEntriesSendTime(request.sent);
@@ -519,12 +543,38 @@ final class PipelinedAppender extends LogAppenderBase {
         }
     }
 
+    /**
+     * A follower that reports entries beyond this leader's log has another history. It must not
+     * count for a quorum, and one such node must not stop the leader.
+     */
+    private boolean isImpossible(AppendEntriesReplyProto reply) {
+        long reported =
+                switch (reply.getResult()) {
+                    case SUCCESS -> reply.getMatchIndex();
+                    case INCONSISTENCY -> reply.getFollowerCommit();
+                    default -> RaftLog.INVALID_LOG_INDEX;
+                };
+        if (!isRunning() || reported < getRaftLog().getNextIndex()) {
+            return false;
+        }
+        if (isRunning() && gate.opens("impossible")) {
+            LOG.error(
+                    "{}: the follower reports entry {}, which this leader does not have; ignoring it",
+                    this,
+                    reported);
+        }
+        return true;
+    }
+
     private void raiseMatchIndex(long index) {
         FollowerInfo follower = getFollower();
-        if (follower.updateMatchIndex(index)) {
+        synchronized (this) {
+            if (!follower.updateMatchIndex(index)) {
+                return;
+            }
             follower.updateNextIndex(index + 1);
-            getLeaderState().onFollowerSuccessAppendEntries(follower);
         }
+        getLeaderState().onFollowerSuccessAppendEntries(follower);
     }
 
     /**

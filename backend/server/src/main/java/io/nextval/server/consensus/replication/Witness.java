@@ -94,11 +94,7 @@ public final class Witness {
         RaftLog log = member.getRaftLog();
         long index = leaders.getIndex();
         TermIndex own = log.getTermIndex(index);
-        // A log may keep uncommitted entries below an installed snapshot.
-        if (own != null
-                && !own.equals(leaders)
-                && index <= committed
-                && index > log.getSnapshotIndex()) {
+        if (own != null && !own.equals(leaders) && index <= committed) {
             groups.compute(
                     member.getMemberId().getGroupId(),
                     (id, before) ->

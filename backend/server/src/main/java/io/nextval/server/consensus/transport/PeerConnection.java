@@ -12,6 +12,7 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslHandler;
+import io.nextval.server.config.HostPort;
 import io.nextval.server.security.tls.LogRateLimiter;
 import io.nextval.server.security.tls.ServerTls;
 import io.nextval.server.security.tls.TlsFailures;
@@ -78,6 +79,7 @@ public final class PeerConnection implements AutoCloseable {
     private @Nullable List<ByteBuf> unsent;
     private long lastCall;
     private boolean closed;
+    private volatile boolean onlyNotices;
 
     /** Whether the peer has answered anything on the open connection. */
     private boolean answered;
@@ -99,6 +101,15 @@ public final class PeerConnection implements AutoCloseable {
         this.tls = tls;
         this.loop = loop;
         this.notBeforeNanos = System.nanoTime();
+    }
+
+    /** A connection that carries only {@linkplain PeerPort#NOTICE notices}. */
+    public static PeerConnection forNotices(
+            String name, HostPort address, ServerTls tls, EventLoop loop) {
+        PeerConnection connection =
+                new PeerConnection(name, PeerAddress.of(address.toString()), tls, loop);
+        connection.onlyNotices = true;
+        return connection;
     }
 
     /** The event loop that runs the {@link PeerReply} callbacks. */
@@ -190,7 +201,7 @@ public final class PeerConnection implements AutoCloseable {
                 () -> {
                     Channel open = channel;
                     if (open != null && !waiting.isEmpty()) {
-                        LOG.atLevel(gate.opens("reset") ? Level.INFO : Level.DEBUG)
+                        LOG.atLevel(!onlyNotices && gate.opens("reset") ? Level.INFO : Level.DEBUG)
                                 .log("closing the connection to {}: {}", name, why);
                         var unused = open.close();
                     }
@@ -269,9 +280,12 @@ public final class PeerConnection implements AutoCloseable {
 
     private void encrypt(Channel opened) {
         if (tls.mutualBetweenNodes()) {
-            opened.pipeline()
-                    .addLast(
-                            tls.toPeer(opened.alloc(), address.getHostString(), address.getPort()));
+            SslHandler handler =
+                    tls.toPeer(opened.alloc(), address.getHostString(), address.getPort());
+            if (onlyNotices) {
+                ServerTls.offerNotices(handler);
+            }
+            opened.pipeline().addLast(handler);
         }
     }
 
@@ -335,7 +349,7 @@ public final class PeerConnection implements AutoCloseable {
 
     private void log(String text, Throwable tlsFailure) {
         String why = TlsFailures.describe(tlsFailure);
-        if (gate.opens(why)) {
+        if (!onlyNotices && gate.opens(why)) { // the other connections report the same
             LOG.atLevel(TlsFailures.isBrokenOff(tlsFailure) ? Level.INFO : Level.WARN)
                     .log(text, name, address.getHostString() + ":" + address.getPort(), why);
         }

@@ -11,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.channels.ServerSocketChannel;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -20,6 +21,9 @@ import java.util.function.UnaryOperator;
  * Peers that connect early wait until the node accepts connections.
  */
 public final class PeerPort implements AutoCloseable {
+    /** The prefix of a control request that is a notice: its sender expects no answer. */
+    public static final String NOTICE = "notice ";
+
     private static final int BACKLOG = 128;
     private static final CompletableFuture<Void> NOTHING_TO_WAIT_FOR =
             CompletableFuture.completedFuture(null);
@@ -27,6 +31,7 @@ public final class PeerPort implements AutoCloseable {
     private final ServerSocketChannel socket;
     private final HostPort address;
     private volatile @Nullable PeerList list;
+    private volatile Consumer<String> noticed = notice -> {};
     private volatile @Nullable UnaryOperator<String> answerer;
     private volatile Function<String, CompletableFuture<Void>> heard = peer -> NOTHING_TO_WAIT_FOR;
 
@@ -83,7 +88,16 @@ public final class PeerPort implements AutoCloseable {
         answerer = function;
     }
 
+    /** Sets the receiver of {@linkplain #NOTICE notices}. It must not block. */
+    public void onNotice(Consumer<String> receiver) {
+        noticed = receiver;
+    }
+
     public String answer(String question) throws IOException {
+        if (question.startsWith(NOTICE)) {
+            noticed.accept(question);
+            return "";
+        }
         UnaryOperator<String> function = answerer;
         if (function == null) {
             throw new IOException("this node does not accept control requests yet");

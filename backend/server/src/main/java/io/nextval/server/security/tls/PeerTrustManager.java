@@ -17,6 +17,9 @@ import javax.net.ssl.X509ExtendedTrustManager;
  * signs, from acting as nodes. This node's own certificate is always trusted, because the node
  * connects to itself and only it has the key. Thread-safe.
  *
+ * <p>A connection that carries only notices needs a certificate that a node could have, for any
+ * host: one that names a host and is valid for servers.
+ *
  * <p>On the client port no hosts are checked, and any certificate signed by {@code tls_ca} is
  * accepted.
  */
@@ -46,9 +49,13 @@ final class PeerTrustManager extends X509ExtendedTrustManager {
             return;
         }
         chainVerifier.checkClientTrusted(chain, type, engine);
-        if (hosts != null && !hosts.include(chain[0])) {
+        if (hosts == null || hosts.include(chain[0])) {
+            return;
+        } else if (!ServerTls.NOTICES.equals(engine.getHandshakeApplicationProtocol())
+                || HostNames.names(chain[0]).isEmpty()) {
             throw new CertificateException(hosts.refusal(chain[0]));
         }
+        chainVerifier.checkServerTrusted(chain, "UNKNOWN"); // the key exchange of TLS 1.3
     }
 
     @Override

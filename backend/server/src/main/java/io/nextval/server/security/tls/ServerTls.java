@@ -44,6 +44,9 @@ public final class ServerTls implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerTls.class);
 
+    /** The ALPN name of a connection between nodes that carries only notices. */
+    static final String NOTICES = "nextval-notices";
+
     private static final long PEER_HANDSHAKE_MILLIS = 5_000;
     static final int THREADS = 2;
 
@@ -234,6 +237,22 @@ public final class ServerTls implements AutoCloseable {
         return handler;
     }
 
+    /**
+     * Makes a connection to another node one that carries only notices. That node accepts it from a
+     * host that it does not know, as a node that has lost its data directory must.
+     */
+    public static void offerNotices(SslHandler handler) {
+        SSLParameters parameters = handler.engine().getSSLParameters();
+        parameters.setApplicationProtocols(new String[] {NOTICES});
+        handler.engine().setSSLParameters(parameters);
+    }
+
+    /** Whether the other end of a connection to the Raft port may not be a node of this cluster. */
+    public static boolean carriesOnlyNotices(Channel channel) {
+        SslHandler handler = channel.pipeline().get(SslHandler.class);
+        return handler != null && NOTICES.equals(handler.engine().getApplicationProtocol());
+    }
+
     private TlsContexts peers() {
         CertificateReloader watched = files;
         if (watched == null) {
@@ -273,6 +292,9 @@ public final class ServerTls implements AutoCloseable {
 
     private SslHandler fromPeer(Channel channel, @Nullable SslContext context) {
         SslHandler handler = present(context).newHandler(channel.alloc(), peerHandshakes);
+        handler.engine()
+                .setHandshakeApplicationProtocolSelector(
+                        (engine, offered) -> offered.contains(NOTICES) ? NOTICES : "");
         handler.setHandshakeTimeoutMillis(PEER_HANDSHAKE_MILLIS);
         var unused =
                 handler.handshakeFuture()

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Timeout;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 
@@ -115,6 +116,35 @@ class ComparisonTest {
             }
         }
         assertThat(rejected).isBetween(1, 4_999);
+    }
+
+    @Test
+    void onlyAnAgreeingMajorityOfTheVotersOutvotesAReplica() {
+        List<String> voters = List.of("n1", "n2", "n3");
+        NodeEvidence own = state("n1", 7, "a");
+        NodeEvidence older = new NodeEvidence("n3", "0.2.0", state("n3", 7, "b").replicas());
+        assertThat(vote(voters, own, state("n2", 7, "b"))).as("one is silent").isEmpty();
+        assertThat(vote(voters, own, state("n2", 7, "b"), state("n3", 7, "c"))).isEmpty();
+        assertThat(vote(voters, own, state("n2", 7, "b"), state("n3", 8, "b"))).isEmpty();
+        assertThat(vote(voters, own, state("n2", 7, "b"), state("learner", 7, "b"))).isEmpty();
+        assertThat(vote(voters, own, state("n2", 7, "b"), older)).isEmpty();
+        assertThat(vote(List.of("n2"), own, state("n2", 7, "b"))).as("one against one").isEmpty();
+        assertThat(
+                        vote(
+                                List.of("n1", "n2", "n3", "n4", "n5"),
+                                own,
+                                state("n2", 7, "b"),
+                                state("n3", 7, "b")))
+                .isEmpty();
+
+        assertThat(vote(voters, own, state("n2", 7, "b"), state("n3", 7, "b"))).contains(true);
+        assertThat(vote(voters, state("n1", 8, "a"))).as("silence clears nothing").contains(true);
+        assertThat(vote(voters, state("n1", 9, "d"), state("n2", 9, "d"))).contains(false);
+    }
+
+    private Optional<Boolean> vote(List<String> voters, NodeEvidence own, NodeEvidence... others) {
+        comparison.vote(new Comparison.Round(own, nodes, silent, List.of(others)), voters);
+        return comparison.outvoted();
     }
 
     private void assertUnreachableAtLast(String why, NodeEvidence own, NodeEvidence... others) {

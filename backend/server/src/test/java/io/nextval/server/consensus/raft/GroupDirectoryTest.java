@@ -53,14 +53,49 @@ class GroupDirectoryTest {
     }
 
     @Test
-    void keepsALogThatEndsAtTheSnapshotOnlyIfTheTermsAgree() throws IOException {
-        segment("log_inprogress_0", 0, 9);
-        snapshot("sm", 1, 9);
-        assertRepairedTo(List.of(), "log_inprogress_0");
+    void keepsTheEntriesAfterTheSnapshotOnlyIfTheLogAgreesWithIt() throws IOException {
+        segment("log_0-9", 0, 9);
+        segment("log_inprogress_10", 3, 10, 10);
+        snapshot("sm", 1, 8);
+        assertRepairedTo(List.of(9L, 10L), "log_0-9", "log_inprogress_10");
 
-        Files.delete(group.resolve("sm/snapshot.1_9"));
+        Files.delete(group.resolve("sm/snapshot.1_8"));
+        snapshot("sm", 2, 8);
+        assertRepairedTo(List.of());
+    }
+
+    @Test
+    void discardsEntriesOfAnEarlierTermThatFollowTheSnapshot() throws IOException {
+        segment("log_0-9", 0, 9);
+        segment("log_inprogress_10", 10, 11);
         snapshot("sm", 2, 9);
         assertRepairedTo(List.of());
+    }
+
+    /** Release 0.3.0 kept entry 9 of term 1 when it installed the snapshot of term 2. */
+    @Test
+    void keepsWhatWasAcknowledgedAfterAContradictedEntry() throws IOException {
+        segment("log_0-9", 0, 9);
+        segment("log_inprogress_10", 2, 10, 11);
+        snapshot("sm", 2, 9);
+        assertRepairedTo(List.of(10L, 11L), "log_inprogress_10");
+    }
+
+    @Test
+    void discardsAContradictedEntryThatALaterSnapshotHides() throws IOException {
+        segment("log_0-9", 0, 9);
+        segment("log_inprogress_10", 2, 10, 12);
+        snapshot("sm", 2, 11);
+        assertRepairedTo(List.of(12L), "log_inprogress_10");
+    }
+
+    @Test
+    void deletesNothingForADamagedSnapshot() throws IOException {
+        segment("log_inprogress_0", 0, 9);
+        Files.writeString(snapshot("sm", 1, 9), "damaged");
+
+        assertThatThrownBy(new GroupDirectory(group)::repair).hasMessageContaining("is damaged");
+        assertThat(current.resolve("log_inprogress_0")).exists();
     }
 
     @Test
@@ -71,7 +106,7 @@ class GroupDirectoryTest {
         Files.write(current.resolve("raft-meta.conf"), configuration(0));
         Files.write(current.resolve("received-20.conf"), configuration(15));
         Files.write(current.resolve("received-30.conf"), configuration(25));
-        segment("log_inprogress_21", 21, 22);
+        segment("log_inprogress_21", 2, 21, 22);
 
         assertRepairedTo(List.of(21L, 22L), "log_inprogress_21");
         assertThat(group.resolve("sm/snapshot.2_20")).exists();
@@ -162,8 +197,12 @@ class GroupDirectoryTest {
     }
 
     private void segment(String name, int first, int last) throws IOException {
+        segment(name, 1, first, last);
+    }
+
+    private void segment(String name, long term, int first, int last) throws IOException {
         int[] sizes = IntStream.rangeClosed(first, last).map(index -> 30).toArray();
-        WrittenSegment.write(current.resolve(name), 1, first, sizes);
+        WrittenSegment.write(current.resolve(name), term, first, sizes);
     }
 
     private Path snapshot(String directory, long term, long index) throws IOException {

@@ -26,7 +26,7 @@ final class AddedLearnerTest {
                 LiveLeader leader =
                         new LiveLeader(directory, 1_000, voters.port(), voters.port())) {
             leader.awaitReady();
-            assertThat(leader.addLearner("n4", added.port())).isTrue();
+            leader.addLearner("n4", added.port());
             voters.keepVote();
 
             added.enterTerm(1_000);
@@ -36,15 +36,15 @@ final class AddedLearnerTest {
     }
 
     @Test
-    void itStillGetsEntriesAfterAnotherNodeFailedToJoin() throws Exception {
+    void itGetsEntriesWhileAnotherAddedNodeIsSilent() throws Exception {
         try (PlayedFollower followers = new PlayedFollower().confirmAll();
                 ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
                 LiveLeader leader =
                         new LiveLeader(directory, 1_000, followers.port(), followers.port())) {
             leader.awaitReady();
-            assertThat(leader.addLearner("n4", followers.port())).isTrue();
+            leader.addLearner("n4", followers.port());
 
-            assertThat(leader.addLearner("n5", silent.getLocalPort())).isFalse();
+            leader.addLearner("n5", silent.getLocalPort());
 
             long next = leader.lastIndex() + 1;
             leader.writeTo(next);

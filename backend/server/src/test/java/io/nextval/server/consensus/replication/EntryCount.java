@@ -8,6 +8,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.statemachine.StateMachineStorage;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
@@ -28,6 +29,7 @@ public final class EntryCount extends BaseStateMachine {
     private final CompletableFuture<Void> disk;
     private volatile Runnable afterReload = () -> {};
     private volatile Runnable beforeAppend = () -> {};
+    private volatile Runnable beforeSnapshotLookup = () -> {};
 
     EntryCount() {
         this(CompletableFuture.completedFuture(null));
@@ -64,6 +66,17 @@ public final class EntryCount extends BaseStateMachine {
     public TransactionContext startTransaction(LogEntryProto entry, RaftPeerRole role) {
         beforeAppend.run();
         return super.startTransaction(entry, role);
+    }
+
+    /** Runs whenever a thread asks for the latest snapshot, as an appender's does in each round. */
+    void beforeSnapshotLookup(Runnable action) {
+        beforeSnapshotLookup = action;
+    }
+
+    @Override
+    public SnapshotInfo getLatestSnapshot() {
+        beforeSnapshotLookup.run();
+        return super.getLatestSnapshot();
     }
 
     @Override

@@ -22,10 +22,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /** A real follower, n1, gets requests in orders that a network can produce. The test is n2. */
@@ -153,18 +156,60 @@ class FollowerLogTest {
         assertThat(send(1, at(1, 2), -1, data(1, 3))).isEqualTo(AppendResult.SUCCESS);
     }
 
-    /** Otherwise the leader would reset its connection for all groups after a timeout. */
+    /** Ratis would discard the queued start of a segment, and then fail to close that segment. */
     @Test
-    void requestsWhoseWritesASnapshotDiscardsAreAnswered() throws Exception {
-        var writing = n1.send(1, null, -1, List.of(data(1, 0)));
+    void aSnapshotWaitsForTheQueuedWrites() throws Exception {
+        var writing = n1.send(2, null, -1, List.of(data(1, 0)));
         await().atMost(LIMIT).until(() -> n1.division().getRaftLog().getNextIndex() == 1);
-        var queued = n1.send(1, at(1, 0), -1, List.of(data(1, 1)));
+        var queued = n1.send(2, at(1, 0), -1, List.of(data(2, 1)));
         await().atMost(LIMIT).until(() -> n1.division().getRaftLog().getNextIndex() == 2);
+        var snapshot = n1.sendSnapshot(at(2, 4), null, intact());
 
-        assertThat(n1.sendSnapshot(4).get()).isEqualTo(InstallSnapshotResult.SUCCESS);
+        assertThat(snapshot)
+                .failsWithin(Duration.ofMillis(500))
+                .withThrowableOfType(TimeoutException.class);
+        disk.complete(null);
 
-        assertThatThrownBy(CompletableFuture.allOf(writing, queued)::join)
-                .hasMessageContaining("a snapshot has replaced the log");
+        assertThat(snapshot.get()).isEqualTo(InstallSnapshotResult.SUCCESS);
+        assertThat(List.of(writing.get(), queued.get())).containsOnly(AppendResult.SUCCESS);
+        assertThat(send(2, at(2, 4), -1, data(2, 5))).isEqualTo(AppendResult.SUCCESS);
+    }
+
+    @Test
+    void aSnapshotReplacesALogThatContradictsIt() throws Exception {
+        disk.complete(null);
+        send(2, null, 0, voters(1, 0, THREE), data(2, 1), data(2, 2), voters(2, 3, FOUR));
+
+        assertThat(n1.sendSnapshot(at(3, 2), voters(1, 0, THREE), intact()).get())
+                .isEqualTo(InstallSnapshotResult.SUCCESS);
+
+        assertThat(n1.division().getRaftLog().getLastEntryTermIndex()).isNull();
+        assertThat(voters()).isEqualTo(THREE);
+        assertThat(send(3, at(3, 2), 2, data(3, 3))).isEqualTo(AppendResult.SUCCESS);
+        assertThat(
+                        n1.directory()
+                                .resolve("current")
+                                .toFile()
+                                .list((in, name) -> name.startsWith("log_")))
+                .containsExactly("log_inprogress_3");
+    }
+
+    /** Entry 1 may be committed, although this replica has not been told. */
+    @Test
+    void aFailedInstallationKeepsTheEntriesBeforeTheContradiction() throws Exception {
+        disk.complete(null);
+        send(2, null, 0, voters(1, 0, THREE), data(2, 1), data(2, 2), voters(2, 3, "n2 n3"));
+
+        assertThatThrownBy(n1.sendSnapshot(at(3, 2), null, new byte[16])::join)
+                .hasMessageContaining("MD5");
+
+        assertThat(n1.division().getRaftLog().getLastEntryTermIndex()).isEqualTo(at(2, 1));
+        assertThat(voters()).isEqualTo(THREE);
+        assertThat(n1.info().isFollower()).isTrue();
+    }
+
+    private static byte[] intact() throws NoSuchAlgorithmException {
+        return MessageDigest.getInstance("MD5").digest();
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.nextval.server.consensus.replication;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.server.config.HostPort;
+import io.nextval.server.consensus.internals.RatisInternals;
 import io.nextval.server.consensus.transport.PeerPort;
 import io.nextval.server.security.tls.ServerTls;
 
@@ -18,10 +19,7 @@ import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
-import org.apache.ratis.protocol.exceptions.ReconfigurationTimeoutException;
-import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.storage.RaftStorage;
@@ -96,8 +94,7 @@ public final class LiveLeader implements Closeable {
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(p, millis(200));
         RaftServerConfigKeys.Rpc.setRequestTimeout(p, millis(timeoutMillis));
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(p, QUIET);
-        // Ratis assumes that a new node has already been silent for one election timeout.
-        RaftServerConfigKeys.setStagingTimeout(p, QUIET.add(QUIET).add(millis(3_000)));
+
         RaftServerConfigKeys.Log.setLogMetadataEnabled(p, false);
         RaftServerConfigKeys.Log.setSegmentSizeMax(p, SizeInBytes.valueOf(1));
         RaftServerConfigKeys.Log.setPreallocatedSize(p, SizeInBytes.valueOf(1));
@@ -174,26 +171,27 @@ public final class LiveLeader implements Closeable {
         return port.address().port();
     }
 
-    /** Adds a learner, and returns whether the group has committed that. */
-    boolean addLearner(String id, int learnerPort) throws IOException {
-        RaftConfiguration now = division.getRaftConf();
-        List<RaftPeer> learners = new ArrayList<>(now.getAllPeers(RaftPeerRole.LISTENER));
+    /** Adds a learner, and waits until the group has committed that. */
+    void addLearner(String id, int learnerPort) {
+        List<RaftPeer> learners =
+                new ArrayList<>(division.getRaftConf().getAllPeers(RaftPeerRole.LISTENER));
         learners.add(peer(id, learnerPort));
-        List<RaftPeer> voters = List.copyOf(now.getCurrentPeers());
-        try {
-            return server.setConfiguration(
-                            new SetConfigurationRequest(
-                                    client, ID, group, ++calls, voters, learners))
-                    .isSuccess();
-        } catch (ReconfigurationTimeoutException e) {
-            return false;
+        long index;
+        synchronized (division) {
+            index = MemberEntries.appendLearners(division, learners);
+            RatisInternals.notifyAppenders(division);
         }
+        awaitCommitted(index);
+    }
+
+    EntryCount machine() {
+        return (EntryCount) division.getStateMachine();
     }
 
     /** Appends the entry that demotes a voter, and does not wait for its commit. */
     void demote(String id) {
         synchronized (division) {
-            VoterEntries.append(
+            MemberEntries.append(
                     division,
                     division.getRaftConf().getCurrentPeers().stream()
                             .filter(voter -> !voter.getId().toString().equals(id))

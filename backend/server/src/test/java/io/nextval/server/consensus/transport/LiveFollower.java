@@ -212,13 +212,25 @@ public final class LiveFollower implements Closeable {
     /** Sends a whole snapshot with a configuration entry. */
     public CompletableFuture<InstallSnapshotResult> sendSnapshot(
             long index, @Nullable LogEntryProto configuration) throws NoSuchAlgorithmException {
+        return sendSnapshot(
+                TermIndex.valueOf(1, index),
+                configuration,
+                MessageDigest.getInstance("MD5").digest());
+    }
+
+    /**
+     * Sends a whole snapshot as the leader of its term. It is intact if this is the MD5 of nothing.
+     */
+    public CompletableFuture<InstallSnapshotResult> sendSnapshot(
+            TermIndex last, @Nullable LogEntryProto configuration, byte[] checksum) {
         FileChunkProto.Builder file =
                 FileChunkProto.newBuilder()
-                        .setFilename("sm/snapshot.1_" + index)
-                        .setFileDigest(
-                                ByteString.copyFrom(MessageDigest.getInstance("MD5").digest()))
+                        .setFilename("sm/snapshot." + last.getTerm() + "_" + last.getIndex())
+                        .setFileDigest(ByteString.copyFrom(checksum))
                         .setDone(true);
-        return sendChunk(firstChunk(index).addFileChunks(file).setDone(true), configuration);
+        return sendChunk(
+                firstChunk(0).setTermIndex(last.toProto()).addFileChunks(file).setDone(true),
+                configuration);
     }
 
     private static SnapshotChunkProto.Builder firstChunk(long index) {
@@ -232,7 +244,7 @@ public final class LiveFollower implements Closeable {
         InstallSnapshotRequestProto.Builder request =
                 InstallSnapshotRequestProto.newBuilder()
                         .setServerRequest(entries(1, 0, 0).getServerRequest())
-                        .setLeaderTerm(1)
+                        .setLeaderTerm(chunk.getTermIndex().getTerm())
                         .setSnapshotChunk(chunk);
         if (configuration != null) {
             request.setLastRaftConfigurationLogEntryProto(configuration);

@@ -15,15 +15,17 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Appends a leader's configuration entry that promotes or demotes one node, as in section 4.1 of
- * Ongaro's thesis. This is the only code that changes a group's voters. Stateless; the caller holds
- * the leader's monitor.
+ * Appends a leader's configuration entries: one promotes or demotes one node, as in section 4.1 of
+ * Ongaro's thesis, or adds and removes learners. This is the only code that changes a group's
+ * members. Stateless; the caller holds the leader's monitor.
  *
  * <p>Ratis' own method writes a joint entry first. That would allow larger steps, but Ratis does
- * not keep the rules of joint consensus: a new leader drops the old half without committing it.
+ * not keep the rules of joint consensus: a new leader drops the old half without committing it. It
+ * also waits, without a deadline, until an added node has caught up. No quorum includes a learner,
+ * so there is nothing to wait for.
  */
-public final class VoterEntries {
-    private VoterEntries() {}
+public final class MemberEntries {
+    private MemberEntries() {}
 
     /**
      * Appends an entry with these voters, in which all other nodes of the group are learners. The
@@ -47,10 +49,36 @@ public final class VoterEntries {
                     "the voters " + voters + " must include the leader, and belong to " + now);
         }
         members.removeAll(voters);
+        return append(leader, voters, members);
+    }
+
+    /**
+     * Appends an entry with the same voters and these learners, and starts or stops replicating to
+     * those that differ.
+     *
+     * @return the entry's index
+     */
+    public static long appendLearners(RaftServer.Division leader, Collection<RaftPeer> learners) {
+        RaftConfiguration now = leader.getRaftConf();
+        List<RaftPeer> before = List.copyOf(now.getCurrentPeers(RaftPeerRole.LISTENER));
+        long index = append(leader, now.getCurrentPeers(), learners);
+        before.stream()
+                .filter(peer -> !learners.contains(peer))
+                .forEach(peer -> RatisInternals.stopAppender(leader, peer.getId()));
+        learners.stream()
+                .filter(peer -> !before.contains(peer))
+                .forEach(peer -> RatisInternals.startAppender(leader, peer));
+        return index;
+    }
+
+    private static long append(
+            RaftServer.Division leader,
+            Collection<RaftPeer> voters,
+            Collection<RaftPeer> learners) {
         long index = leader.getRaftLog().getNextIndex();
         RaftConfiguration next =
                 ServerImplUtils.newRaftConfiguration(
-                        List.copyOf(voters), List.copyOf(members), index, List.of(), List.of());
+                        List.copyOf(voters), List.copyOf(learners), index, List.of(), List.of());
         // Set the configuration first: an appender that finds the entry must see the demotion.
         RatisInternals.setConfiguration(leader, next);
         return leader.getRaftLog().append(leader.getInfo().getCurrentTerm(), next);
