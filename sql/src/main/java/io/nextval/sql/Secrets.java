@@ -13,15 +13,20 @@ public final class Secrets {
     /** The word SECRET in CREATE or ALTER SEQUENCE, or a misspelling of it before a long key. */
     private static final Pattern SECRET = Pattern.compile("(?i)\\bsecret\\b|[0-9a-f]{32}");
 
+    /** The option with its value, in a statement whose other words may be misspelt. */
+    private static final Pattern OPTION = Pattern.compile("(?i)(?<!')\\bsecret\\s*'[0-9a-f]{8}");
+
     private static final Pattern DIGITS = Pattern.compile("(?i)[0-9a-f]{8,}");
 
     /** Where the secret of a sequence may begin in a statement; -1 if it has none. */
     public static int indexOfSequenceSecret(String sql) {
         int sequence = sql.toLowerCase(Locale.ROOT).indexOf("sequence");
         Matcher secret = SECRET.matcher(sql);
-        return sequence >= 0 && sequence < sql.length() && secret.find(sequence)
-                ? secret.start()
-                : -1;
+        if (sequence >= 0 && sequence < sql.length() && secret.find(sequence)) {
+            return secret.start();
+        }
+        Matcher option = OPTION.matcher(sql);
+        return option.find() ? option.start() : -1;
     }
 
     /**

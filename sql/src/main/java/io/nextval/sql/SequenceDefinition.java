@@ -16,6 +16,7 @@ package io.nextval.sql;
  * @param accounts whether it is kept who drew which number
  * @param numbering its series, periods and format
  * @param loading whether a restore or an import is still loading it, so that it refuses draws
+ * @param isProtected whether it refuses to be dropped, and to lose accounts
  */
 public record SequenceDefinition(
         DataType dataType,
@@ -29,7 +30,8 @@ public record SequenceDefinition(
         long keepKeysSeconds,
         boolean accounts,
         Numbering numbering,
-        boolean loading) {
+        boolean loading,
+        boolean isProtected) {
 
     /** KEEP KEYS if it is not said: 30 days. */
     public static final long KEEP_KEYS_SECONDS = 30 * 86_400L;
@@ -41,6 +43,36 @@ public record SequenceDefinition(
     /** Why accounts and numbers that come again exclude each other. */
     public static final String ACCOUNTS_WITH_CYCLE =
             "a sequence WITH ACCOUNTS cannot CYCLE: specify NO CYCLE, or WITHOUT ACCOUNTS";
+
+    /** A definition that is not protected. */
+    public SequenceDefinition(
+            DataType dataType,
+            long start,
+            long increment,
+            long minValue,
+            long maxValue,
+            boolean cycle,
+            long cache,
+            boolean ordered,
+            long keepKeysSeconds,
+            boolean accounts,
+            Numbering numbering,
+            boolean loading) {
+        this(
+                dataType,
+                start,
+                increment,
+                minValue,
+                maxValue,
+                cycle,
+                cache,
+                ordered,
+                keepKeysSeconds,
+                accounts,
+                numbering,
+                loading,
+                false);
+    }
 
     /** The definition of a sequence that is not being loaded. */
     public SequenceDefinition(
@@ -67,6 +99,7 @@ public record SequenceDefinition(
                 keepKeysSeconds,
                 accounts,
                 numbering,
+                false,
                 false);
     }
 

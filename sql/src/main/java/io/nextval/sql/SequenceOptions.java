@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param accounts WITH ACCOUNTS or WITHOUT ACCOUNTS
  * @param numbering WITH SERIES, PER, TIME ZONE and FORMAT
  * @param loading LOADING or NO LOADING
+ * @param isProtected PROTECTED or NO PROTECTED
  */
 public record SequenceOptions(
         @Nullable DataType dataType,
@@ -30,13 +31,44 @@ public record SequenceOptions(
         @Nullable Long keepKeysSeconds,
         @Nullable Boolean accounts,
         NumberingOptions numbering,
-        @Nullable Boolean loading) {
+        @Nullable Boolean loading,
+        @Nullable Boolean isProtected) {
 
     /** No option said: the default sequence. */
     public static final SequenceOptions NONE =
             new SequenceOptions(null, null, null, null, null, null, null, null);
 
-    /** Options without LOADING. */
+    /** Options without PROTECTED. */
+    public SequenceOptions(
+            @Nullable DataType dataType,
+            @Nullable Long start,
+            @Nullable Long increment,
+            @Nullable Bound minValue,
+            @Nullable Bound maxValue,
+            @Nullable Boolean cycle,
+            @Nullable Long cache,
+            @Nullable Boolean ordered,
+            @Nullable Long keepKeysSeconds,
+            @Nullable Boolean accounts,
+            NumberingOptions numbering,
+            @Nullable Boolean loading) {
+        this(
+                dataType,
+                start,
+                increment,
+                minValue,
+                maxValue,
+                cycle,
+                cache,
+                ordered,
+                keepKeysSeconds,
+                accounts,
+                numbering,
+                loading,
+                null);
+    }
+
+    /** Options without LOADING and PROTECTED. */
     public SequenceOptions(
             @Nullable DataType dataType,
             @Nullable Long start,
@@ -61,6 +93,7 @@ public record SequenceOptions(
                 keepKeysSeconds,
                 accounts,
                 numbering,
+                null,
                 null);
     }
 
@@ -159,7 +192,8 @@ public record SequenceOptions(
                                 : keepKeysSeconds,
                         accounts != null && accounts,
                         numbered,
-                        loading != null && loading);
+                        loading != null && loading,
+                        isProtected != null && isProtected);
         if (definition.accounts() && !strict) {
             throw invalid(SequenceDefinition.ACCOUNTS_WITH_CACHE);
         } else if (definition.accounts() && definition.cycle()) {
@@ -189,7 +223,8 @@ public record SequenceOptions(
                 keepsOtherwise ? d.keepKeysSeconds() : null,
                 d.accounts() ? true : null,
                 NumberingOptions.of(d.numbering()),
-                d.loading() ? true : null);
+                d.loading() ? true : null,
+                d.isProtected() ? true : null);
     }
 
     /** The same options with another CACHE, from which ORDER follows. */
@@ -206,7 +241,8 @@ public record SequenceOptions(
                 keepKeysSeconds,
                 accounts,
                 numbering,
-                loading);
+                loading,
+                isProtected);
     }
 
     /** The same options with LOADING or NO LOADING; with neither for null. */
@@ -223,7 +259,8 @@ public record SequenceOptions(
                 keepKeysSeconds,
                 accounts,
                 numbering,
-                said);
+                said,
+                isProtected);
     }
 
     /** The same options with another SECRET, and another spare one. */
@@ -240,7 +277,8 @@ public record SequenceOptions(
                 keepKeysSeconds,
                 accounts,
                 numbering.withSecrets(given, spare),
-                loading);
+                loading,
+                isProtected);
     }
 
     /** The same options without their secrets, for text that others may read. */
@@ -262,7 +300,8 @@ public record SequenceOptions(
                 keepKeysSeconds,
                 accounts,
                 numbering,
-                loading);
+                loading,
+                isProtected);
     }
 
     /** Whether an option was said that came after the first release. */
@@ -287,5 +326,23 @@ public record SequenceOptions(
 
     private static SqlException invalid(String message) {
         return new SqlException(SqlState.INVALID_PARAMETER_VALUE, message, "", "", 0);
+    }
+
+    /** The same options with PROTECTED or NO PROTECTED; with neither for null. */
+    public SequenceOptions withProtection(@Nullable Boolean said) {
+        return new SequenceOptions(
+                dataType,
+                start,
+                increment,
+                minValue,
+                maxValue,
+                cycle,
+                cache,
+                ordered,
+                keepKeysSeconds,
+                accounts,
+                numbering,
+                loading,
+                said);
     }
 }

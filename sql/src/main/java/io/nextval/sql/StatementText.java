@@ -225,6 +225,9 @@ public final class StatementText {
         if (options.loading() != null) {
             text.append(options.loading() ? " LOADING" : " NO LOADING");
         }
+        if (options.isProtected() != null) {
+            text.append(options.isProtected() ? " PROTECTED" : " NO PROTECTED");
+        }
         return text.toString();
     }
 

@@ -63,4 +63,14 @@ class SecretsTest {
         assertThatThrownBy(() -> Parser.parse("SELECT password FROM FROM x"))
                 .hasMessageContaining("at or near \"FROM\"");
     }
+
+    @Test
+    void findsASecretAfterAMisspeltKeyword() {
+        String key = "0123456789abcdef".repeat(2);
+
+        assertThat(Secrets.masked("CREATE SEQENCE s FORMAT '{X:8}' SECRET '" + key + "'"))
+                .doesNotContain(key);
+        assertThat(Secrets.indexOfSequenceSecret("SELECT nextval('secret', key => '" + key + "')"))
+                .isNegative();
+    }
 }

@@ -47,7 +47,8 @@ final class OptionsReader {
         "TIME",
         "FORMAT",
         "SECRET",
-        "LOADING"
+        "LOADING",
+        "PROTECTED"
     };
     private static final String ACCOUNTS = "ACCOUNTS";
     private static final String[] NO_WORDS = {"CACHE", "CYCLE", "MAXVALUE", "MINVALUE", "ORDER"};
@@ -75,7 +76,8 @@ final class OptionsReader {
         OWNED,
         KEEP,
         ACCOUNTS,
-        LOADING
+        LOADING,
+        PROTECTED
     }
 
     private final Tokens tokens;
@@ -93,6 +95,7 @@ final class OptionsReader {
     private @Nullable Long keepKeysSeconds;
     private @Nullable Boolean accounts;
     private @Nullable Boolean loading;
+    private @Nullable Boolean isProtected;
     private AlterSequence.@Nullable Restart restart;
 
     OptionsReader(Tokens tokens, boolean alter) {
@@ -129,7 +132,8 @@ final class OptionsReader {
                 keepKeysSeconds,
                 accounts,
                 numbering.options(),
-                loading);
+                loading,
+                isProtected);
     }
 
     /** Returns the RESTART that was read, or null. */
@@ -172,6 +176,12 @@ final class OptionsReader {
         } else if (tokens.accept("NO", "LOADING") || tokens.accept("NOLOADING")) {
             once(Option.LOADING, position);
             loading = false;
+        } else if (tokens.accept("PROTECTED")) {
+            once(Option.PROTECTED, position);
+            isProtected = true;
+        } else if (tokens.accept("NO", "PROTECTED")) {
+            once(Option.PROTECTED, position);
+            isProtected = false;
         } else if (tokens.accept("NO")) {
             no(Option.valueOf(tokens.expect(NO_WORDS)), position);
         } else {

@@ -42,6 +42,7 @@ final class Callers implements AutoCloseable {
     private final HistoryRecorder history;
     private final List<Future<?>> threads = new ArrayList<>();
     private volatile boolean stopping;
+    private volatile boolean paused;
 
     /** Creates the sequence, and starts to draw. */
     Callers(LocalCluster cluster, HistoryRecorder history) {
@@ -60,6 +61,11 @@ final class Callers implements AutoCloseable {
             long registration = register();
             threads.add(Patience.inBackground(() -> draw(registration)));
         }
+    }
+
+    /** Paused callers begin no attempt, so the group is idle. */
+    void pause(boolean pause) {
+        paused = pause;
     }
 
     private long register() {
@@ -84,7 +90,7 @@ final class Callers implements AutoCloseable {
             HistoryRecorder.Call call = history.invoke(SEQUENCE, 1);
             Optional<Answer> answer = Optional.empty();
             while (answer.isEmpty() && !stopping) {
-                answer = attempt(next);
+                answer = paused ? Optional.empty() : attempt(next);
                 Patience.hold(answer.isEmpty() ? PAUSE_MILLIS : 0);
             }
             if (answer.isEmpty()) {

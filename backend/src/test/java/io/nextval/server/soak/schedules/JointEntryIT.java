@@ -50,7 +50,8 @@ class JointEntryIT {
         HistoryRecorder history =
                 new HistoryRecorder(0, List.of(SequenceRule.ascending(Callers.SEQUENCE)));
         LocalCluster cluster =
-                new LocalCluster(directory, FreePorts.next(size), new Layout(ids, 3, Set.of()));
+                new LocalCluster(
+                        directory, FreePorts.next(size), new Layout(ids, 3, Set.of()), false);
         try (cluster) {
             ids.forEach(id -> cluster.node(id).start());
             Callers callers = new Callers(cluster, history);

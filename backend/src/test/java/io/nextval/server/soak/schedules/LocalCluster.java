@@ -5,6 +5,7 @@ import io.nextval.server.cluster.membership.Layout;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.consensus.raft.GroupPeers;
 import io.nextval.server.consensus.raft.ReplicaEvidence;
+import io.nextval.server.consensus.raft.ReplicaLogs;
 import io.nextval.server.soak.schedules.LocalNode.Running;
 import io.nextval.server.soak.wire.Wire;
 import io.nextval.server.state.GroupState;
@@ -50,7 +51,7 @@ final class LocalCluster implements AutoCloseable {
      *
      * @param ports one for each node that may ever run, from n1 on
      */
-    LocalCluster(Path directory, List<Integer> ports, Layout first) {
+    LocalCluster(Path directory, List<Integer> ports, Layout first, boolean guarded) {
         layout = first;
         UUID cluster = UUID.randomUUID();
         for (int from = 1; from <= ports.size(); from++) {
@@ -76,8 +77,10 @@ final class LocalCluster implements AutoCloseable {
                             first.wanted(),
                             directory.resolve(id),
                             addresses,
+                            guarded,
                             reason -> failures.add(id + ": " + reason.getMessage())));
         }
+        nodes.values().forEach(node -> node.admit(first.nodes()));
         controllers = Executors.newScheduledThreadPool(nodes.size());
         nodes.values()
                 .forEach(
@@ -139,6 +142,7 @@ final class LocalCluster implements AutoCloseable {
 
     /** Starts the nodes that join, and lets the leader work towards this layout. */
     void aimAt(Layout next) {
+        nodes.values().forEach(node -> node.admit(next.nodes()));
         next.nodes().stream()
                 .filter(id -> !layout.nodes().contains(id))
                 .forEach(id -> node(id).start());
@@ -215,6 +219,11 @@ final class LocalCluster implements AutoCloseable {
                         .distinct()
                         .count()
                 == 1;
+    }
+
+    /** Shows the wire's checks what each node holds to be committed. */
+    void reportLogs() {
+        members().forEach(node -> wire.holds(node.id(), ReplicaLogs.committed(node.replica())));
     }
 
     private List<Running> members() {

@@ -1,6 +1,7 @@
 package io.nextval.server.soak.schedules;
 
 import io.nextval.server.cluster.membership.Layout;
+import io.nextval.server.consensus.raft.ReplicaLogs;
 import io.nextval.server.soak.schedules.LocalNode.Running;
 import io.nextval.server.soak.testbed.Patience;
 import io.nextval.server.soak.wire.MessageKind;
@@ -19,8 +20,13 @@ import java.util.Set;
 final class Operator {
     private static final Duration LIMIT = Duration.ofSeconds(5);
 
+    /** A paused or stopping node takes no snapshot. */
+    private static final Duration SNAPSHOT_LIMIT = Duration.ofMillis(300);
+
     private final LocalCluster cluster;
     private final Random random;
+
+    private Runnable reconnect = () -> {};
 
     Operator(LocalCluster cluster, Random random) {
         this.cluster = cluster;
@@ -32,9 +38,15 @@ final class Operator {
      *
      * @return its last step, which causes the messages that the first point waits for
      */
-    Runnable prepare(Plan.Operation operation) {
-        return switch (operation) {
-            case ELECTION -> this::restartLeader;
+    Runnable prepare(Plan plan) {
+        return switch (plan.operation()) {
+            case ISOLATION -> () -> isolateLeader(plan.tail());
+            case GROWTH ->
+                    () -> {
+                        join();
+                        join();
+                    };
+            case ELECTION, OLD_DIRECTORY -> this::restartLeader;
             case TRANSFER -> this::transfer;
             case JOIN -> this::join;
             case REMOVAL -> this::remove;
@@ -55,6 +67,49 @@ final class Operator {
                     case SNAPSHOT_CHUNK -> leaveBehind();
                 };
         operation.run();
+    }
+
+    /** Gives each node that believes it leads entries that no caller waits for. */
+    void writeTail(int entries) {
+        for (Running leader : cluster.leaders()) {
+            for (int i = 0; i < entries; i++) {
+                ReplicaLogs.append(leader.replica());
+            }
+        }
+    }
+
+    /** Most nodes take a snapshot at whatever they have applied, and purge their logs up to it. */
+    void compact() {
+        List<Running> some =
+                cluster.running().stream().filter(node -> random.nextInt(4) > 0).toList();
+        for (int i = 0; i < 2; i++) { // Ratis purges when it asks for the next snapshot
+            some.stream()
+                    .map(
+                            node ->
+                                    Patience.inBackground(
+                                            () -> {
+                                                node.raft().snapshot(node.replica());
+                                                return true;
+                                            }))
+                    .toList()
+                    .forEach(done -> Patience.within(SNAPSHOT_LIMIT, done::isDone));
+            Patience.hold(i == 0 ? 50 : 0);
+        }
+    }
+
+    /** Ends what the operation itself has cut. */
+    void repair() {
+        reconnect.run();
+        reconnect = () -> {};
+    }
+
+    private void isolateLeader(int tail) {
+        cluster.leader()
+                .ifPresent(
+                        leader -> {
+                            reconnect = cluster.cut((a, b) -> a.equals(leader.id()), true);
+                            writeTail(tail);
+                        });
     }
 
     private void restartLeader() {

@@ -18,8 +18,19 @@ import java.util.SplittableRandom;
 /**
  * All that a seed decides about one schedule: a cluster, an operation on it, and two or three
  * points at which faults start. A list that repeats a value makes it more likely.
+ *
+ * @param idle whether the callers pause while the faults last
+ * @param tail how many entries a leader is given right after each fault has started
+ * @param compacts whether nodes take a snapshot and purge their logs before each repair
  */
-record Plan(long seed, Operation operation, int nodes, List<Point> points) {
+record Plan(
+        long seed,
+        Operation operation,
+        int nodes,
+        List<Point> points,
+        boolean idle,
+        int tail,
+        boolean compacts) {
 
     /** What happens to the cluster, at which sizes, and which messages that causes first. */
     enum Operation {
@@ -29,7 +40,15 @@ record Plan(long seed, Operation operation, int nodes, List<Point> points) {
         REMOVAL(List.of(3, 4, 4, 5), VOTER_ENTRY, VOTER_ENTRY, VOTER_ENTRY, LEARNER_ENTRY),
         SET_REPLICAS(List.of(5), VOTER_ENTRY),
         VOTER_REPLACEMENT(List.of(4), VOTER_ENTRY),
-        SNAPSHOT_INSTALLATION(List.of(3, 4), SNAPSHOT_CHUNK);
+        SNAPSHOT_INSTALLATION(List.of(3, 4), SNAPSHOT_CHUNK),
+        /** The leader is cut off, and does not know it yet. */
+        ISOLATION(List.of(3, 3, 4, 5), VOTE, FIRST_ENTRY_OF_TERM, SNAPSHOT_CHUNK, SNAPSHOT_CHUNK),
+        /**
+         * One node becomes three. Then it starts from an empty directory, or from one of before.
+         */
+        GROWTH(List.of(1), VOTER_ENTRY, VOTER_ENTRY, LEARNER_ENTRY),
+        /** An election, during which a voter starts from an older copy of its directory. */
+        OLD_DIRECTORY(List.of(3, 3, 5), VOTE_REQUEST, VOTE, FIRST_ENTRY_OF_TERM);
 
         @SuppressWarnings("ImmutableEnumChecker") // List.of
         private final List<Integer> sizes;
@@ -98,7 +117,12 @@ record Plan(long seed, Operation operation, int nodes, List<Point> points) {
                     Operation.REMOVAL,
                     Operation.SET_REPLICAS,
                     Operation.VOTER_REPLACEMENT,
-                    Operation.SNAPSHOT_INSTALLATION);
+                    Operation.SNAPSHOT_INSTALLATION,
+                    Operation.ISOLATION,
+                    Operation.ISOLATION,
+                    Operation.ISOLATION,
+                    Operation.GROWTH,
+                    Operation.OLD_DIRECTORY);
 
     /** Most faults cause an election, so its messages come next most often. */
     private static final List<MessageKind> LATER_MESSAGES =
@@ -123,9 +147,19 @@ record Plan(long seed, Operation operation, int nodes, List<Point> points) {
         List<Point> points =
                 new ArrayList<>(List.of(point(pick(operation.messages, random), random)));
         for (int more = 1 + random.nextInt(2); more > 0; more--) {
-            points.add(point(pick(LATER_MESSAGES, random), random));
+            // A node that joins later cannot know that a directory is old.
+            List<MessageKind> later =
+                    operation == Operation.OLD_DIRECTORY ? operation.messages : LATER_MESSAGES;
+            points.add(point(pick(later, random), random));
         }
-        return new Plan(seed, operation, pick(operation.sizes, random), points);
+        return new Plan(
+                seed,
+                operation,
+                pick(operation.sizes, random),
+                points,
+                random.nextBoolean(),
+                pick(List.of(0, 2, 4, 8), random),
+                operation == Operation.ISOLATION || random.nextInt(3) == 0);
     }
 
     private static Point point(MessageKind message, Random random) {

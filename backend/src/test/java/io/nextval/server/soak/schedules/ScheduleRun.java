@@ -43,11 +43,14 @@ final class ScheduleRun {
             long checkedCommits) {
         @Override
         public String toString() {
-            return "seed %d: %s with %d nodes%n  %s%n%s"
+            return "seed %d: %s with %d nodes, idle %s, tail %d, compacts %s%n  %s%n%s"
                     .formatted(
                             plan.seed(),
                             plan.operation(),
                             plan.nodes(),
+                            plan.idle(),
+                            plan.tail(),
+                            plan.compacts(),
                             String.join("\n  ", trace),
                             report);
         }
@@ -57,6 +60,7 @@ final class ScheduleRun {
     private final Random random;
     private final LocalCluster cluster;
     private final Operator operator;
+    private final WrongDirectories directories;
     private final HistoryRecorder history;
     private final List<ActiveFault> faults = new ArrayList<>();
     private final List<Plan.Point> fired = new ArrayList<>();
@@ -70,8 +74,10 @@ final class ScheduleRun {
         cluster =
                 new LocalCluster(
                         directory,
-                        ports.subList(0, plan.nodes() + 1),
-                        new Layout(nodes, replicas, Set.of()));
+                        ports.subList(0, Math.max(3, plan.nodes() + 1)),
+                        new Layout(nodes, replicas, Set.of()),
+                        WrongDirectories.occurIn(plan.operation()));
+        directories = new WrongDirectories(cluster, plan.operation(), random);
         operator = new Operator(cluster, random);
         history =
                 new HistoryRecorder(plan.seed(), List.of(SequenceRule.ascending(Callers.SEQUENCE)));
@@ -90,10 +96,19 @@ final class ScheduleRun {
             Callers callers = new Callers(cluster, history);
             try (callers) {
                 expect("the first layout", cluster::hasConverged);
-                injectFaults();
+                directories.prepare();
+                Runnable cause = operator.prepare(plan);
+                callers.pause(plan.idle());
+                injectFaults(cause);
                 Layout last = cluster.layout();
                 last.nodes().forEach(id -> cluster.node(id).start());
+                directories.afterFaults();
+                callers.pause(false);
                 cluster.aimAt(new Layout(last.nodes(), last.replicas(), Set.of()));
+                if (plan.operation() == Plan.Operation.GROWTH) {
+                    expect("the grown layout", cluster::hasConverged);
+                    directories.afterGrowth();
+                }
                 long repaired = System.nanoTime();
                 expect(
                         "the layout, and a number",
@@ -102,6 +117,7 @@ final class ScheduleRun {
                                         && history.answeredSince(Callers.SEQUENCE, repaired));
             }
             expect("equal replicas", cluster::replicasAreEqual);
+            cluster.reportLogs();
         } catch (RuntimeException | AssertionError e) {
             violations.add(new Violation(Violation.Kind.NO_RECOVERY, e.toString(), List.of()));
         }
@@ -128,8 +144,8 @@ final class ScheduleRun {
         }
     }
 
-    private void injectFaults() {
-        Runnable cause = operator.prepare(plan.operation());
+    private void injectFaults(Runnable first) {
+        Runnable cause = first;
         Plan.Point previous = null;
         try {
             for (Plan.Point point : plan.points()) {
@@ -137,15 +153,24 @@ final class ScheduleRun {
                 Trigger trigger =
                         new Trigger(point.message(), point.n(), point.delivered(), fault::cut);
                 cluster.wire().arm(trigger);
+                long term = cluster.leader().map(leader -> leader.replica().term()).orElse(0L);
                 cause.run();
                 cause = () -> {};
+                if (previous == null && plan.operation() == Plan.Operation.ISOLATION) {
+                    Patience.within(
+                            MESSAGE_LIMIT,
+                            () ->
+                                    cluster.leader()
+                                            .filter(leader -> leader.replica().term() > term)
+                                            .isPresent());
+                }
                 boolean overlapping =
                         previous != null
                                 && trigger.await(Duration.ofMillis(previous.holdMillis()))
                                 && previous.overlaps();
                 // A paused node cannot be stopped, so no fault overlaps with a kill.
                 if (!overlapping || point.fault().name().startsWith("KILL")) {
-                    faults.forEach(ActiveFault::repair);
+                    repair();
                 }
                 for (int i = 0; !trigger.await(MESSAGE_LIMIT) && i < PROVOCATIONS_MAX; i++) {
                     operator.provoke(point.message());
@@ -154,12 +179,24 @@ final class ScheduleRun {
                 if (previous != null) {
                     faults.add(fault);
                     fired.add(point);
+                    operator.writeTail(plan.tail());
+                    if (!overlapping) {
+                        directories.duringFault();
+                    }
                     fault.strike();
                 }
             }
             Patience.hold(previous == null ? 0 : previous.holdMillis());
         } finally {
-            faults.forEach(ActiveFault::repair);
+            repair();
         }
+    }
+
+    private void repair() {
+        if (plan.compacts()) {
+            operator.compact();
+        }
+        operator.repair();
+        faults.forEach(ActiveFault::repair);
     }
 }

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.ThrowableProxyUtil;
+import ch.qos.logback.core.AppenderBase;
 
 import io.nextval.server.consensus.transport.RaftTiming;
 import io.nextval.server.soak.schedules.ScheduleRun.Outcome;
@@ -25,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -56,6 +60,8 @@ class ScheduleSoak {
     /** Guarded by this. */
     private final List<Outcome> outcomes = new ArrayList<>();
 
+    private final List<String> failedAppenders = new CopyOnWriteArrayList<>();
+
     @TempDir Path directory;
 
     /** Every wait of a schedule has its own limit; the run's length is the user's choice. */
@@ -69,6 +75,7 @@ class ScheduleSoak {
         // Each schedule has its own trace; the nodes of several would only drown it.
         ((Logger) LoggerFactory.getLogger("io.nextval"))
                 .setLevel(Level.toLevel(System.getProperty("nextval.log.level"), Level.ERROR));
+        watchAppenders();
         System.out.println("schedules: from -Dschedules.seed=" + firstSeed);
 
         int parallel =
@@ -93,10 +100,40 @@ class ScheduleSoak {
                                         + " schedules: "
                                         + broken().get(0).report().violations().get(0).text())
                 .isEmpty();
+        assertThat(failedAppenders).as("failures of appenders").isEmpty();
         assertThat(counted())
                 .as("schedules in which the faults fired")
                 .isGreaterThan(outcomes.size() / 2);
         assertThat(outcomes).allMatch(outcome -> outcome.checkedCommits() > 0);
+    }
+
+    /**
+     * Collects the warnings about an appender that has thrown, be it Ratis' or the appender's own.
+     */
+    private void watchAppenders() {
+        AppenderBase<ILoggingEvent> watch =
+                new AppenderBase<>() {
+                    @Override
+                    protected void append(ILoggingEvent event) {
+                        if (event.getThrowableProxy() != null) {
+                            failedAppenders.add(
+                                    event.getFormattedMessage()
+                                            + ": "
+                                            + ThrowableProxyUtil.asString(
+                                                    event.getThrowableProxy()));
+                        }
+                    }
+                };
+        watch.start();
+        for (String name :
+                List.of(
+                        "org.apache.ratis.server.leader.LogAppenderDaemon",
+                        "io.nextval.server.consensus.replication.PipelinedAppender")) {
+            Logger logger = (Logger) LoggerFactory.getLogger(name);
+            logger.setLevel(Level.WARN);
+            logger.setAdditive(false);
+            logger.addAppender(watch);
+        }
     }
 
     private boolean search() throws IOException {
@@ -112,6 +149,7 @@ class ScheduleSoak {
 
     private synchronized boolean continues() {
         return broken().isEmpty()
+                && failedAppenders.isEmpty()
                 && counted() < wanted
                 && System.nanoTime() - beginNanos < limitNanos;
     }

@@ -3,6 +3,7 @@ package io.nextval.server.soak.wire;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
@@ -66,6 +67,10 @@ final class RaftInvariants {
     private final NavigableMap<Long, Committed> committed = new TreeMap<>();
     private final Map<List<Object>, String> candidates = new HashMap<>();
     private final Map<TermIndex, MessageKind> unannounced = new HashMap<>();
+
+    /** For each entry that a message has carried or named, the latest term in which one did. */
+    private final Map<TermIndex, Term> carried = new HashMap<>();
+
     private final List<Vote> votes = new ArrayList<>();
     private final List<Commit> doubtful = new ArrayList<>();
     private final Set<String> violations = new LinkedHashSet<>();
@@ -92,8 +97,12 @@ final class RaftInvariants {
         Term term = terms.get(request.getLeaderTerm());
         TermIndex last =
                 request.hasPreviousLog() ? TermIndex.valueOf(request.getPreviousLog()) : null;
+        if (last != null) {
+            carry(last, term);
+        }
         for (LogEntryProto entry : request.getEntriesList()) {
             TermIndex at = TermIndex.valueOf(entry);
+            carry(at, term);
             Entry sent = new Entry(entry.toByteString().hashCode(), last);
             Entry known = entries.putIfAbsent(at, sent);
             if (known == null && entry.getTerm() == term.number) {
@@ -111,6 +120,39 @@ final class RaftInvariants {
         if (commit != null) {
             checkQuorum(term, commit);
             commit(commit, term.number);
+        }
+    }
+
+    /** A snapshot ends with a committed entry. */
+    void snapshot(InstallSnapshotRequestProto chunk) {
+        if (leads(chunk.getLeaderTerm(), chunk.getServerRequest())) {
+            commit(
+                    TermIndex.valueOf(chunk.getSnapshotChunk().getTermIndex()),
+                    chunk.getLeaderTerm());
+        }
+    }
+
+    private void carry(TermIndex entry, Term term) {
+        carried.merge(entry, term, (one, other) -> one.number > other.number ? one : other);
+    }
+
+    /** No log keeps another entry in the place of a committed one. */
+    void holds(String node, List<TermIndex> entries) {
+        for (TermIndex entry : entries) {
+            Committed known = committed.get(entry.getIndex());
+            if (known != null && !known.entry.equals(entry)) {
+                violated(node + " keeps " + entry + " in place of the committed " + known.entry);
+            }
+        }
+    }
+
+    /** No message carries an entry that differs from one that was committed by its term. */
+    private void checkCarried(TermIndex entry, Term term) {
+        Committed known = committed.get(entry.getIndex());
+        if (known != null && known.inTerm <= term.number && !known.entry.equals(entry)) {
+            violated(
+                    "%s sent %s in term %d, in place of the committed %s"
+                            .formatted(term.leader, entry, term.number, known.entry));
         }
     }
 
@@ -243,6 +285,7 @@ final class RaftInvariants {
         }
         terms.values().forEach(this::checkCompleteness);
         votes.forEach(this::checkRestriction);
+        carried.forEach(this::checkCarried);
         return List.copyOf(violations);
     }
 

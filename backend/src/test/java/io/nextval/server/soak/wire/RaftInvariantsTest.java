@@ -52,6 +52,21 @@ class RaftInvariantsTest {
     }
 
     @Test
+    void findsAnUncommittedEntryThatOutlivesItsReplacement() {
+        acceptsANewLeaderThatReplacesAnUncommittedEntry();
+        checker.append(second); // the first leader has not heard of the second
+        assertThat(checker.violations()).isEmpty();
+
+        checker.holds("a", List.of(at(1, 0), at(1, 1)));
+        checker.append(append("a", 3, at(1, 1), -1));
+
+        assertThat(checker.violations())
+                .containsExactly(
+                        "a keeps (t:1, i:1) in place of the committed (t:2, i:1)",
+                        "a sent (t:1, i:1) in term 3, in place of the committed (t:2, i:1)");
+    }
+
+    @Test
     void findsTwoLeadersInATerm() {
         checker.append(append("b", 1, null, -1));
 
@@ -91,10 +106,7 @@ class RaftInvariantsTest {
         checker.append(append("a", 1, at(1, 1), 1));
         AppendEntriesRequestProto replacing = append("c", 2, at(1, 0), 0, entry(2, 1, true));
         checker.append(replacing);
-        assertThat(checker.violations())
-                .singleElement()
-                .asString()
-                .contains("c leads term 2 without");
+        assertThat(checker.violations()).first().asString().contains("c leads term 2 without");
 
         acknowledge("b", replacing);
         checker.append(append("c", 2, at(2, 1), 1));

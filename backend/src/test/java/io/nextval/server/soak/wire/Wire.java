@@ -10,6 +10,7 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,11 @@ public final class Wire {
     /** The tap for one connection that {@code client} has opened to {@code server}. */
     public Tap tap(String client, String server) {
         return new Connection(client, server);
+    }
+
+    /** Adds the entries that a node of the only group holds in its log as committed. */
+    public synchronized void holds(String node, List<TermIndex> entries) {
+        groups.values().forEach(group -> group.holds(node, entries));
     }
 
     /** Call it after the traffic has ended. */
@@ -118,8 +124,7 @@ public final class Wire {
                 }
             } else if (call == PeerCall.INSTALL_SNAPSHOT) {
                 InstallSnapshotRequestProto chunk = InstallSnapshotRequestProto.parseFrom(message);
-                group(chunk.getServerRequest())
-                        .leads(chunk.getLeaderTerm(), chunk.getServerRequest());
+                group(chunk.getServerRequest()).snapshot(chunk);
                 return Set.of(MessageKind.SNAPSHOT_CHUNK);
             }
             return call == PeerCall.START_LEADER_ELECTION

@@ -45,7 +45,9 @@ public record AlterSequenceCommand(
 
     @Override
     public Feature feature() {
-        if (options.loading() != null || options.numbering().isLater()) {
+        if (options.isProtected() != null) {
+            return Feature.PROTECTION;
+        } else if (options.loading() != null || options.numbering().isLater()) {
             return Feature.INVARIANTS;
         } else if (!options.numbering().isNone()) {
             return Feature.STAMPS;

@@ -22,7 +22,9 @@ public final class ClusterVersion {
     /** The first version that is written to the log, see {@link SetClusterVersionCommand}. */
     public static final int V0_3 = 4;
 
-    public static final int CURRENT = V0_3;
+    public static final int V0_4 = 5;
+
+    public static final int CURRENT = V0_4;
 
     private ClusterVersion() {}
 
@@ -42,6 +44,7 @@ public final class ClusterVersion {
             case FIRST -> "runs release a1944e3";
             case SECOND -> "runs release 5b4221f3";
             case V0_2 -> "runs release 0.2.0";
+            case V0_3 -> "runs release 0.3.0";
             default -> "has not reported its version";
         };
     }

@@ -38,7 +38,9 @@ public record CreateSequenceCommand(
 
     @Override
     public Feature feature() {
-        if (definition.loading()
+        if (definition.isProtected()) {
+            return Feature.PROTECTION;
+        } else if (definition.loading()
                 || NumberingOptions.of(definition.numbering()).isLater()
                 || definition.numbering().needsFixedWidth()) {
             return Feature.INVARIANTS;

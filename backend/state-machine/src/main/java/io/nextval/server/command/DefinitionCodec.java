@@ -19,7 +19,9 @@ public final class DefinitionCodec {
     private static final int ACCOUNTS = 8;
     private static final int NUMBERING = 16;
     private static final int LOADING = 32;
-    private static final int ALL = CYCLE | ORDERED | KEEP_KEYS | ACCOUNTS | NUMBERING | LOADING;
+    private static final int PROTECTED = 64;
+    private static final int ALL =
+            PROTECTED | CYCLE | ORDERED | KEEP_KEYS | ACCOUNTS | NUMBERING | LOADING;
 
     private DefinitionCodec() {}
 
@@ -37,7 +39,8 @@ public final class DefinitionCodec {
                         | (keepKeys ? KEEP_KEYS : 0)
                         | (definition.accounts() ? ACCOUNTS : 0)
                         | (definition.numbering().isNone() ? 0 : NUMBERING)
-                        | (definition.loading() ? LOADING : 0));
+                        | (definition.loading() ? LOADING : 0)
+                        | (definition.isProtected() ? PROTECTED : 0));
         if (keepKeys) {
             out.writeUnsigned(definition.keepKeysSeconds());
         }
@@ -76,7 +79,8 @@ public final class DefinitionCodec {
                 keepKeys,
                 (flags & ACCOUNTS) != 0,
                 (flags & NUMBERING) == 0 ? Numbering.NONE : NumberingCodec.read(in),
-                (flags & LOADING) != 0);
+                (flags & LOADING) != 0,
+                (flags & PROTECTED) != 0);
     }
 
     /** How long keys are kept. */

@@ -33,7 +33,10 @@ public enum Feature {
      * {@link CheckSequencesCommand} with snapshot version 11, the option LOADING, and {@link
      * EndDocumentsCommand}.
      */
-    INVARIANTS(ClusterVersion.V0_3);
+    INVARIANTS(ClusterVersion.V0_3),
+
+    /** The option PROTECTED, with snapshot version 12. */
+    PROTECTION(ClusterVersion.V0_4);
 
     private final int version;
 

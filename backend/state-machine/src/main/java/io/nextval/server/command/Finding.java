@@ -14,7 +14,8 @@ import java.util.List;
  *     is locked
  * @param passedOver those of the named sequences whose grants the user who asks may not change; of
  *     a rename, the new name if it is taken
- * @param limit what cannot have as many grants, or why a transfer is refused; otherwise empty
+ * @param limit what cannot have as many grants, a protected sequence that a task would drop, or why
+ *     a transfer is refused; otherwise empty
  */
 public record Finding(
         long count,

@@ -32,7 +32,9 @@ final class OptionsCodec {
     private static final int NUMBERING = 1 << 15;
     private static final int LOADING = 1 << 16;
     private static final int LOADING_ON = 1 << 17;
-    private static final int ALL = (1 << 18) - 1;
+    private static final int PROTECTED = 1 << 18;
+    private static final int PROTECTED_ON = 1 << 19;
+    private static final int ALL = (1 << 20) - 1;
 
     private OptionsCodec() {}
 
@@ -66,7 +68,8 @@ final class OptionsCodec {
                 | (options.keepKeysSeconds() == null ? 0 : KEEP_KEYS)
                 | choice(options.accounts(), ACCOUNTS, ACCOUNTS_ON)
                 | (options.numbering().isNone() ? 0 : NUMBERING)
-                | choice(options.loading(), LOADING, LOADING_ON);
+                | choice(options.loading(), LOADING, LOADING_ON)
+                | choice(options.isProtected(), PROTECTED, PROTECTED_ON);
     }
 
     private static int bound(@Nullable Bound bound, int said, int value) {
@@ -91,6 +94,7 @@ final class OptionsCodec {
         check(in, flags, ORDER, ORDER_ON);
         check(in, flags, ACCOUNTS, ACCOUNTS_ON);
         check(in, flags, LOADING, LOADING_ON);
+        check(in, flags, PROTECTED, PROTECTED_ON);
         DataType type = has(flags, TYPE) ? DefinitionCodec.type(in) : null;
         Long start = value(in, flags, START, "start");
         Long increment = value(in, flags, INCREMENT, "increment");
@@ -109,7 +113,8 @@ final class OptionsCodec {
                 has(flags, KEEP_KEYS) ? DefinitionCodec.keepKeys(in) : null,
                 has(flags, ACCOUNTS) ? has(flags, ACCOUNTS_ON) : null,
                 has(flags, NUMBERING) ? NumberingCodec.readOptions(in) : NumberingOptions.NONE,
-                has(flags, LOADING) ? has(flags, LOADING_ON) : null);
+                has(flags, LOADING) ? has(flags, LOADING_ON) : null,
+                has(flags, PROTECTED) ? has(flags, PROTECTED_ON) : null);
     }
 
     private static void check(ByteReader in, int flags, int said, int value) {

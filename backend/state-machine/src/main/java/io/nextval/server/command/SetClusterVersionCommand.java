@@ -21,7 +21,7 @@ public record SetClusterVersionCommand(int version) implements Command {
 
     @Override
     public Feature feature() {
-        return Feature.INVARIANTS;
+        return version == ClusterVersion.V0_3 ? Feature.INVARIANTS : Feature.PROTECTION;
     }
 
     @Override

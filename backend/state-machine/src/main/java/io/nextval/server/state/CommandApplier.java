@@ -16,6 +16,7 @@ import io.nextval.server.command.BeginMoveCommand;
 import io.nextval.server.command.BeginTaskCommand;
 import io.nextval.server.command.CheckSequencesCommand;
 import io.nextval.server.command.ChunkCommand;
+import io.nextval.server.command.ClusterVersion;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CommandHandler;
 import io.nextval.server.command.CommentSequenceCommand;
@@ -156,13 +157,16 @@ final class CommandApplier implements CommandHandler<Answer> {
         boolean isCatalog = group == GroupState.CATALOG_GROUP;
         if (command.groupKind() == (isCatalog ? GroupKind.SEQUENCER : GroupKind.CATALOG)) {
             return Refusals.otherKindOfGroup(group, isCatalog);
-        } else if (command.feature() == Feature.INVARIANTS
+        } else if (command.feature().version() >= ClusterVersion.V0_3
                 && (!isCatalog
                         || command instanceof SetClusterVersionCommand
                         || command instanceof SplitCommand)
                 && (!sequences.damage().enforced() || command instanceof CheckSequencesCommand)) {
             stamp(now);
             sequences.damage().checkAll(now);
+        }
+        if (command.feature() == Feature.PROTECTION) {
+            sequences.setKnowsProtection();
         }
         return command.accept(this);
     }
@@ -334,7 +338,7 @@ final class CommandApplier implements CommandHandler<Answer> {
         return Answers.DONE;
     }
 
-    /** A group has this version once it enforces the invariants, which {@link #applyAs} ensures. */
+    /** A group has a version once it knows that version's features: see {@link #applyAs}. */
     @Override
     public Answer apply(SetClusterVersionCommand command) {
         return Answers.DONE;

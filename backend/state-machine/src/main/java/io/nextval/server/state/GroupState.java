@@ -375,12 +375,15 @@ public final class GroupState {
             case REPLICAS -> recent || replicasSetting() == Replicas.EXPLICIT_THREE;
             case BUDGETS, STAMPS -> recent;
             case INVARIANTS -> sequences.damage().enforced();
+            case PROTECTION -> sequences.knowsProtection();
         };
     }
 
     /** The {@link ClusterVersion} that this group's log proves for all nodes. Thread-safe. */
     public int clusterVersion() {
-        if (knows(Feature.INVARIANTS)) {
+        if (knows(Feature.PROTECTION)) {
+            return ClusterVersion.V0_4;
+        } else if (knows(Feature.INVARIANTS)) {
             return ClusterVersion.V0_3;
         } else if (knows(Feature.STAMPS)) {
             return ClusterVersion.V0_2;

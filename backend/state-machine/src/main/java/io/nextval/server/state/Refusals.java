@@ -87,4 +87,18 @@ public final class Refusals {
                 "",
                 "SET GROUPS DEFAULT lets the cluster add groups by itself.");
     }
+
+    /**
+     * @param sequence the qualified name
+     * @param what as in {@code be dropped}
+     */
+    public static Answer isProtected(String sequence, String what) {
+        return rejected(
+                SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+                "sequence " + sequence + " is protected, and cannot " + what,
+                "Nothing was changed.",
+                "If that is intended, its owner can first run ALTER SEQUENCE "
+                        + sequence
+                        + " NO PROTECTED.");
+    }
 }

@@ -54,6 +54,7 @@ final class SampleCommands {
                                 .get(0)));
         all.addAll(counters());
         all.add(new CheckSequencesCommand());
+        all.add(new SetClusterVersionCommand(ClusterVersion.V0_3));
         all.add(new SetClusterVersionCommand(ClusterVersion.CURRENT));
         for (EndDocumentsCommand.By by : EndDocumentsCommand.By.values()) {
             all.add(
@@ -94,9 +95,19 @@ final class SampleCommands {
                                 60,
                                 false,
                                 Numbering.NONE,
-                                true),
+                                true,
+                                false),
                         false,
                         0));
+        all.add(
+                new AlterSequenceCommand(
+                        ticket,
+                        "public",
+                        "bills",
+                        false,
+                        SequenceOptions.NONE.withProtection(true),
+                        false,
+                        null));
         Secret secret = new Secret("0f".repeat(32));
         NumberingOptions later =
                 new NumberingOptions(

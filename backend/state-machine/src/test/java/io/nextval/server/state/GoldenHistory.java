@@ -121,6 +121,8 @@ public final class GoldenHistory {
         return command.toString()
                 .replace("AsUserCommand[", "As[")
                 .replace("Command[", "[")
+                .replace(", isProtected=false", "")
+                .replace(", isProtected=null", "")
                 .replace(", loading=false", "")
                 .replace(", loading=null", "")
                 .replace(", numbering=" + Numbering.NONE, "")

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import java.util.ServiceLoader;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -25,6 +26,19 @@ import java.util.regex.Pattern;
  */
 public record SourceDatabase(
         String url, @Nullable String user, @Nullable String password, List<Path> jars) {
+    /** A user and a password before the host. The password may contain any character. */
+    private static final Pattern LOGIN =
+            Pattern.compile(
+                    "(?s)(jdbc:oracle:\\w+:|[\\w:-]*//)(?![^@]*[?;&(][\\w.]*=)(?:[^@]*@)(?:[^@?;&=]*@)*");
+
+    private static final Pattern PASSWORD = Pattern.compile("(?i)(?:password|pwd)\\d?=([^&;,)]+)");
+
+    /**
+     * What hosts, ports and names of databases consist of. Vendors put properties after anything
+     * else.
+     */
+    private static final Pattern PLAIN = Pattern.compile("[\\p{L}\\p{N}_.:/,~\\\\\\[\\] -]*");
+
     /** A URL of the wrapping driver means two databases. */
     private static final Pattern WRAPPING =
             Pattern.compile("jdbc:nextval:(?!//|mem:|embedded:).*", Pattern.DOTALL);
@@ -76,13 +90,31 @@ public record SourceDatabase(
 
     /** The URL without what may be a password: parameters, and a user before an at sign. */
     public String shown() {
-        return url.replaceFirst("(?s)[?;].*", "").replaceFirst("(?s)(//|thin:)[^@]*@", "$1");
+        Matcher login = LOGIN.matcher(url);
+        String rest = login.lookingAt() ? login.group(1) + url.substring(login.end()) : url;
+        Matcher plain = PLAIN.matcher(rest);
+        String shown = plain.lookingAt() ? plain.group() : "";
+        // Before an equals sign, the last word is the name of a property.
+        return rest.startsWith("=", shown.length()) ? shown.replaceFirst("[^:/,]*$", "") : shown;
     }
 
     /** What a driver says, without a URL or a password in it. */
     public String words(SQLException e) {
         String message = String.valueOf(e.getMessage()).strip().replaceAll("\\s*\\R\\s*", " ");
         message = message.replace(url, shown());
+        // A driver may quote a part of the URL.
+        Matcher inUrl = PASSWORD.matcher(url);
+        while (inUrl.find()) {
+            message = message.replace(inUrl.group(1), "***");
+        }
+        Matcher login = LOGIN.matcher(url);
+        if (login.lookingAt() && login.end() > login.end(1) + 1) {
+            message =
+                    message.replace(
+                            url.substring(login.end(1), login.end() - 1)
+                                    .replaceFirst("^[^:/]*[:/](?=.)", ""),
+                            "***");
+        }
         return password == null || password.isEmpty() ? message : message.replace(password, "***");
     }
 

@@ -44,6 +44,10 @@ import java.util.regex.Pattern;
  */
 public final class DocumentTable implements Closeable {
     private static final String SEPARATORS = ",;\t|";
+
+    /** More than any format prints. */
+    private static final int CODE_CHARS_MAX = 4_096;
+
     private static final int HEAD_CHARS_MAX = 1 << 16;
     private static final Pattern DECLARED =
             Pattern.compile("\"?sep=(.)\"?\\R", Pattern.CASE_INSENSITIVE);
@@ -213,7 +217,12 @@ public final class DocumentTable implements Closeable {
                 take(row.getFields().stream().map(Cells::text).toList(), line);
             }
         } catch (CsvParseException e) {
-            throw wrong(line + 1, "a quoted cell is not closed properly, here or below");
+            boolean tooLong = (e + " " + e.getCause()).contains("buffer size");
+            throw wrong(
+                    line + 1,
+                    tooLong
+                            ? "a cell is longer than 16 million characters, here or below; leave that column out of the export, or close its quote"
+                            : "a quoted cell is not closed properly, here or below");
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
@@ -374,6 +383,13 @@ public final class DocumentTable implements Closeable {
             List<String> values = padding.values(cells, line);
             checkKey(cell(values, keyAt), line);
             String number = values.get(numberAt);
+            if (number.length() > CODE_CHARS_MAX) {
+                throw wrong(
+                        line,
+                        "the number or code has more than "
+                                + CODE_CHARS_MAX
+                                + " characters; check that this is the right column");
+            }
             keep(values, isCode ? number : Long.toString(number(number, line)), line);
         }
     }

@@ -22,6 +22,15 @@ final class SourceDatabaseTest {
                 "jdbc:h2:tcp://db/shop;USER=a;PASSWORD=x, jdbc:h2:tcp://db/shop",
                 "jdbc:oracle:thin:scott/tiger@db:1521/shop, jdbc:oracle:thin:db:1521/shop",
                 "jdbc:oracle:thin:@//db:1521/shop, jdbc:oracle:thin://db:1521/shop",
+                "|jdbc:mysql://(host=h,password=p)/db|, jdbc:mysql://",
+                "jdbc:mysql://address=(host=h)(password=p)/db, jdbc:mysql://",
+                "jdbc:oracle:oci:u/p@h/db, jdbc:oracle:oci:h/db",
+                "jdbc:oracle:thin:u/p?w;x@h/db, jdbc:oracle:thin:h/db",
+                "jdbc:postgresql://a:p@ss@db/shop?user=a@b, jdbc:postgresql://db/shop",
+                "jdbc:postgresql://db:5432?password=p@ss, jdbc:postgresql://db:5432",
+                "jdbc:postgresql://db/shop&password=p, jdbc:postgresql://db/shop",
+                "jdbc:db2://db:50000/shop:password=p;, jdbc:db2://db:50000/shop:",
+                "jdbc:sqlite:/var/my shop.db, jdbc:sqlite:/var/my shop.db",
                 "jdbc:mariadb://db/shop, jdbc:mariadb://db/shop"
             })
     void showsTheUrlWithoutWhatMayBeAPassword(String url, String shown) {
@@ -34,6 +43,12 @@ final class SourceDatabaseTest {
         SourceDatabase source = new SourceDatabase(url, "a", "typed", List.of());
         assertThat(source.words(new SQLException("no " + url + "\n  for a with typed")))
                 .isEqualTo("no jdbc:x://db for a with ***");
+        assertThat(source.words(new SQLException("invalid port number: 5432?password=hush")))
+                .doesNotContain("hush");
+        assertThat(
+                        new SourceDatabase("jdbc:x://a:hush@db", null, null, List.of())
+                                .words(new SQLException("invalid port number: hush@db")))
+                .doesNotContain("hush");
         assertThat(source.toString()).isEqualTo("jdbc:x://db");
     }
 }

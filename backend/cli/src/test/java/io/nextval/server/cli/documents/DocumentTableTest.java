@@ -148,6 +148,22 @@ final class DocumentTableTest {
     }
 
     @Test
+    void namesTheCauseForACellThatIsTooLong() {
+        assertThatThrownBy(
+                        () ->
+                                documents(
+                                        "key,number,note\na,1," + "x".repeat(17_000_000),
+                                        Numbering.NONE))
+                .hasMessageContaining("a cell is longer than");
+        assertThatThrownBy(
+                        () ->
+                                documents(
+                                        "key,code\na," + "1".repeat(5_000),
+                                        new Numbering(false, Numbering.Per.NONE, 1, "", "A{N}")))
+                .hasMessageContaining("f.csv:2: the number or code has more than");
+    }
+
+    @Test
     void anyTextIsReadOrRefusedWithItsName() throws IOException {
         Random random = new Random(Seed.next("DocumentTableTest"));
         List<String> parts =

@@ -7,6 +7,7 @@ import io.nextval.server.cluster.health.ProcessorUse;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,8 @@ final class ProcessorMeter {
 
     private Map<Long, Long> threadNanos = Map.of();
     private long sampleNanos = System.nanoTime();
+    private final HostLoad host =
+            new HostLoad(Path.of("/proc/stat"), Runtime.getRuntime().availableProcessors());
     private long sampleCommands;
     private double clientNanos;
     private double totalNanos;
@@ -80,7 +83,7 @@ final class ProcessorMeter {
             }
         }
         return new ProcessorUse(
-                percent(system.getCpuLoad()),
+                percent(Math.max(system.getCpuLoad(), host.load())),
                 percent((double) busiest / elapsedNanos),
                 percent(clientNanos / Math.max(1, totalNanos)));
     }

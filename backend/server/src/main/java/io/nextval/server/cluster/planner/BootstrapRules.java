@@ -48,14 +48,15 @@ public final class BootstrapRules {
         if (catalog.formed()) {
             // A silent node may have been rolled back since its last heartbeat.
             return Optional.of(
-                    setVersion(GroupState.CATALOG_GROUP, catalog)
+                    setVersion(GroupState.CATALOG_GROUP, ClusterVersion.CURRENT, catalog)
                             .unless(
                                     older.isEmpty()
                                             ? Flaw.firstSilent(health)
                                             : ClusterVersion.describe(older)));
         } else if (older.isEmpty()
                 && health.catalog().contents().version() < ClusterVersion.CURRENT) {
-            return Optional.of(setVersion(GroupState.CATALOG_GROUP, catalog));
+            return Optional.of(
+                    setVersion(GroupState.CATALOG_GROUP, ClusterVersion.CURRENT, catalog));
         }
         Command assign = new AssignSlotsCommand(evenRuns(health.groups().size() - 1));
         return Optional.of(
@@ -96,9 +97,9 @@ public final class BootstrapRules {
     private static Optional<Action> inSequencer(
             CatalogSummary catalog, ClusterHealth health, GroupHealth group) {
         GroupHealth.Contents contents = group.contents();
-        if (contents.version() < ClusterVersion.CURRENT
-                && health.catalog().contents().version() >= ClusterVersion.CURRENT) {
-            return Optional.of(setVersion(group.number(), catalog));
+        int version = health.catalog().contents().version();
+        if (contents.version() < version && version >= ClusterVersion.V0_3) {
+            return Optional.of(setVersion(group.number(), version, catalog));
         } else if (!contents.remembersDrops()
                 && health.olderThan(Feature.MEMBERS.version()).isEmpty()) {
             // Before the slots, so that the group misses no DROP.
@@ -124,13 +125,13 @@ public final class BootstrapRules {
         return Optional.empty();
     }
 
-    private static Action setVersion(int group, CatalogSummary catalog) {
+    private static Action setVersion(int group, int version, CatalogSummary catalog) {
         return propose(
                 group,
                 catalog.formed() ? Action.Kind.UPGRADE : Action.Kind.BOOTSTRAP,
                 "record the cluster version",
                 "it enables the features of this release",
-                new SetClusterVersionCommand(ClusterVersion.CURRENT));
+                new SetClusterVersionCommand(version));
     }
 
     static Action propose(

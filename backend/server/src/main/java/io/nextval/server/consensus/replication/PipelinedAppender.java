@@ -306,7 +306,8 @@ final class PipelinedAppender extends LogAppenderBase {
 
     /** Ratis throws if the term changes while a request is built, which needs no warning. */
     private void logFailure(String what, Throwable cause) {
-        LOG.atLevel(isRunning() && gate.opens(what) ? Level.WARN : Level.DEBUG)
+        boolean stopping = !isRunning() || connection.loop().isShuttingDown();
+        LOG.atLevel(!stopping && gate.opens(what) ? Level.WARN : Level.DEBUG)
                 .setCause(cause)
                 .log("{}: {} could not be sent", this, what);
     }
@@ -373,11 +374,11 @@ final class PipelinedAppender extends LogAppenderBase {
     public void run() throws InterruptedException {
         while (isRunning()) {
             try {
+                resetIfUnresponsive();
                 sendWhatIsDue();
             } catch (IOException | RuntimeException | Error e) {
                 logFailure("entries", e);
             }
-            resetIfUnresponsive();
 
             long wait = Math.min(getHeartbeatWaitTimeMs(), WAIT_MILLIS_MAX);
             getEventAwaitForSignal().await(Math.max(1, wait), TimeUnit.MILLISECONDS);
@@ -596,7 +597,9 @@ final class PipelinedAppender extends LogAppenderBase {
             logs.refusedBy(getFollowerId());
         }
         Pending first = null;
+        boolean repeated;
         synchronized (this) {
+            repeated = probing;
             boolean known = pending.stream().anyMatch(p -> p.callId == callId);
             if (!known) {
                 return;
@@ -614,7 +617,8 @@ final class PipelinedAppender extends LogAppenderBase {
             }
         }
         LOG.debug("{}: {}; {}", this, cause.toString(), progress());
-        if (connection.worthTrying()) {
+        // A proxy in front of a dead node accepts each connection, and closes it at once.
+        if (!repeated && connection.worthTrying()) {
             wakeThread();
         }
     }

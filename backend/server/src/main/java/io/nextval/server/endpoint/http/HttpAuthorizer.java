@@ -59,16 +59,24 @@ final class HttpAuthorizer implements AutoCloseable {
         this.passwords = new PasswordLogins(authenticator);
     }
 
-    /** Runs {@code handler} if the client may see pages; otherwise returns the rejection. */
+    /**
+     * Runs {@code handler} if the client may see a page; otherwise returns the rejection.
+     *
+     * @param confidential whether the page needs a login on a loopback address too
+     */
     CompletableFuture<HttpReply> authorizePage(
             Channel channel,
             HttpRequest request,
+            boolean confidential,
             Function<SessionUser, CompletableFuture<HttpReply>> handler) {
         HttpReply refusal = refusal(channel, request);
         if (refusal != null) {
             return refusal.now();
         }
-        boolean open = loopback || authenticator.auth() == Auth.TRUST;
+        boolean open = (loopback && !confidential) || authenticator.auth() == Auth.TRUST;
+        if (loopback) {
+            request.headers().remove(FROM_SCRIPT); // the browser has not asked for a login yet
+        }
         if (!request.headers().contains(HttpHeaderNames.AUTHORIZATION)) {
             return open ? handler.apply(SessionUser.nobody("")) : logIn(channel, request, handler);
         }

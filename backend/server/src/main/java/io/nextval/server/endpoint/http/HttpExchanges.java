@@ -173,7 +173,8 @@ final class HttpExchanges extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     /** Any thread. */
-    private void send(ChannelHandlerContext context, HttpReply answer, boolean stays) {
+    private void send(ChannelHandlerContext context, HttpReply answer, boolean keepAlive) {
+        boolean stays = keepAlive && !"close".equals(answer.headers().get("Connection"));
         if (context.executor().isShuttingDown()) {
             return; // the connection closes with its event loop, and Netty would log an error
         }

@@ -26,6 +26,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -48,6 +49,8 @@ public final class HttpPort implements AutoCloseable {
     private final HttpConnections connections = new HttpConnections();
     private final Map<String, HttpHandler> healthChecks = new ConcurrentHashMap<>();
     private final Map<String, HttpHandler> pages = new ConcurrentHashMap<>();
+    private final Set<String> confidential = ConcurrentHashMap.newKeySet();
+    private final Downloads downloads = new Downloads();
     private final Channel server;
     private final HostPort address;
     private final HttpAuthorizer authorizer;
@@ -135,6 +138,20 @@ public final class HttpPort implements AutoCloseable {
     }
 
     /**
+     * Adds a page that shows what privileges protect, and so always requires a login. Thread-safe.
+     */
+    public void addConfidentialPage(String path, HttpHandler handler) {
+        confidential.add(path);
+        pages.put(path, handler);
+    }
+
+    /** Adds a confidential page whose reply is large: see {@link Downloads}. Thread-safe. */
+    public void addDownload(String path, HttpHandler handler) {
+        downloads.add(path);
+        addConfidentialPage(path, handler);
+    }
+
+    /**
      * Registers the handler of all paths under {@code /v1}, which reports errors as {@link
      * ProblemDetails}. Any thread may call this at any time.
      */
@@ -163,11 +180,15 @@ public final class HttpPort implements AutoCloseable {
         return authorizer.authorizePage(
                 channel,
                 request,
+                confidential.contains(path),
                 user -> {
                     HttpHandler page = pages.get(path);
                     return page == null
                             ? HttpReply.text(404, "page not found; the status page is at /").now()
-                            : page.handle(pageRequest(request, parameters, user));
+                            : downloads.limit(
+                                    path,
+                                    channel,
+                                    () -> page.handle(pageRequest(request, parameters, user)));
                 });
     }
 

@@ -69,6 +69,7 @@ public final class FailureFrames {
                     case REPLICAS -> "REPLICAS cannot be set to 3";
                     case STAMPS -> "this statement cannot run";
                     case INVARIANTS -> "a sequence cannot be marked as LOADING";
+                    case PROTECTION -> "a sequence cannot be marked as PROTECTED";
                     case BUDGETS -> "a memory budget cannot be set";
                 };
         return new Failure(

@@ -53,6 +53,7 @@ record CreateSequenceBatch(List<CreateSequence> statements) {
             return reading.statement() instanceof CreateSequence create
                             && create.options().numbering().isNone()
                             && create.options().loading() == null
+                            && create.options().isProtected() == null
                             && reading.folded() == null
                             && reading.notices().isEmpty()
                     ? create

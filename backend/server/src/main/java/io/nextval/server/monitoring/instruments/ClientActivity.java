@@ -19,6 +19,9 @@ public final class ClientActivity {
     /** Further clients are not listed. */
     private static final int CLIENTS_MAX = 2_000;
 
+    /** Further clients of one user are counted together, so that they leave room for the others. */
+    private static final int CLIENTS_PER_USER_MAX = 500;
+
     /** A node reports only its busiest clients. */
     private static final int REPORTED_MAX = 200;
 
@@ -85,6 +88,13 @@ public final class ClientActivity {
                         shortened(user),
                         shortened(application),
                         address.replaceFirst(":\\d+$", ""));
+        String name = client.user();
+        if (clients.size() >= CLIENTS_PER_USER_MAX
+                && !clients.containsKey(client)
+                && clients.keySet().stream().filter(known -> known.user().equals(name)).count()
+                        >= CLIENTS_PER_USER_MAX) {
+            client = new Client(protocol, name, "(others)", "");
+        }
         Counts counts =
                 clients.size() < CLIENTS_MAX
                         ? clients.computeIfAbsent(client, first -> new Counts())

@@ -4,6 +4,7 @@ import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.config.ServerLimits;
 import io.nextval.server.config.TimingProfile;
 import io.nextval.server.endpoint.http.AuthorizedRequest;
+import io.nextval.server.endpoint.http.HttpHandler;
 import io.nextval.server.endpoint.http.HttpPort;
 import io.nextval.server.endpoint.http.HttpReply;
 import io.nextval.server.monitoring.clusterstatus.ClusterStatusCollector;
@@ -52,26 +53,26 @@ public final class Page implements AutoCloseable {
         http.addPage("/api/cluster", this::cluster);
         http.addPage("/api/sequences", this::sequences);
         AccountData accounts = new AccountData(view);
-        addData(http, "/api/counters", CounterData::of);
-        addData(http, "/api/find", accounts::find);
-        addData(
-                http,
+        http.addConfidentialPage("/api/counters", page(CounterData::of));
+        http.addConfidentialPage("/api/find", page(accounts::find));
+        http.addConfidentialPage(
                 "/api/numbers",
-                (rows, request, actor) ->
-                        CounterData.ofSequence(
-                                rows,
-                                request,
-                                actor,
-                                list -> accounts.withoutDocument(list, request)));
-        addData(
-                http,
+                page(
+                        (rows, request, actor) ->
+                                CounterData.ofSequence(
+                                        rows,
+                                        request,
+                                        actor,
+                                        list -> accounts.withoutDocument(list, request))));
+        http.addDownload(
                 "/api/report",
-                (rows, request, actor) ->
-                        CounterData.ofSequence(
-                                rows,
-                                request,
-                                actor,
-                                list -> ReportDownload.of(list, request, accounts)));
+                page(
+                        (rows, request, actor) ->
+                                CounterData.ofSequence(
+                                        rows,
+                                        request,
+                                        actor,
+                                        list -> ReportDownload.of(list, request, accounts))));
         if (!view.config().embedded() && TimingProfile.WARMS_UP) {
             var unused = thread.schedule(this::warmUp, WARM_UP_SECONDS, TimeUnit.SECONDS);
         }
@@ -118,15 +119,13 @@ public final class Page implements AutoCloseable {
         HttpReply of(List<Row> all, AuthorizedRequest request, Actor actor);
     }
 
-    private void addData(HttpPort http, String path, Data data) {
-        http.addPage(
-                path,
-                request -> {
-                    Actor actor = actor(request.user());
-                    return sequences
-                            .look()
-                            .thenApplyAsync(found -> data.of(found.rows(), request, actor), thread);
-                });
+    private HttpHandler page(Data data) {
+        return request -> {
+            Actor actor = actor(request.user());
+            return sequences
+                    .look()
+                    .thenApplyAsync(found -> data.of(found.rows(), request, actor), thread);
+        };
     }
 
     /** A user who was dropped a moment ago owns nothing and may nothing. */

@@ -121,12 +121,22 @@ final class ReportDownload {
         @Override
         public void add(List<String> row) {
             rows.add(row);
-            chars += ROW_CHARS + row.stream().mapToInt(String::length).sum();
+            chars +=
+                    ROW_CHARS
+                            + row.stream()
+                                    .flatMapToInt(String::chars)
+                                    .map(ReportDownload::written)
+                                    .sum();
         }
 
         @Override
         public Iterator<List<String>> iterator() {
             return rows.iterator();
         }
+    }
+
+    /** The most that a character takes in the reply: as an HTML entity, or in UTF-8. */
+    private static int written(int character) {
+        return "&<>\"'".indexOf(character) >= 0 ? 6 : character < 0x80 ? 1 : 3;
     }
 }

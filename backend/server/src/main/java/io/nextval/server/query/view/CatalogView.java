@@ -102,7 +102,8 @@ public enum CatalogView {
                     + " seconds_left_by_day_rate int8, ends_in text, keep_keys text,"
                     + " with_series bool, per text, starting_month int4, time_zone text,"
                     + " format text, closed_before date, new_counters_skip int8, counters int8,"
-                    + " status text, starting_day int4, format_changes text, dates_in_order bool"),
+                    + " status text, starting_day int4, format_changes text, dates_in_order bool,"
+                    + " protected bool"),
     NUMBERS(
             "nextval",
             Fill.NUMBERS,

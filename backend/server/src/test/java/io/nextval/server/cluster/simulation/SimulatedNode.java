@@ -146,7 +146,7 @@ final class SimulatedNode {
     /** What a poll of this node returns, after the translation that an older version needs. */
     private Heartbeat heartbeat() {
         Heartbeat own = controller().heartbeat();
-        if (version == ClusterVersion.CURRENT) {
+        if (version >= ClusterVersion.V0_3) {
             return own;
         }
         String unknownWords = version == ClusterVersion.V0_2 ? " heartbeats" : " [a-z]+";

@@ -7,6 +7,7 @@ import io.nextval.server.state.view.Grant;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
 
@@ -50,18 +51,32 @@ public record Access(long owner, List<Grant> grants) {
      * @param all all privileges that exist for this kind of object
      */
     public @Nullable Access changed(boolean revoke, int privileges, List<Long> users, int all) {
-        TreeMap<Long, Integer> byUser = byUser();
-        for (long user : users) {
-            boolean owns = user != 0 && user == owner;
-            int before = byUser.getOrDefault(user, owns ? all : 0);
+        // A merge of two sorted lists: one command may do this for a thousand sequences.
+        long[] named = new long[users.size()];
+        Arrays.setAll(named, users::get);
+        Arrays.sort(named);
+        List<Grant> merged = new ArrayList<>(grants.size() + named.length);
+        int next = 0;
+        for (int i = 0; i < named.length; i++) {
+            long user = named[i];
+            if (i > 0 && user == named[i - 1]) {
+                continue;
+            }
+            while (next < grants.size() && grants.get(next).userId() < user) {
+                merged.add(grants.get(next++));
+            }
+            int implied = user != 0 && user == owner ? all : 0;
+            boolean listed = next < grants.size() && grants.get(next).userId() == user;
+            int before = listed ? grants.get(next++).privileges() : implied;
             int now = revoke ? before & ~privileges : before | privileges;
-            if (now == (owns ? all : 0)) {
-                byUser.remove(user);
-            } else {
-                byUser.put(user, now);
+            if (now != implied) {
+                merged.add(new Grant(user, now));
             }
         }
-        return byUser.size() > CommandLimits.GRANTS_MAX ? null : of(owner, byUser);
+        merged.addAll(grants.subList(next, grants.size()));
+        return merged.size() > CommandLimits.GRANTS_MAX
+                ? null
+                : new Access(owner, List.copyOf(merged));
     }
 
     /** As {@link #changed(boolean, int, List, int)}. */

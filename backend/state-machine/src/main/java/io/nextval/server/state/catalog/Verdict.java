@@ -135,7 +135,7 @@ record Verdict(boolean commit, Answer answer) {
                 return new Verdict(false, AccessRefusals.mustOwn("sequence " + sequence.name()));
             }
         }
-        return new Verdict(true, new Answer.Done(Answers.few(notices)));
+        return dropUnlessProtected(findings, Answers.few(notices));
     }
 
     /** Decides on DROP SCHEMA for the schemas that exist, given the sequences in them. */
@@ -165,7 +165,7 @@ record Verdict(boolean commit, Answer answer) {
                             SqlState.SUCCESSFUL_COMPLETION,
                             "drop cascades to " + count + " other objects"));
         }
-        return new Verdict(true, new Answer.Done(notices));
+        return dropUnlessProtected(findings, notices);
     }
 
     /** Notices for the schemas that are named but do not exist. */
@@ -182,5 +182,12 @@ record Verdict(boolean commit, Answer answer) {
             }
         }
         return Answers.few(notices);
+    }
+
+    private static Verdict dropUnlessProtected(List<Finding> findings, List<NoticeText> notices) {
+        String name = findings.isEmpty() ? "" : refusalOf(findings);
+        return name.isEmpty()
+                ? new Verdict(true, new Answer.Done(notices))
+                : new Verdict(false, Refusals.isProtected(name, "be dropped"));
     }
 }

@@ -297,6 +297,8 @@ public final class AccountCommands {
             return AccessRefusals.mustOwn("sequence " + name.name());
         } else if (!sequence.definition().accounts()) {
             return Refusals.noAccounts(name);
+        } else if (sequence.definition().isProtected()) {
+            return Refusals.isProtected(name.qualified(), "lose its accounts");
         }
         return table.counterAccess()
                 .run(sequence, choice, Use.FORGET, ordered(one -> forget(one, command.upTo())));

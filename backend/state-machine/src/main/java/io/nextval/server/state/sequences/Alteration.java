@@ -96,7 +96,8 @@ record Alteration(
                         : options.keepKeysSeconds(),
                 options.accounts() == null ? now.accounts() : options.accounts(),
                 numbering,
-                options.loading() == null ? now.loading() : options.loading());
+                options.loading() == null ? now.loading() : options.loading(),
+                options.isProtected() == null ? now.isProtected() : options.isProtected());
     }
 
     private static boolean ordered(

@@ -253,6 +253,8 @@ public final class SequenceCommands {
                             : Refusals.unknownSequence(name));
         } else if (!caller.owns(sequence.access())) {
             return AccessRefusals.mustOwn(shown(sequence));
+        } else if (sequence.definition().isProtected()) {
+            return Refusals.isProtected(name.qualified(), "be dropped");
         }
         NoticeText loss = loss(table, sequence, sequence.keyCount(), sequence.accountCount());
         table.remove(sequence, nowMillis);
@@ -291,6 +293,10 @@ public final class SequenceCommands {
         Alteration to = Alteration.of(sequence, command, enforced);
         if (to.problem() != null) {
             return SequenceRefusals.badDefinition(to.problem());
+        } else if (to.definition().isProtected()
+                && sequence.definition().accounts()
+                && !to.definition().accounts()) {
+            return Refusals.isProtected(name.qualified(), "lose its accounts");
         }
         Answer refusal =
                 CounterCommands.refusalToAlter(

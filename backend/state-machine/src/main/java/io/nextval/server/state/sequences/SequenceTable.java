@@ -42,6 +42,7 @@ public final class SequenceTable {
     static final long COUNTER_MAX = Long.MAX_VALUE / Slots.COUNT;
 
     private final int group;
+    private volatile boolean knowsProtection;
     private final Locks locks;
     private final BitSet owned = new BitSet(Slots.COUNT);
     private final long[] counters = new long[Slots.COUNT];
@@ -513,5 +514,14 @@ public final class SequenceTable {
 
     static int bytes(@Nullable String comment) {
         return comment == null ? 0 : comment.getBytes(StandardCharsets.UTF_8).length;
+    }
+
+    /** Whether the log proves that every replica reads the option PROTECTED. Thread-safe. */
+    public boolean knowsProtection() {
+        return knowsProtection;
+    }
+
+    public void setKnowsProtection() {
+        knowsProtection = true;
     }
 }

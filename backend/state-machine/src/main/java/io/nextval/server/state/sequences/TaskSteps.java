@@ -65,10 +65,28 @@ public final class TaskSteps {
         }
         table.reserveGrants(0);
         mark(true);
-        return new Answer.Prepared(
+        Finding found =
                 named
                         ? named(command.sequences(), command.userId(), nowMillis)
-                        : contents(nowMillis));
+                        : contents(nowMillis);
+        return new Answer.Prepared(
+                new Finding(
+                        found.count(),
+                        found.names(),
+                        found.notOwned(),
+                        found.heldMillis(),
+                        List.of(),
+                        firstProtected()));
+    }
+
+    /** The qualified name of a locked sequence that must not be dropped; empty if there is none. */
+    private String firstProtected() {
+        return locked().stream()
+                .filter(sequence -> sequence.definition().isProtected())
+                .map(Sequence::name)
+                .min(SequenceName.BY_SCHEMA)
+                .map(SequenceName::qualified)
+                .orElse("");
     }
 
     /** Why it is not this task's turn; null if it is. */

@@ -114,14 +114,19 @@ public final class SnapshotFormat {
      */
     public static final int WITH_INVARIANTS = 11;
 
-    static final int VERSION = WITH_INVARIANTS;
+    /** The same sections as version 11. A definition may have the option PROTECTED. */
+    public static final int WITH_PROTECTION = 12;
+
+    static final int VERSION = WITH_PROTECTION;
     public static final int CHECKSUM_BYTES = 4;
 
     private SnapshotFormat() {}
 
     /** The oldest version that can hold the state. */
     public static int versionOf(GroupState state) {
-        if (state.sequences().damage().enforced()) {
+        if (state.sequences().knowsProtection()) {
+            return WITH_PROTECTION;
+        } else if (state.sequences().damage().enforced()) {
             return WITH_INVARIANTS;
         } else if (state.sequences().transfers().known()) {
             return WITH_TRANSFERS;

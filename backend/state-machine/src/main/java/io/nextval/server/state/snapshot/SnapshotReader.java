@@ -65,6 +65,9 @@ public final class SnapshotReader {
                 KeysCodec.readTags(in, keys);
             }
         }
+        if (version >= SnapshotFormat.WITH_PROTECTION) {
+            state.sequences().setKnowsProtection();
+        }
         if (version >= SnapshotFormat.WITH_INVARIANTS) {
             state.sequences().damage().setEnforced();
             state.sequences().damage().checkSnapshot(logTimeMillis);

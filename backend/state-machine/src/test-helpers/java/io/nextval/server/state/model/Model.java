@@ -140,6 +140,10 @@ public final class Model {
     }
 
     void dropped(String name) {
+        ModelSequence before = sequences.get(name);
+        assertThat(before != null && before.definition.isProtected())
+                .as("%s is dropped though protected", name)
+                .isFalse();
         sequences.remove(name);
     }
 
@@ -410,6 +414,13 @@ public final class Model {
     private static void altered(
             ModelSequence s, SequenceDefinition to, AlterSequenceCommand alter) {
         Track own = s.hasCounters() ? null : s.track(new CounterId("", Days.NONE));
+        assertThat(to.isProtected())
+                .isEqualTo(
+                        Objects.requireNonNullElse(
+                                alter.options().isProtected(), s.definition.isProtected()));
+        assertThat(to.isProtected() && s.definition.accounts() && !to.accounts())
+                .as("it loses its accounts though protected")
+                .isFalse();
         s.definition = to;
         if (own != null && s.hasCounters()) {
             s.tracks.clear();
@@ -451,6 +462,7 @@ public final class Model {
                         .isIn(null, Account.State.OPEN, state);
             }
         } else if (command instanceof ForgetNumbersCommand forget) {
+            assertThat(s.definition.isProtected()).as("it forgets though protected").isFalse();
             Map<Long, Account.State> accounts = s.peek(s.id(choice)).accounts;
             accounts.forEach(
                     (number, state) ->

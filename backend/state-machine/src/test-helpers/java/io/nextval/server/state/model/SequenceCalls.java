@@ -245,7 +245,11 @@ final class SequenceCalls {
                         "public",
                         name,
                         false,
-                        choose.options(info, position, mayLoad),
+                        choose.options(info, position, mayLoad)
+                                .withProtection(
+                                        mayLoad && choose.oneIn(4)
+                                                ? (Boolean) random.nextBoolean()
+                                                : null),
                         with != null,
                         with);
             }
