@@ -45,7 +45,7 @@ final class ClientSession {
         try {
             if (next == lowest && next > 1 && next < CALL_MAX) {
                 long clocks = System.nanoTime() + (System.currentTimeMillis() << JUMP_BITS);
-                next += clocks * 0x9E3779B97F4A7C15L >>> (Long.SIZE - JUMP_BITS);
+                next += (clocks * 0x9E3779B97F4A7C15L) >>> (Long.SIZE - JUMP_BITS);
                 lowest = next;
             }
             draining &= next != lowest;

@@ -241,7 +241,7 @@ final class FormatOverlap {
                     long carry = 0;
                     for (int word = 0; word < other.words; word++) {
                         long moving = reached[word] & meeting[word] & other.plain[word];
-                        shifted[word] |= moving << 1 | carry;
+                        shifted[word] |= (moving << 1) | carry;
                         carry = moving >>> (Long.SIZE - 1);
                     }
                     for (int at : other.special) {
@@ -273,7 +273,7 @@ final class FormatOverlap {
     }
 
     private static boolean has(long[] positions, int at) {
-        return (positions[at / Long.SIZE] & 1L << at) != 0;
+        return (positions[at / Long.SIZE] & (1L << at)) != 0;
     }
 
     private static void set(long[] positions, int at) {
@@ -286,7 +286,7 @@ final class FormatOverlap {
 
     private static Set<Field> dateParts(int bits) {
         return DATE_PARTS.stream()
-                .filter(part -> (bits & 1 << DATE_PARTS.indexOf(part)) != 0)
+                .filter(part -> (bits & (1 << DATE_PARTS.indexOf(part))) != 0)
                 .collect(Collectors.toSet());
     }
 }
