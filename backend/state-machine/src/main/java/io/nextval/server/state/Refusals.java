@@ -89,6 +89,8 @@ public final class Refusals {
     }
 
     /**
+     * The refusal to harm a protected sequence.
+     *
      * @param sequence the qualified name
      * @param what as in {@code be dropped}
      */

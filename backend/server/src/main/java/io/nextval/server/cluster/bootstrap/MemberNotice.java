@@ -51,6 +51,8 @@ public record MemberNotice(
     }
 
     /**
+     * Reads a notice.
+     *
      * @throws IllegalArgumentException if the text is malformed
      */
     public static MemberNotice parse(String text) {

@@ -111,7 +111,7 @@ public final class SoleVoterGuard {
      * A notice because of which this node must stop; null if none. Blocks if it has a suspicion.
      */
     public @Nullable MemberNotice objection(NodeIdentity identity, GroupReplica catalog) {
-        for (MemberNotice notice : pending.values()) {
+        for (MemberNotice notice : List.copyOf(pending.values())) {
             try {
                 if (isSoleVoter(identity, catalog)
                         && objects(notice, identity, catalog.state())

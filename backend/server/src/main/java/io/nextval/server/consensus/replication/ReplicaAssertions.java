@@ -11,7 +11,6 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -37,7 +36,8 @@ public final class ReplicaAssertions {
      * A replica at one moment.
      *
      * @param lastIndex read after the other indexes, all of which it must reach
-     * @param matches by follower, compared by identity; empty unless the replica leads
+     * @param matches by the leader's record of the follower, which each term renews; empty unless
+     *     the replica leads
      */
     record Position(long term, long commitIndex, Map<?, Long> matches, long lastIndex) {
         /** What is wrong with this position after the other; empty if nothing. */
@@ -86,7 +86,7 @@ public final class ReplicaAssertions {
         RaftLog log = member.getRaftLog();
         long term = member.getInfo().getCurrentTerm();
         long committed = log.getLastCommittedIndex();
-        Map<FollowerInfo, Long> matches = new IdentityHashMap<>();
+        Map<FollowerInfo, Long> matches = new HashMap<>();
         if (member.getInfo().isLeaderReady()) {
             // An earlier term may have left the records of nodes that are no longer followers.
             followers.stream()
