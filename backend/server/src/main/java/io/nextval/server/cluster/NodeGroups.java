@@ -6,7 +6,6 @@ import io.nextval.server.cluster.bootstrap.ControlRequestHandler;
 import io.nextval.server.cluster.bootstrap.MemberNotice;
 import io.nextval.server.cluster.bootstrap.NodeIntroduction;
 import io.nextval.server.cluster.bootstrap.NodeRegistration;
-import io.nextval.server.cluster.bootstrap.NoticeSender;
 import io.nextval.server.cluster.bootstrap.SequencerGroups;
 import io.nextval.server.cluster.bootstrap.SoleVoterGuard;
 import io.nextval.server.cluster.bootstrap.StaleDataDirectoryGuard;
@@ -29,6 +28,7 @@ import io.nextval.server.config.NodeConfig;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.consensus.internals.RatisCheck;
 import io.nextval.server.consensus.raft.RaftNode;
+import io.nextval.server.consensus.transport.NoticeSender;
 import io.nextval.server.consensus.transport.PeerList;
 import io.nextval.server.consensus.transport.PeerPort;
 import io.nextval.server.security.tls.ServerTls;
@@ -252,10 +252,11 @@ public final class NodeGroups implements AutoCloseable {
                         this::otherNodes,
                         peer ->
                                 MemberNotice.of(
-                                        known,
-                                        peer,
-                                        port.address(),
-                                        opened.replicas().get(0).state()),
+                                                known,
+                                                peer,
+                                                port.address(),
+                                                opened.replicas().get(0).state())
+                                        .toText(),
                         tls);
         TwoPhaseCommitCoordinator running = new TwoPhaseCommitCoordinator(opened.replicas());
         coordinator = running;

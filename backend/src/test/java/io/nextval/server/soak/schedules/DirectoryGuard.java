@@ -1,7 +1,6 @@
 package io.nextval.server.soak.schedules;
 
 import io.nextval.server.cluster.bootstrap.MemberNotice;
-import io.nextval.server.cluster.bootstrap.NoticeSender;
 import io.nextval.server.cluster.bootstrap.SoleVoterGuard;
 import io.nextval.server.cluster.bootstrap.StaleDataDirectoryGuard;
 import io.nextval.server.cluster.directory.DataDirectory;
@@ -11,6 +10,7 @@ import io.nextval.server.config.NodeConfig;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.consensus.raft.RaftNode;
+import io.nextval.server.consensus.transport.NoticeSender;
 import io.nextval.server.consensus.transport.PeerPort;
 import io.nextval.server.security.tls.ServerTls;
 
@@ -79,15 +79,16 @@ final class DirectoryGuard implements AutoCloseable {
                         this::others,
                         peer ->
                                 new MemberNotice(
-                                        identity.clusterId(),
-                                        peer,
-                                        identity.id(),
-                                        port.address(),
-                                        Stream.concat(
-                                                        Stream.of(identity.id()),
-                                                        others().keySet().stream())
-                                                .map(DirectoryGuard::idOf)
-                                                .toList()),
+                                                identity.clusterId(),
+                                                peer,
+                                                identity.id(),
+                                                port.address(),
+                                                Stream.concat(
+                                                                Stream.of(identity.id()),
+                                                                others().keySet().stream())
+                                                        .map(DirectoryGuard::idOf)
+                                                        .toList())
+                                        .toText(),
                         ServerTls.OFF);
     }
 

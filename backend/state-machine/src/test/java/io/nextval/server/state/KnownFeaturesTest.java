@@ -29,19 +29,21 @@ class KnownFeaturesTest {
 
             assertThat(state.knows(Feature.INVARIANTS)).isFalse();
             assertThat(ADDED)
-                    .filteredOn(feature -> feature != Feature.INVARIANTS)
+                    .filteredOn(feature -> feature.version() <= ClusterVersion.V0_2)
                     .allMatch(state::knows)
                     .allMatch(GroupState.restore(state.snapshot())::knows);
         }
     }
 
     @Test
-    void aCheckOfTheSequencesProvesEveryFeatureAlsoAfterARestart() {
+    void aCheckOfTheSequencesProvesEveryFeatureOfItsReleaseAlsoAfterARestart() {
         GroupState state = GroupState.empty(1);
 
         one(state, new CheckSequencesCommand());
 
+        assertThat(state.knows(Feature.PROTECTION)).isFalse();
         assertThat(ADDED)
+                .filteredOn(feature -> feature.version() <= ClusterVersion.V0_3)
                 .allMatch(state::knows)
                 .allMatch(GroupState.restore(state.snapshot())::knows);
     }

@@ -39,7 +39,7 @@ public record MemberNotice(
                 sender.clusterId(), receiver, sender.peerId(), address, directories);
     }
 
-    String toText() {
+    public String toText() {
         return PeerPort.NOTICE
                 + String.join(
                         " ",

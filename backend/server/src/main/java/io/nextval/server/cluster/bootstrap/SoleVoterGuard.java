@@ -4,6 +4,7 @@ import io.nextval.server.cluster.directory.NodeIdentity;
 import io.nextval.server.config.TimingProfile;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.consensus.raft.PeerIds;
+import io.nextval.server.consensus.transport.NoticeSender;
 import io.nextval.server.state.GroupState;
 
 import org.jspecify.annotations.Nullable;

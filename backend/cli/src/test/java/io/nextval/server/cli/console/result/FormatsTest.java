@@ -46,7 +46,7 @@ final class FormatsTest {
         };
         assertThat(print(new Display().format(OutputFormat.CSV), rows))
                 .isEqualTo(
-                        "nextval,name\n-5,'=1+1\n1,'+49 30\n2,'-2+3\n3,\"'@SUM(A1,A2)\"\n4,'\t=1\n5,\"'\r=1\"\n6,a=b\n");
+                        "nextval,name\n-5,'=1+1\n1,'+49 30\n2,'-2+3\n3,\"'@SUM(A1,A2)\"\n4,'\t'=1\n5,\"'\r'=1\"\n6,a=b\n");
         assertThat(print(new Display().format(OutputFormat.RAW_CSV), rows))
                 .isEqualTo(
                         "nextval,name\n-5,=1+1\n1,+49 30\n2,-2+3\n3,\"@SUM(A1,A2)\"\n4,\t=1\n5,\"\r=1\"\n6,a=b\n");

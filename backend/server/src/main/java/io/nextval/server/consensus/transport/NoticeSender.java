@@ -1,9 +1,7 @@
-package io.nextval.server.cluster.bootstrap;
+package io.nextval.server.consensus.transport;
 
 import io.netty.channel.EventLoopGroup;
 import io.nextval.server.config.HostPort;
-import io.nextval.server.consensus.transport.PeerCall;
-import io.nextval.server.consensus.transport.PeerConnection;
 import io.nextval.server.security.tls.ServerTls;
 import io.nextval.server.threads.EventLoops;
 import io.nextval.server.threads.Periodic;
@@ -15,26 +13,26 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
- * Sends a {@link MemberNotice} to the address of every other node, four times a second, whether or
- * not it answers. A node that has forgotten its peers cannot ask them, so they must tell it: see
- * {@link SoleVoterGuard}. Runs on its own event loop.
+ * Sends a {@linkplain PeerPort#NOTICE notice} to the address of every other node, four times a
+ * second, whether or not it answers. A node that has forgotten its peers cannot ask them, so they
+ * must tell it: see {@code SoleVoterGuard}. Runs on its own event loop.
  */
 public final class NoticeSender implements AutoCloseable {
     /** The pause between two notices to a node. */
-    static final long PERIOD_MILLIS = 250;
+    public static final long PERIOD_MILLIS = 250;
 
     /**
      * How long a connection attempt or a notice may go unanswered before a new connection is made.
      */
-    static final long ANSWER_MILLIS = 1_000;
+    public static final long ANSWER_MILLIS = 1_000;
 
     private final EventLoopGroup loop = EventLoops.of("member-notices", 1);
     private final Supplier<Map<String, HostPort>> others;
-    private final Function<String, MemberNotice> notices;
+    private final UnaryOperator<String> notices;
     private final ServerTls tls;
     private final Map<Map.Entry<String, HostPort>, Receiver> receivers = new HashMap<>();
 
@@ -52,9 +50,7 @@ public final class NoticeSender implements AutoCloseable {
      * @param notices builds the notice for a peer id; must not block
      */
     public NoticeSender(
-            Supplier<Map<String, HostPort>> others,
-            Function<String, MemberNotice> notices,
-            ServerTls tls) {
+            Supplier<Map<String, HostPort>> others, UnaryOperator<String> notices, ServerTls tls) {
         this.others = others;
         this.notices = notices;
         this.tls = tls;
@@ -76,7 +72,7 @@ public final class NoticeSender implements AutoCloseable {
         for (Map.Entry<String, HostPort> node : nodes) {
             Receiver receiver = receivers.computeIfAbsent(node, this::connect);
             if (receiver.answer.isDone()) {
-                StringValue text = StringValue.of(notices.apply(node.getKey()).toText());
+                StringValue text = StringValue.of(notices.apply(node.getKey()));
                 receiver.answer =
                         receiver.connection.asked(
                                 PeerCall.QUESTION, text, StringValue.parser(), ANSWER_MILLIS);
