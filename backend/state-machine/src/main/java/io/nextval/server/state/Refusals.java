@@ -91,7 +91,7 @@ public final class Refusals {
     /**
      * The refusal to harm a protected sequence.
      *
-     * @param sequence the qualified name
+     * @param sequence the qualified name, as SQL
      * @param what as in {@code be dropped}
      */
     public static Answer isProtected(String sequence, String what) {

@@ -1,5 +1,7 @@
 package io.nextval.server.state;
 
+import io.nextval.sql.QualifiedName;
+
 import java.util.Comparator;
 
 /**
@@ -22,6 +24,11 @@ public record SequenceName(String schema, String name) implements Comparable<Seq
     /** The name with its schema, always. */
     public String qualified() {
         return schema + "." + name;
+    }
+
+    /** The name with its schema, quoted where a statement needs that. */
+    public String toSql() {
+        return new QualifiedName(schema, name).toSql();
     }
 
     /** As a user would write it: the schema only if it is not the default one. */

@@ -298,7 +298,7 @@ public final class AccountCommands {
         } else if (!sequence.definition().accounts()) {
             return Refusals.noAccounts(name);
         } else if (sequence.definition().isProtected()) {
-            return Refusals.isProtected(name.qualified(), "lose its accounts");
+            return Refusals.isProtected(name.toSql(), "lose its accounts");
         }
         return table.counterAccess()
                 .run(sequence, choice, Use.FORGET, ordered(one -> forget(one, command.upTo())));

@@ -254,7 +254,7 @@ public final class SequenceCommands {
         } else if (!caller.owns(sequence.access())) {
             return AccessRefusals.mustOwn(shown(sequence));
         } else if (sequence.definition().isProtected()) {
-            return Refusals.isProtected(name.qualified(), "be dropped");
+            return Refusals.isProtected(name.toSql(), "be dropped");
         }
         NoticeText loss = loss(table, sequence, sequence.keyCount(), sequence.accountCount());
         table.remove(sequence, nowMillis);
@@ -296,7 +296,7 @@ public final class SequenceCommands {
         } else if (to.definition().isProtected()
                 && sequence.definition().accounts()
                 && !to.definition().accounts()) {
-            return Refusals.isProtected(name.qualified(), "lose its accounts");
+            return Refusals.isProtected(name.toSql(), "lose its accounts");
         }
         Answer refusal =
                 CounterCommands.refusalToAlter(

@@ -79,13 +79,13 @@ public final class TaskSteps {
                         firstProtected()));
     }
 
-    /** The qualified name of a locked sequence that must not be dropped; empty if there is none. */
+    /** The name, as SQL, of a locked sequence that must not be dropped; empty if there is none. */
     private String firstProtected() {
         return locked().stream()
                 .filter(sequence -> sequence.definition().isProtected())
                 .map(Sequence::name)
                 .min(SequenceName.BY_SCHEMA)
-                .map(SequenceName::qualified)
+                .map(SequenceName::toSql)
                 .orElse("");
     }
 
