@@ -58,7 +58,9 @@ class TwoClustersIT {
 
             try (StatusPoller poller = new StatusPoller(Target.of(url, null, null))) {
                 assertThat(poller.poll(true).toString())
-                        .contains("two_clusters", other.clientAddress() + " serves cluster " + id);
+                        .contains(
+                                "two_clusters",
+                                other.clientAddress() + " belongs to cluster " + id);
             }
         }
     }

@@ -122,18 +122,21 @@ final class ClusterCheck {
                 !theirLeader.isEmpty()
                         && !ourLeader.isEmpty()
                         && !(ours.contains(theirLeader) && theirs.contains(ourLeader));
-        if (split || !(status.cluster().isEmpty() || status.cluster().equals(id))) {
+        boolean foreign = !status.cluster().isEmpty() && !status.cluster().equals(id);
+        if (split || foreign) {
+            String what =
+                    foreign
+                            ? "cluster " + id + ", not to " + status.cluster()
+                            : "a copy of this cluster that has its own leader";
             rivals.add(
                     new Problem(
                             "two_clusters",
                             "the cluster",
-                            "%s serves cluster %s with the nodes %s, but this status is of cluster %s with the nodes %s"
-                                    .formatted(
-                                            address,
-                                            id,
-                                            String.join(", ", theirs),
-                                            status.cluster(),
-                                            String.join(", ", ours)),
+                            address
+                                    + " belongs to "
+                                    + what
+                                    + "; its nodes are "
+                                    + String.join(", ", theirs),
                             "both may issue the same numbers; stop the node that does not belong, or correct the URL"));
         }
     }
