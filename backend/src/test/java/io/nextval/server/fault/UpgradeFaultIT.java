@@ -136,6 +136,25 @@ class UpgradeFaultIT {
         assertThat(report.count(Outcome.FAILED)).isZero();
     }
 
+    @Test
+    void aNodeOfAnOlderReleaseCannotJoin() throws SQLException {
+        assumeTrue(
+                Distribution.released().isPresent(), "no released version in -Dnextval.released");
+        TestCluster cluster = clusters.start(1);
+        String url = cluster.url();
+        Sql.execute(url, "CREATE SEQUENCE invoices PROTECTED");
+        NodeProcess old =
+                cluster.prepareJoin(
+                        Distribution.released().orElseThrow(),
+                        NodeAddress.create("n2", clusters.newDirectory()));
+
+        old.start();
+
+        assertThat(old.awaitExit(LIMIT)).isNotZero();
+        assertThat(old.errors()).contains("runs an older release than the cluster");
+        assertThat(Sql.rows(url, "SELECT id FROM nextval.nodes")).containsExactly("n1");
+    }
+
     /** The names cover all groups. Where the older node leads, it reports a syntax error. */
     private static void assertSeriesAreRefused(String url) {
         await().atMost(LIMIT)

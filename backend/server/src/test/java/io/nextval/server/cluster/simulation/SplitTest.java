@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.cluster.planner.Action;
 import io.nextval.server.command.ClusterVersion;
+import io.nextval.server.command.SetBudgetCommand;
 import io.nextval.server.command.SetGroupsCommand;
 import io.nextval.server.command.SetLeaderZoneCommand;
 
@@ -181,6 +182,27 @@ final class SplitTest {
             cluster.run(1);
         }
         assertThat(groups(cluster)).isOne();
+    }
+
+    @RepeatedTest(SEEDS)
+    void aMoveThatNeverFitsDoesNotPreventASplit() {
+        SimulatedCluster cluster = SimulatedCluster.converged(seed, "a", 2);
+        cluster.clients.createSequences();
+        cluster.run(5);
+        for (SimulatedGroup group : cluster.groups.subList(1, 3)) {
+            var unused = group.submit(null, new SetBudgetCommand(cluster.heapBytes, 1, 1, 1));
+        }
+        cluster.clients.alterCluster(ticket -> new SetGroupsCommand(ticket, 1, false));
+        cluster.run(100);
+        assertThat(groups(cluster)).isOne();
+        assertThat(cluster.catalog().slots())
+                .as("%s", cluster.trace)
+                .anyMatch(run -> run.group() == 2);
+
+        cluster.demand.spread(cluster.demand.keys, 40, 1.2);
+        cluster.run(60);
+
+        assertThat(groups(cluster)).as("%s", cluster.trace).isGreaterThan(1);
     }
 
     /** Ten million keys need 420 MiB, and this heap has a budget of 390 MiB. */

@@ -2,6 +2,8 @@ package io.nextval.hibernate.tests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.client.blocks.Restores;
+
 import org.hibernate.SessionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -13,12 +15,14 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.Timeout;
 
+import java.lang.reflect.Field;
 import java.math.BigInteger;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 
 import javax.sql.DataSource;
@@ -79,6 +83,21 @@ final class NextvalSequenceIT {
         List<Long> known = Inserts.persisted(factory, ROWS);
         assertThat(known).hasSize(ROWS).isSorted().doesNotHaveDuplicates();
         assertThat(Orm.ids(factory, Invoice.class)).isEqualTo(known);
+    }
+
+    /**
+     * {@code RestoresTest} covers the signs of a restore; a test cannot give one to its own JVM.
+     */
+    @Test
+    void dropsItsBlockWhenTheJvmIsRestoredFromAnImage() throws Exception {
+        Inserts.persisted(factory, 1);
+        long afterTheBlock = numbers.one("SELECT nextval('invoices')");
+        Field restores = Restores.class.getDeclaredField("count");
+        restores.setAccessible(true);
+
+        ((AtomicLong) restores.get(Restores.OF_THE_JVM)).incrementAndGet();
+
+        assertThat(Inserts.persisted(factory, 1).get(0)).isGreaterThan(afterTheBlock);
     }
 
     @Test
