@@ -6,6 +6,7 @@ import io.nextval.server.consensus.transport.PeerPort;
 import io.nextval.server.security.tls.ServerTls;
 import io.nextval.server.threads.DaemonThreads;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -133,25 +134,35 @@ final class PeerInquiry implements AutoCloseable {
     }
 
     private void ask(String peer, CompletableFuture<Void> done, CompletableFuture<Void> tried) {
-        Map<String, HostPort> candidates = candidates(peer);
-        PeerClient client = PeerClient.asking(candidates, tls);
+        Map<String, HostPort> candidates = Map.of();
+        PeerClient client = null;
         try {
             long pause = 0;
-            while (!ask(client, peer, candidates, done)) {
-                tried.complete(null);
-                pause = Math.min(pause + ASK_AGAIN_MILLIS, ASK_AGAIN_MILLIS_MAX);
-                TimeUnit.MILLISECONDS.sleep(pause);
+            while (true) {
+                // The address of a peer that was not known at the start may come later.
                 Map<String, HostPort> now = candidates(peer);
-                if (!now.equals(candidates)) {
-                    client.close();
+                if (!now.isEmpty() && !now.equals(candidates)) {
+                    close(client);
                     candidates = now;
                     client = PeerClient.asking(candidates, tls);
                 }
+                if (client != null && ask(client, peer, candidates, done)) {
+                    return;
+                }
+                tried.complete(null);
+                pause = Math.min(pause + ASK_AGAIN_MILLIS, ASK_AGAIN_MILLIS_MAX);
+                TimeUnit.MILLISECONDS.sleep(pause);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
             tried.complete(null);
+            close(client);
+        }
+    }
+
+    private static void close(@Nullable PeerClient client) {
+        if (client != null) {
             client.close();
         }
     }
