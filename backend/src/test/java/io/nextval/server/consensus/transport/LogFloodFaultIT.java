@@ -2,7 +2,6 @@ package io.nextval.server.consensus.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.netty.channel.EventLoopGroup;
 import io.nextval.server.security.tls.ServerTls;
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -54,13 +52,10 @@ class LogFloodFaultIT {
         Path directory = clusters.newDirectory();
         Path configuration =
                 Files.writeString(directory.resolve("log.xml"), OPERATORS_CONFIGURATION);
-        NodeAddress address = NodeAddress.create("n1", directory);
+        // A node passes on only the requests of a peer that it knows.
         NodeProcess node =
-                clusters.launch(
-                        address,
-                        address.arguments(),
-                        "-Dlogback.configurationFile=" + configuration);
-        await().atMost(Duration.ofSeconds(90)).until(() -> node.log().contains(" ready: "));
+                clusters.start(2, "-Dlogback.configurationFile=" + configuration).node("n1");
+        NodeAddress address = node.address();
         AppendEntriesRequestProto request = entryAfterAGap(address);
 
         EventLoopGroup loops = EventLoops.of("peer", 1);
