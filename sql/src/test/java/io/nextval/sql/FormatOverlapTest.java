@@ -57,7 +57,7 @@ class FormatOverlapTest {
             Numbering numbering =
                     new Numbering(
                             true,
-                            Numbering.Per.values()[1 + random.nextInt(4)],
+                            List.of(Numbering.Per.values()).get(1 + random.nextInt(4)),
                             1 + 3 * random.nextInt(2),
                             "",
                             one);
