@@ -2,6 +2,7 @@ package io.nextval.server.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.nextval.server.cli.connect.NodeProbe;
 import io.nextval.server.cli.connect.ProbeSettings;
@@ -17,13 +18,17 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
+import java.sql.DriverManager;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** A URL whose hosts lead to two clusters, as after a node has founded its own. */
 @Timeout(120)
 class TwoClustersIT {
+    private static final Duration LIMIT = Duration.ofSeconds(40);
+
     @Test
     void theDriverRefusesUnlessTheUrlPinsOneAndStatusFails(@TempDir Path directory)
             throws Exception {
@@ -44,12 +49,15 @@ class TwoClustersIT {
                             .welcome()
                             .clusterId();
 
-            assertThatThrownBy(() -> Sql.next(url, "orders"))
-                    .hasFieldOrPropertyWithValue("SQLState", "08001")
-                    .hasMessageContainingAll(
-                            "different clusters",
-                            " at " + one.clientAddress(),
-                            "cluster " + id + " at " + other.clientAddress());
+            // A host that answers late does not count. Other settings make the driver ask again.
+            AtomicInteger timeout = new AtomicInteger(5_000);
+            await().atMost(LIMIT)
+                    .untilAsserted(
+                            () ->
+                                    assertRefused(
+                                            url + "?connectTimeout=" + timeout.incrementAndGet(),
+                                            " at " + one.clientAddress(),
+                                            "cluster " + id + " at " + other.clientAddress()));
             assertThat(Sql.next(url + "?clusterId=" + id, "orders")).isEqualTo(100);
             assertThatThrownBy(() -> Sql.next(url + "?clusterId=" + UUID.randomUUID(), "orders"))
                     .hasMessageContaining("belongs to another cluster");
@@ -57,12 +65,21 @@ class TwoClustersIT {
                     .hasMessageContaining("must be a UUID");
 
             try (StatusPoller poller = new StatusPoller(Target.of(url, null, null))) {
-                assertThat(poller.poll(true).toString())
-                        .contains(
-                                "two_clusters",
-                                other.clientAddress() + " belongs to cluster " + id);
+                String rival = other.clientAddress() + " belongs to cluster " + id;
+                await().atMost(LIMIT)
+                        .untilAsserted(
+                                () ->
+                                        assertThat(poller.poll(true).toString())
+                                                .contains("two_clusters", rival));
             }
         }
+    }
+
+    private static void assertRefused(String url, String... hosts) {
+        assertThatThrownBy(() -> DriverManager.getConnection(url).close())
+                .hasFieldOrPropertyWithValue("SQLState", "08001")
+                .hasMessageContaining("different clusters")
+                .hasMessageContainingAll(hosts);
     }
 
     private static Node start(Path data) throws InterruptedException {

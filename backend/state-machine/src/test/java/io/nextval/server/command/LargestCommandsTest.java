@@ -399,7 +399,7 @@ class LargestCommandsTest {
                                                         0, List.of(ofSize.apply(legal + step))))));
                 legal += step;
             } catch (CommandFormatException | IllegalArgumentException tooLarge) {
-                continue;
+                // The next step is smaller.
             }
         }
         return ofSize.apply(legal);

@@ -27,7 +27,7 @@ class PeerInquiryTest {
     void asksAPeerWhoseAddressBecomesKnownAfterItsName(@TempDir Path directory) throws IOException {
         NodeIdentity identity =
                 NodeIdentity.create("n1", UUID.randomUUID(), UUID.randomUUID(), 1, Map.of(), false);
-        try (ServerSocket peer = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
+        try (ServerSocket peer = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 PeerPort port = PeerPort.bind(new HostPort("127.0.0.1", 0));
                 PeerInquiry inquiry =
                         new PeerInquiry(

@@ -247,7 +247,7 @@ final class SequenceCalls {
                         false,
                         choose.options(info, position, mayLoad)
                                 .withProtection(
-                                        mayLoad && choose.oneIn(4)
+                                        (mayLoad && choose.oneIn(4))
                                                 ? (Boolean) random.nextBoolean()
                                                 : null),
                         with != null,
