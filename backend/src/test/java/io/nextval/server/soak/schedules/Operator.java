@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Performs the operations of a schedule. It does not wait for their outcome, and does nothing if a
@@ -69,12 +70,21 @@ final class Operator {
         operation.run();
     }
 
-    /** Gives each node that believes it leads entries that no caller waits for. */
+    /**
+     * Gives each node that believes it leads entries that no caller waits for. A paused node takes
+     * them only after the repair, so the caller must not wait for it.
+     */
     void writeTail(int entries) {
         for (Running leader : cluster.leaders()) {
-            for (int i = 0; i < entries; i++) {
-                ReplicaLogs.append(leader.replica());
-            }
+            CompletableFuture<Void> done =
+                    CompletableFuture.runAsync(
+                            () -> {
+                                for (int i = 0; i < entries; i++) {
+                                    ReplicaLogs.append(leader.replica());
+                                }
+                            },
+                            task -> new Thread(task, "tail").start());
+            Patience.within(SNAPSHOT_LIMIT, done::isDone);
         }
     }
 
