@@ -9,8 +9,6 @@ import io.nextval.server.security.tls.LogRateLimiter;
 
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
@@ -34,7 +32,6 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -103,10 +100,6 @@ final class PipelinedAppender extends LogAppenderBase {
     /** The longest interval between two messages to a follower, not counting the wait above. */
     private static final long HEARTBEAT_MILLIS = RaftTiming.millis(250);
 
-    /** Each attempt reads the snapshot, and new entries wake the thread all the time. */
-    private static final long SNAPSHOT_RETRY_NANOS =
-            TimeUnit.MILLISECONDS.toNanos(RaftTiming.millis(500));
-
     /** A request in flight; {@code firstIndex} is -1 if it has no entries. */
     private record Pending(long callId, long firstIndex, Timestamp sent) {}
 
@@ -114,7 +107,7 @@ final class PipelinedAppender extends LogAppenderBase {
     private final PeerConnection connection;
 
     private final StalledLogs logs;
-    private final StalledCommits commits;
+    private final OutgoingSnapshots snapshots;
 
     private final long timeoutMillis;
     private final AtomicLong callIds = new AtomicLong();
@@ -122,9 +115,6 @@ final class PipelinedAppender extends LogAppenderBase {
     private final Deque<Pending> pending = new ArrayDeque<>();
     private int pendingEntries;
     private boolean probing = true;
-
-    /** Confined to the appender's own thread. */
-    private long snapshotNotBefore = System.nanoTime();
 
     /** Confined to the event loop, like the next four fields. */
     private boolean commitCheckScheduled;
@@ -155,7 +145,7 @@ final class PipelinedAppender extends LogAppenderBase {
                         server.getMemberId().getGroupId(),
                         server.getInfo().getCurrentTerm(),
                         server.getId());
-        this.commits = service.commits();
+        this.snapshots = new OutgoingSnapshots(this, service.commits(), this::raiseMatchIndex);
     }
 
     @Override
@@ -391,7 +381,7 @@ final class PipelinedAppender extends LogAppenderBase {
         }
         SnapshotInfo snapshot = shouldSendAppendEntries() ? shouldInstallSnapshot() : null;
         if (snapshot != null && !Divergence.of(getServer())) {
-            installSnapshot(snapshot);
+            snapshots.send(snapshot);
             return;
         }
         if (getHeartbeatWaitTimeMs() <= 0
@@ -417,67 +407,6 @@ final class PipelinedAppender extends LogAppenderBase {
         }
         if (oldest != null && oldest.sent.elapsedTimeMs() > timeoutMillis) {
             connection.reset("no answer within " + timeoutMillis + " ms; " + progress());
-        }
-    }
-
-    private void installSnapshot(SnapshotInfo snapshot) throws IOException {
-        if (System.nanoTime() - snapshotNotBefore < 0) {
-            return;
-        }
-        LOG.atLevel(gate.opens("sending") ? Level.INFO : Level.DEBUG)
-                .log(
-                        "{}: the follower needs entry {}, which the log does not have; sending {}",
-                        this,
-                        getFollower().getNextIndex(),
-                        snapshot);
-        @Nullable InstallSnapshotReplyProto reply = null;
-        try {
-            for (InstallSnapshotRequestProto chunk :
-                    newInstallSnapshotRequests(UUID.randomUUID().toString(), snapshot)) {
-                if (!isRunning()) {
-                    return;
-                }
-                getFollower().updateLastRpcSendTime(false);
-                reply = getServerRpc().installSnapshot(withCommittedConfiguration(chunk));
-                getFollower().updateLastRpcResponseTime();
-                if (!reply.getServerReply().getSuccess()) {
-                    break;
-                }
-                commits.sentChunk(getServer(), getFollowerId());
-            }
-        } catch (IOException | RuntimeException e) {
-            snapshotNotBefore = System.nanoTime() + SNAPSHOT_RETRY_NANOS;
-            LOG.atLevel(gate.opens("snapshot") ? Level.WARN : Level.DEBUG)
-                    .log("{}: cannot send the snapshot; retrying: {}", this, e.toString());
-            return;
-        }
-        if (reply != null) {
-            onSnapshotReply(reply, snapshot);
-        }
-    }
-
-    /** Ratis attaches the latest configuration, which a later leader may discard. */
-    private InstallSnapshotRequestProto withCommittedConfiguration(
-            InstallSnapshotRequestProto chunk) throws IOException {
-        LogEntryProto committed = ReceivedConfiguration.saved(getServer());
-        if (committed == null) {
-            throw new IOException("the Raft configuration file is missing");
-        }
-        return chunk.toBuilder().setLastRaftConfigurationLogEntryProto(committed).build();
-    }
-
-    private void onSnapshotReply(InstallSnapshotReplyProto reply, SnapshotInfo snapshot) {
-        switch (reply.getResult()) {
-            case SUCCESS, ALREADY_INSTALLED -> {
-                // A follower that already has the snapshot, because its last reply was lost, does
-                // not report the index.
-                long index = snapshot.getTermIndex().getIndex();
-                raiseMatchIndex(index);
-                LOG.info("{}: the follower has the snapshot up to entry {}", this, index);
-            }
-
-            case NOT_LEADER -> onFollowerTerm(reply.getTerm());
-            default -> LOG.info("{}: snapshot: {}", this, reply.getResult());
         }
     }
 
