@@ -12,6 +12,7 @@ import org.apache.ratis.protocol.exceptions.StateMachineException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
@@ -60,12 +61,37 @@ public final class ReplicaLogs {
         }
     }
 
+    /** Whether the replica has a durable snapshot that reaches this index. */
+    public static boolean hasSnapshot(GroupReplica replica, long index) {
+        SnapshotInfo latest =
+                Objects.requireNonNull(replica.division()).getStateMachine().getLatestSnapshot();
+        return latest != null && latest.getIndex() >= index;
+    }
+
+    /**
+     * Purges the log up to the durable snapshot. Ratis does that only after one more entry, which
+     * an idle group lacks.
+     */
+    public static void purge(GroupReplica replica) {
+        RaftServer.Division division = Objects.requireNonNull(replica.division());
+        synchronized (division) {
+            SnapshotInfo latest = division.getStateMachine().getLatestSnapshot();
+            if (latest != null && division.getInfo().isAlive()) {
+                var unused = division.getRaftLog().purge(latest.getIndex());
+            }
+        }
+    }
+
     /** The entries that the replica has in its log and regards as committed. */
     public static List<TermIndex> committed(GroupReplica replica) {
-        RaftLog log = Objects.requireNonNull(replica.division()).getRaftLog();
-        return LongStream.rangeClosed(Math.max(0, log.getStartIndex()), log.getLastCommittedIndex())
-                .mapToObj(log::getTermIndex)
-                .filter(Objects::nonNull)
-                .toList();
+        RaftServer.Division division = Objects.requireNonNull(replica.division());
+        synchronized (division) { // not during the installation of a snapshot
+            RaftLog log = division.getRaftLog();
+            return LongStream.rangeClosed(
+                            Math.max(0, log.getStartIndex()), log.getLastCommittedIndex())
+                    .mapToObj(log::getTermIndex)
+                    .filter(Objects::nonNull)
+                    .toList();
+        }
     }
 }

@@ -223,7 +223,7 @@ final class LocalCluster implements AutoCloseable {
 
     /** Shows the wire's checks what each node holds to be committed. */
     void reportLogs() {
-        members().forEach(node -> wire.holds(node.id(), ReplicaLogs.committed(node.replica())));
+        running().forEach(node -> wire.holds(node.id(), ReplicaLogs.committed(node.replica())));
     }
 
     private List<Running> members() {

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 
 /**
  * Performs the operations of a schedule. It does not wait for their outcome, and does nothing if a
@@ -90,21 +91,24 @@ final class Operator {
 
     /** Most nodes take a snapshot at whatever they have applied, and purge their logs up to it. */
     void compact() {
-        List<Running> some =
-                cluster.running().stream().filter(node -> random.nextInt(4) > 0).toList();
-        for (int i = 0; i < 2; i++) { // Ratis purges when it asks for the next snapshot
-            some.stream()
-                    .map(
-                            node ->
-                                    Patience.inBackground(
-                                            () -> {
-                                                node.raft().snapshot(node.replica());
-                                                return true;
-                                            }))
-                    .toList()
-                    .forEach(done -> Patience.within(SNAPSHOT_LIMIT, done::isDone));
-            Patience.hold(i == 0 ? 50 : 0);
-        }
+        compact(cluster.running().stream().filter(node -> random.nextInt(4) > 0).toList());
+    }
+
+    private static void compact(List<Running> nodes) {
+        List<Future<Boolean>> compactions =
+                nodes.stream().map(node -> Patience.inBackground(() -> compact(node))).toList();
+        Patience.within(SNAPSHOT_LIMIT, () -> compactions.stream().allMatch(Future::isDone));
+    }
+
+    private static boolean compact(Running node) {
+        long committed = node.replica().committed();
+        node.raft().snapshot(node.replica());
+        boolean saved =
+                Patience.within(
+                        SNAPSHOT_LIMIT.dividedBy(2),
+                        () -> ReplicaLogs.hasSnapshot(node.replica(), committed));
+        ReplicaLogs.purge(node.replica());
+        return saved;
     }
 
     /** Ends what the operation itself has cut. */
@@ -201,6 +205,7 @@ final class Operator {
         }
         cluster.node(behind).stop();
         long committed = cluster.leader().map(leader -> leader.replica().committed()).orElse(0L);
+        writeTail(3); // the group may be idle
         Patience.within(
                 LIMIT,
                 () ->
@@ -229,10 +234,7 @@ final class Operator {
                             .anyMatch(node -> node.replica().term() > term);
                 });
         Patience.within(LIMIT, () -> cluster.leader().isPresent());
-        for (int i = 0; i < 2; i++) { // Ratis purges when it asks for the next snapshot
-            Patience.hold(100);
-            cluster.running().forEach(node -> node.raft().snapshot(node.replica()));
-        }
+        compact(cluster.running());
         return cluster.node(behind)::start;
     }
 }

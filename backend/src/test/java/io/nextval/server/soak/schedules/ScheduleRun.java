@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
@@ -27,6 +28,8 @@ final class ScheduleRun {
 
     /** Long enough for an election after a repair. */
     private static final Duration MESSAGE_LIMIT = Duration.ofMillis(900);
+
+    private static final Duration REPORT_LIMIT = Duration.ofMillis(100);
 
     private static final int PROVOCATIONS_MAX = 3;
 
@@ -193,10 +196,21 @@ final class ScheduleRun {
     }
 
     private void repair() {
+        // A compaction or a restart would remove the evidence. A paused node reports after the
+        // repair.
+        Future<Boolean> reported =
+                Patience.inBackground(
+                        () -> {
+                            cluster.reportLogs();
+                            return true;
+                        });
+
         if (plan.compacts()) {
+            Patience.within(REPORT_LIMIT, reported::isDone);
             operator.compact();
         }
         operator.repair();
         faults.forEach(ActiveFault::repair);
+        Patience.result(reported);
     }
 }
