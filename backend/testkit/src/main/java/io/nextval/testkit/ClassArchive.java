@@ -92,6 +92,10 @@ final class ClassArchive {
                                 jar.toString(),
                                 "io.nextval.server.cli.ClassArchiveTraining"));
         if (!trained || !Files.exists(unfinished)) {
+            System.err.println(
+                    "could not write "
+                            + cache
+                            + "; the nodes start more slowly, from the class archive");
             return false;
         }
         Files.move(unfinished, cache, StandardCopyOption.ATOMIC_MOVE);

@@ -2,7 +2,7 @@ package io.nextval.server.cli.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.testkit.Clusters;
+import io.nextval.testkit.ClusterPool;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
@@ -21,13 +21,13 @@ import java.util.stream.Stream;
 @Timeout(240)
 @Tag("thorough")
 final class DumpFaultIT {
-    @RegisterExtension final Clusters clusters = new Clusters();
+    @RegisterExtension final ClusterPool pool = new ClusterPool();
 
     @TempDir private Path directory = Path.of("");
 
     @Test
     void writesNothingWithoutAMajority() throws Exception {
-        TestCluster cluster = clusters.start(3);
+        TestCluster cluster = pool.lease();
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
         String url = cluster.url() + "?retryTimeout=2000";
         Path file = directory.resolve("dump.sql");
@@ -46,6 +46,7 @@ final class DumpFaultIT {
 
         cluster.restart(first);
         Run.of("dump", cluster.url(), "-o", file.toString()).done();
-        assertThat(Files.readString(file)).contains("CREATE SEQUENCE public.orders ");
+        assertThat(Files.readString(file))
+                .contains("CREATE SEQUENCE " + cluster.schema() + ".orders ");
     }
 }
