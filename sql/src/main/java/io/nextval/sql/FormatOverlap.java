@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
 /**
  * Decides whether two formats of one sequence could print the same text, or the same payment
  * reference, for different periods. It may find an overlap that no real dates produce, and never
- * misses one. Stateless.
+ * misses one. Thread-safe.
  *
  * <p>Each format is a pattern of cells, and the search reads one text with both. A part of the date
  * is <em>aligned</em> if both read it from the same characters. If the aligned parts identify the
@@ -31,11 +32,19 @@ import java.util.stream.Stream;
  *
  * <p>The state machine runs this for up to 136 pairs of formats, of up to some hundred cells each.
  * So the search takes one step for each cell of the first pattern, and advances all positions in
- * the second at once, as the bits of a few words.
+ * the second at once, as the bits of a few words. The latest results are kept, so a leader can
+ * compute them before it proposes the statement. They depend on the arguments alone.
  */
 final class FormatOverlap {
     private static final String DIGITS = "0123456789";
     private static final String ANY = "";
+
+    /** Enough for thirty of the largest definitions. */
+    private static final int RESULTS_MAX = 4_096;
+
+    /** The least recently used first. Guarded by itself. */
+    private static final Map<Question, Boolean> RESULTS = new LinkedHashMap<>(16, 0.75f, true);
+
     private static final List<Field> DATE_PARTS =
             Stream.of(Field.values())
                     .map(Field::datePart)
@@ -116,7 +125,34 @@ final class FormatOverlap {
         }
     }
 
+    /** All that a result depends on. */
+    private record Question(
+            String one, String other, Numbering.Per per, int startMonth, int startDay) {}
+
     private FormatOverlap() {}
+
+    /**
+     * As {@link #exists(CodeFormat, CodeFormat, Numbering)}, but searches once for recent formats.
+     */
+    static boolean exists(String one, String other, Numbering numbering) {
+        Question question =
+                new Question(
+                        one, other, numbering.per(), numbering.startMonth(), numbering.startDay());
+        synchronized (RESULTS) {
+            Boolean known = RESULTS.get(question);
+            if (known != null) {
+                return known;
+            }
+        }
+        boolean found = exists(CodeFormat.of(one), CodeFormat.of(other), numbering);
+        synchronized (RESULTS) {
+            RESULTS.put(question, found);
+            if (RESULTS.size() > RESULTS_MAX) {
+                RESULTS.remove(RESULTS.keySet().iterator().next());
+            }
+        }
+        return found;
+    }
 
     static boolean exists(CodeFormat one, CodeFormat other, Numbering numbering) {
         boolean creditor = one.has(Field.RF) && other.has(Field.RF);

@@ -347,7 +347,7 @@ public record Numbering(
             }
             for (String earlier : formats.subList(0, later)) {
                 if (!earlier.equals(formats.get(later))
-                        && FormatOverlap.exists(CodeFormat.of(earlier), parsed, this)) {
+                        && FormatOverlap.exists(earlier, formats.get(later), this)) {
                     return "FORMAT "
                             + ExpressionText.string(formats.get(later))
                             + " could repeat a text of "
@@ -357,6 +357,16 @@ public record Numbering(
             }
         }
         return null;
+    }
+
+    /** Does the costly part of {@link #ambiguity}, which then finds the results. */
+    public void compareFormats() {
+        List<String> formats = formats();
+        for (int later = 1; later < formats.size(); later++) {
+            for (String earlier : formats.subList(0, later)) {
+                boolean unused = FormatOverlap.exists(earlier, formats.get(later), this);
+            }
+        }
     }
 
     /** Whether the latest format prints a month with a fiscal year, which reads as a wrong date. */

@@ -89,6 +89,7 @@ public final class StatementRouter implements AutoCloseable {
     private final KeyParts parts;
     private final CounterParts counterParts;
     private final DropWarnings drops;
+    private final FormatChecks formats;
     private final IdentifyStatement identities;
 
     /**
@@ -114,6 +115,7 @@ public final class StatementRouter implements AutoCloseable {
         this.parts = new KeyParts(view);
         this.counterParts = new CounterParts(view, parsers);
         this.drops = new DropWarnings(view, parsers);
+        this.formats = new FormatChecks(view);
         this.identities = new IdentifyStatement(view);
         this.cluster = new ClusterStatements(view);
         this.accounts = new AccountStatements(view);
@@ -379,15 +381,16 @@ public final class StatementRouter implements AutoCloseable {
             } else if (statement instanceof RenameSequence rename) {
                 return new RenameStatement(view, rename, schema).outcome(ticket, group, context);
             }
-            return UserStatements.takes(statement)
-                    ? users.outcome(statement, ticket, group, schema, context)
-                    : drops.warned(
-                            new CommandPlanner.Planned(
-                                            group, CommandPlanner.actor(statement, schema, context))
-                                    .proposed(
-                                            CommandPlanner.of(statement, ticket, schema, context),
-                                            AnswerMessages.of(
-                                                    statement, schema, context.schemas())));
+            if (UserStatements.takes(statement)) {
+                return users.outcome(statement, ticket, group, schema, context);
+            }
+            Proposed proposed =
+                    new CommandPlanner.Planned(
+                                    group, CommandPlanner.actor(statement, schema, context))
+                            .proposed(
+                                    CommandPlanner.of(statement, ticket, schema, context),
+                                    AnswerMessages.of(statement, schema, context.schemas()));
+            return formats.checked(drops.warned(proposed));
         } catch (CommandFormatException e) {
             throw CommandPlanner.tooLarge(e);
         }
@@ -456,5 +459,6 @@ public final class StatementRouter implements AutoCloseable {
     @Override
     public void close() {
         queries.close();
+        formats.close();
     }
 }
