@@ -112,6 +112,7 @@
     <!-- annotations of jOOQ's classes, for javac only -->
     <jakarta.xml.bind.version>4.0.5</jakarta.xml.bind.version>
     <felix.version>7.0.5</felix.version>
+    <tomcat.version>11.0.27</tomcat.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <spring-data-jdbc.version>4.1.2</spring-data-jdbc.version>
     <eclipselink.version>4.0.9</eclipselink.version>

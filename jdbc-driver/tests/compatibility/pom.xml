@@ -88,6 +88,13 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- Not managed by the parent, which would override the version of each Spring Boot. -->
+      <groupId>org.apache.tomcat.embed</groupId>
+      <artifactId>tomcat-embed-core</artifactId>
+      <version>${tomcat.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit-junit5</artifactId>
       <scope>test</scope>

@@ -1,5 +1,6 @@
 package io.nextval.client;
 
+import io.nextval.client.connection.Threads;
 import io.nextval.client.settings.ClientSettings;
 import io.nextval.client.settings.Endpoint;
 
@@ -7,9 +8,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -23,6 +21,9 @@ public final class Clients {
 
     private static final ReentrantLock LOCK = new ReentrantLock();
     private static final Map<Key, SharedClient> SHARED = new HashMap<>();
+
+    /** True from {@link #unload} until the next lease. */
+    private static boolean unloading;
 
     /** The right to use a client until closed. */
     public static final class Lease implements AutoCloseable {
@@ -63,6 +64,8 @@ public final class Clients {
         try {
             shared = SHARED.computeIfAbsent(key, k -> new SharedClient(settings));
             shared.leases++;
+            shared.cancelLinger();
+            unloading = false;
         } finally {
             LOCK.unlock();
         }
@@ -78,6 +81,23 @@ public final class Clients {
         }
     }
 
+    /**
+     * Closes the unused clients and stops the idle threads, so that the driver's class loader can
+     * be collected. A leased client keeps working, and is closed as soon as its last lease ends.
+     */
+    public static void unload() {
+        Map<Key, SharedClient> all;
+        LOCK.lock();
+        try {
+            unloading = true;
+            all = Map.copyOf(SHARED);
+        } finally {
+            LOCK.unlock();
+        }
+        all.forEach((key, shared) -> closeIfUnused(key, shared, 0));
+        Threads.stopIdle();
+    }
+
     private static void release(Key key, SharedClient shared) {
         LOCK.lock();
         try {
@@ -85,22 +105,29 @@ public final class Clients {
                 return;
             }
             shared.endedNanos = System.nanoTime();
+            if (!unloading) {
+                // Closing an embedded node takes too long for the timer's thread.
+                Runnable close = () -> closeIfUnused(key, shared, ClientLimits.LINGER_MILLIS);
+                shared.linger =
+                        Threads.later(
+                                ClientLimits.LINGER_MILLIS,
+                                () -> Threads.execute("nextval-close", close));
+                return;
+            }
         } finally {
             LOCK.unlock();
         }
-        Executor later =
-                CompletableFuture.delayedExecutor(
-                        ClientLimits.LINGER_MILLIS, TimeUnit.MILLISECONDS);
-        later.execute(() -> closeIfUnused(key, shared));
+        unload();
     }
 
-    private static void closeIfUnused(Key key, SharedClient shared) {
+    private static void closeIfUnused(Key key, SharedClient shared, int idleMillisMin) {
         LOCK.lock();
         try {
             long idle = System.nanoTime() - shared.endedNanos;
-            if (shared.leases > 0 || idle < ClientLimits.LINGER_MILLIS * 1_000_000L) {
+            if (shared.leases > 0 || idle < idleMillisMin * 1_000_000L) {
                 return;
             }
+            shared.cancelLinger();
             SHARED.remove(key, shared);
         } finally {
             LOCK.unlock();

@@ -11,12 +11,16 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.ServiceLoader;
+import java.util.concurrent.Future;
 import java.util.concurrent.locks.ReentrantLock;
 
 /** A client, its lease count, which {@link Clients} guards, and its embedded node, if any. */
 final class SharedClient {
     int leases;
     long endedNanos;
+
+    /** The timer that closes the client after its last lease. */
+    @Nullable Future<?> linger;
 
     private final ClientSettings settings;
     private final ReentrantLock opening = new ReentrantLock();
@@ -54,6 +58,13 @@ final class SharedClient {
             }
         } finally {
             opening.unlock();
+        }
+    }
+
+    void cancelLinger() {
+        if (linger != null) {
+            linger.cancel(false);
+            linger = null;
         }
     }
 

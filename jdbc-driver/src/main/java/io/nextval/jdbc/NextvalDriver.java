@@ -60,7 +60,7 @@ public final class NextvalDriver implements Driver {
 
     static {
         try {
-            DriverManager.registerDriver(new NextvalDriver());
+            DriverManager.registerDriver(new NextvalDriver(), Clients::unload);
         } catch (SQLException e) {
             throw new ExceptionInInitializerError(e);
         }

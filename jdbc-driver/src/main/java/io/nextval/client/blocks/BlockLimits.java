@@ -36,9 +36,6 @@ final class BlockLimits {
      */
     static final int THREADS_MAX = 8;
 
-    /** An idle thread exits after this time. */
-    static final int THREAD_IDLE_MILLIS = 5_000;
-
     /** How long a waiting caller may take to notice that it was cancelled. */
     static final long CANCEL_NANOS = 100_000_000L;
 

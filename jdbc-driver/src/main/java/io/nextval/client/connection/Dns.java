@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -26,9 +25,6 @@ public final class Dns implements Resolver {
 
     private final Map<String, CompletableFuture<List<InetAddress>>> lookups =
             new ConcurrentHashMap<>();
-
-    /** Reused, because starting a thread blocks the caller, which may be a node's event loop. */
-    private final Executor threads = Threads.pool("nextval-lookup");
 
     private Dns() {}
 
@@ -58,7 +54,8 @@ public final class Dns implements Resolver {
         if (running != null) {
             return running;
         }
-        threads.execute(() -> run(host, fresh));
+        // Pooled, because starting a thread blocks the caller, which may be a node's event loop.
+        Threads.execute("nextval-lookup", () -> run(host, fresh));
         return fresh;
     }
 

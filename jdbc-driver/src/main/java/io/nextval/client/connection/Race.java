@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
@@ -80,7 +81,7 @@ public final class Race {
             race.waiting.add(new Target(endpoint, null));
         }
         race.startNext();
-        later(limitNanos - System.nanoTime(), () -> race.end("has not answered in time", null));
+        race.later(limitNanos - System.nanoTime(), () -> race.end("has not answered in time", null));
         return race;
     }
 
@@ -315,8 +316,9 @@ public final class Race {
         others.forEach(ConnectAttempt::giveUp);
     }
 
-    /** Runs the task on the JDK's timer thread, so it must be short. */
-    private static void later(long nanos, Runnable task) {
-        CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS, Runnable::run).execute(task);
+    /** Runs a short task after a delay, unless the race ends first. */
+    private void later(long nanos, Runnable task) {
+        Future<?> timer = Threads.later(nanos, TimeUnit.NANOSECONDS, task);
+        var unused = outcome.whenComplete((link, cause) -> timer.cancel(false));
     }
 }
