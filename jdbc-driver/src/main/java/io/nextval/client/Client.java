@@ -303,13 +303,14 @@ public final class Client {
      * @throws ClientException 08001 with the reason why no node is reachable
      */
     public void reach(long patienceNanos) throws ClientException {
-        if (!missed && cluster.anyOpenLink() != null) {
+        if (!missed && cluster.breaker().outage() == null && cluster.anyOpenLink() != null) {
             return;
         }
         try {
             ping(patienceNanos);
         } catch (ClientException e) {
-            String reasons = cluster.unreachable();
+            String outage = cluster.breaker().outage();
+            String reasons = outage != null ? outage : cluster.unreachable();
             throw new ClientException(
                     "08001",
                     Retry.SAFE,

@@ -122,6 +122,11 @@ public final class ClientException extends Exception {
         return whole;
     }
 
+    /** Returns the message without its outcome, for a call whose own outcome is unknown. */
+    String problem() {
+        return String.valueOf(getMessage()).replace("; " + NOTHING_DONE, "");
+    }
+
     public String sqlState() {
         return sqlState;
     }

@@ -53,6 +53,7 @@ final class Cluster {
     private final Resolver resolver;
     private final long connectingPatienceNanos;
     private final Discovery discovery;
+    private final CircuitBreaker breaker = new CircuitBreaker(this, null);
     private final ConcurrentHashMap<String, Node> nodes = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<Integer, GroupRoute> groups = new ConcurrentHashMap<>();
     private final AtomicReference<@Nullable UUID> clusterId = new AtomicReference<>();
@@ -80,6 +81,15 @@ final class Cluster {
     /** How long one connection attempt may take before another host is tried too. */
     long connectingPatienceNanos() {
         return connectingPatienceNanos;
+    }
+
+    int failFastAfterMillis() {
+        return settings.failFastAfterMillis();
+    }
+
+    /** Returns the breaker that opens when no node responds. Each group also has its own. */
+    CircuitBreaker breaker() {
+        return breaker;
     }
 
     Discovery discovery() {

@@ -116,8 +116,8 @@ final class ExactlyOnceCall {
     }
 
     /**
-     * Drives one call. Retries stop once a node has rejected the client's credentials or the client
-     * has been closed, but an earlier attempt may still have been executed.
+     * Drives one call. Retries stop once a node has rejected the client's credentials, the client
+     * has been closed or a circuit breaker is open, but an earlier attempt may have been executed.
      */
     private @Nullable Frame drive(RetryingCall current, Deadline deadline) throws ClientException {
         try {
@@ -127,7 +127,7 @@ final class ExactlyOnceCall {
             if (!current.outcomeUnknown()) {
                 throw refused;
             }
-            ClientException unknown = request.unknown(String.valueOf(refused.getMessage()));
+            ClientException unknown = request.unknown(refused.problem());
             unknown.initCause(refused);
             throw unknown;
         }

@@ -8,12 +8,14 @@ import java.util.List;
 final class GroupRoute {
     private final int number;
     private final ClientSessionManager sessions;
+    private final CircuitBreaker breaker;
     private volatile List<Node> members = List.of();
     private volatile @Nullable Node leader;
 
     GroupRoute(Cluster cluster, int number) {
         this.number = number;
         this.sessions = new ClientSessionManager(cluster, this);
+        this.breaker = new CircuitBreaker(cluster, this);
     }
 
     int number() {
@@ -22,6 +24,10 @@ final class GroupRoute {
 
     ClientSessionManager sessions() {
         return sessions;
+    }
+
+    CircuitBreaker breaker() {
+        return breaker;
     }
 
     List<Node> members() {

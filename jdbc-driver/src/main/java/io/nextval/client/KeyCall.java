@@ -218,16 +218,11 @@ public final class KeyCall {
                     ? timedOut(
                             call.reason()
                                     + "; the lookup of the sequence then failed: "
-                                    + lookupProblem(e),
+                                    + e.problem(),
                             true)
                     : retryFailed(e);
         }
         checkId(id);
-    }
-
-    /** The lookup's message without its outcome, which is not the outcome of this call. */
-    private static String lookupProblem(ClientException e) {
-        return String.valueOf(e.getMessage()).replace("; " + ClientException.NOTHING_DONE, "");
     }
 
     private void checkId(long id) throws ClientException {
@@ -261,7 +256,7 @@ public final class KeyCall {
                 ClientException.NO_ANSWER,
                 Retry.UNKNOWN,
                 "a reply was lost, and the retry failed ("
-                        + cause.getMessage()
+                        + cause.problem()
                         + "); "
                         + SAME_NUMBER,
                 cause);

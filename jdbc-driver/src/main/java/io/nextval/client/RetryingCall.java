@@ -36,6 +36,9 @@ import java.io.IOException;
  * <p>A request that any node can serve moves to another node after {@code answerTimeout}. That
  * timeout doubles with each move, so that a slow query can complete. If a node redirects such a
  * request to a group's leader, the call follows that group from then on.
+ *
+ * <p>While a {@link CircuitBreaker} of the call is open, the call withdraws its attempt and throws.
+ * As after any exception, a caller whose request changes state must check {@link #outcomeUnknown}.
  */
 final class RetryingCall {
     /**
@@ -60,6 +63,9 @@ final class RetryingCall {
     /** Servers report an unknown outcome of a call with a key as this safely retryable failure. */
     private static final String KEY_OUTCOME_UNKNOWN = "57P03";
 
+    /** The SQLSTATE class of a limit, which may refuse a probe and still admit other calls. */
+    private static final String LIMIT_REACHED = "53";
+
     /** Decides whether a call with a key may make another attempt. */
     interface Guard {
         /** Runs before each attempt of {@link #drive}, and ends the call if it throws. */
@@ -82,6 +88,12 @@ final class RetryingCall {
 
     /** Gets the first attempt of a request that any node can serve. */
     private @Nullable Node preferred;
+
+    /** The group whose state is read by a request that any node can serve. */
+    private @Nullable GroupRoute read;
+
+    /** Whether this is the probe of a {@link CircuitBreaker}, which no breaker stops. */
+    private boolean probe;
 
     private @Nullable GroupRoute group;
     private @Nullable Exchange exchange;
@@ -117,7 +129,7 @@ final class RetryingCall {
     @Nullable Exchange offer(Thread waiter) {
         Node leader = group == null ? null : group.leader();
         Link link = leader == null ? null : leader.openLink();
-        if (link == null) {
+        if (link == null || outage() != null) {
             return null;
         }
         node = leader;
@@ -151,10 +163,17 @@ final class RetryingCall {
      */
     static RetryingCall ofRead(Cluster cluster, @Nullable GroupRoute read, Frame request) {
         RetryingCall call = new RetryingCall(cluster, null, request, null);
+        call.read = read;
         Node leader = read == null ? null : read.leader();
         if (leader != null && leader.openLink() != null && !leader.isSilent()) {
             call.preferred = leader;
         }
+        return call;
+    }
+
+    static RetryingCall ofProbe(Cluster cluster, @Nullable GroupRoute group, Frame request) {
+        RetryingCall call = new RetryingCall(cluster, group, request, null);
+        call.probe = true;
         return call;
     }
 
@@ -163,6 +182,7 @@ final class RetryingCall {
      * before it waits for any of them.
      */
     void enqueue(Deadline deadline) throws ClientException {
+        failIfDown();
         Exchange unused = send(deadline, true);
     }
 
@@ -180,6 +200,7 @@ final class RetryingCall {
     @Nullable Frame drive(Deadline deadline) throws ClientException {
         deadline.count();
         while (true) {
+            failIfDown();
             if (exchange == null && guard != null) {
                 guard.beforeAttempt();
             }
@@ -191,6 +212,7 @@ final class RetryingCall {
                 Frame reply = sent.reply();
                 IOException lost = sent.lost();
                 if (reply == null && lost == null) {
+                    suspect();
                     if (deadline.isOver()) {
                         boolean unused = closeIfSilent(sent, System.nanoTime());
                         return null;
@@ -209,6 +231,7 @@ final class RetryingCall {
                     continue;
                 }
             }
+            suspect();
             if (!backoff.pause(deadline)) {
                 return null;
             }
@@ -293,14 +316,55 @@ final class RetryingCall {
                         "08P01", Retry.UNKNOWN, "a server answered with an unexpected " + answer);
     }
 
-    private static boolean isDefinite(Frame reply) {
+    private boolean isDefinite(Frame reply) {
         if (reply instanceof Redirect redirect) {
             return switch (redirect.reason()) {
                 case MOVED, EXPIRED -> true;
                 case NOT_LEADER, NOT_READY -> false;
             };
         }
-        return !(reply instanceof Failure failure) || failure.retry() == Retry.NEVER;
+        return !(reply instanceof Failure failure)
+                || failure.retry() == Retry.NEVER
+                || (probe && failure.sqlState().startsWith(LIMIT_REACHED));
+    }
+
+    private boolean failsFast() {
+        return cluster.failFastAfterMillis() > 0 && !probe;
+    }
+
+    /** Returns the breaker of the group that the call needs, or else that of the cluster. */
+    private CircuitBreaker breaker() {
+        GroupRoute needed = group != null ? group : read;
+        return needed != null ? needed.breaker() : cluster.breaker();
+    }
+
+    private @Nullable String outage() {
+        if (!failsFast()) {
+            return null;
+        }
+        String ofCluster = cluster.breaker().outage();
+        return ofCluster != null ? ofCluster : breaker().outage();
+    }
+
+    private void suspect() {
+        if (failsFast()) {
+            cluster.breaker().suspect();
+            breaker().suspect();
+        }
+    }
+
+    private void failIfDown() throws ClientException {
+        String outage = outage();
+        Exchange sent = exchange;
+        // An exchange that cannot be withdrawn may have a reply, which the caller must get.
+        if (outage != null && (sent == null || sent.link.abandon(sent))) {
+            uncertain |= sent != null;
+            exchange = null;
+            throw new ClientException(
+                    ClientException.NO_ANSWER,
+                    Retry.SAFE,
+                    outage + "; " + ClientException.NOTHING_DONE);
+        }
     }
 
     /** Returns the interval between checks for an unresponsive node and for cancellation. */
@@ -314,7 +378,7 @@ final class RetryingCall {
         }
         Node to = preferred != null ? preferred : cluster.pick(group, attempts, unreachable);
         preferred = null;
-        if (attempts > 0 && CallMetrics.OF_JVM != null) {
+        if (attempts > 0 && !probe && CallMetrics.OF_JVM != null) {
             CallMetrics.OF_JVM.retry();
         }
         attempts++;

@@ -28,6 +28,10 @@ final class SharedClient {
     private EmbeddedNodes.@Nullable Handle node;
     private @Nullable ClientException failure;
     private long failedNanos;
+    private final long createdNanos = System.nanoTime();
+
+    /** Set while the attempts to connect have been failing for {@code failFastAfter}. */
+    private volatile @Nullable String outage;
 
     SharedClient(ClientSettings settings) {
         this.settings = settings;
@@ -40,9 +44,15 @@ final class SharedClient {
 
     /**
      * Connects the client unless it is connected. Callers that waited for a failed attempt share
-     * its error, unless that attempt ran into its own caller's deadline.
+     * its error, unless that attempt ran into its own caller's deadline. A client that has
+     * never connected has no {@link CircuitBreaker}, so during an outage one caller at a time makes
+     * an attempt, and the others fail immediately.
      */
     void connect(long deadlineNanos) throws ClientException {
+        String known = outage;
+        if (known != null && opening.isLocked()) {
+            throw new ClientException("08001", Retry.SAFE, known);
+        }
         long arrived = System.nanoTime();
         if (!Locks.tryLock(opening, deadlineNanos)) {
             throw new ClientException(
@@ -89,10 +99,17 @@ final class SharedClient {
         try {
             fresh.connect(deadlineNanos);
             client = fresh;
+            outage = null;
             connected = true;
         } catch (ClientException e) {
             failedNanos = System.nanoTime();
             failure = deadlineNanos - failedNanos > 0 ? e : null;
+            int millis = settings.failFastAfterMillis();
+            boolean down =
+                    millis > 0
+                            && e.retry() == Retry.SAFE
+                            && failedNanos - createdNanos >= millis * 1_000_000L;
+            outage = down ? CircuitBreaker.describe("the cluster", millis, e.problem()) : null;
             throw e;
         } finally {
             if (!connected) {

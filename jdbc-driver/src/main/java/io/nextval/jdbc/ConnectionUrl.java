@@ -125,6 +125,7 @@ record ConnectionUrl(
                 DriverProperty.ANSWER_TIMEOUT.number(values),
                 DriverProperty.TCP_KEEP_ALIVE.flag(values),
                 cluster.isEmpty() ? null : UUID.fromString(cluster),
+                DriverProperty.FAIL_FAST_AFTER.number(values),
                 false);
     }
 

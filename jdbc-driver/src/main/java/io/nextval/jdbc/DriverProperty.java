@@ -169,7 +169,17 @@ public enum DriverProperty {
             36,
             "The id of the cluster, as nextval status shows it. The driver then ignores hosts"
                     + " of any other cluster. Without it, the driver refuses to connect if"
-                    + " its hosts belong to different clusters.");
+                    + " its hosts belong to different clusters."),
+    /** How long an outage lasts before calls fail immediately, in milliseconds; 0 for never. */
+    FAIL_FAST_AFTER(
+            "failFastAfter",
+            "0",
+            Kind.NUMBER,
+            0,
+            ClientLimits.RETRY_TIMEOUT_MILLIS_MAX,
+            "Time in milliseconds for which the cluster or a group must be unavailable before"
+                    + " calls to it fail immediately, until it responds again. Choose more than a"
+                    + " failover takes, such as 5000. 0 disables this circuit breaker.");
 
     static final int LOGIN_SECONDS_MAX = 600;
 

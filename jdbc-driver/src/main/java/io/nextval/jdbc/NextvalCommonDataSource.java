@@ -143,6 +143,15 @@ abstract class NextvalCommonDataSource implements CommonDataSource, Serializable
         put(DriverProperty.RETRY_TIMEOUT, Integer.toString(value));
     }
 
+    /** See {@link DriverProperty#FAIL_FAST_AFTER}. */
+    public int getFailFastAfter() {
+        return Integer.parseInt(text(DriverProperty.FAIL_FAST_AFTER));
+    }
+
+    public void setFailFastAfter(int value) {
+        put(DriverProperty.FAIL_FAST_AFTER, Integer.toString(value));
+    }
+
     /** See {@link DriverProperty#ANSWER_TIMEOUT}. */
     public int getAnswerTimeout() {
         return Integer.parseInt(text(DriverProperty.ANSWER_TIMEOUT));

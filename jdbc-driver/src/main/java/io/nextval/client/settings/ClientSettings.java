@@ -18,6 +18,7 @@ import java.util.UUID;
  *     and any topology request
  * @param answerTimeoutMillis how long a node may stay silent before its requests are sent elsewhere
  * @param clusterId the only cluster to use; null for the one that the endpoints lead to
+ * @param failFastAfterMillis how long an outage lasts before calls fail immediately; 0 for never
  * @param gateway whether a node uses the client to serve PostgreSQL and HTTP clients
  */
 public record ClientSettings(
@@ -33,6 +34,7 @@ public record ClientSettings(
         int answerTimeoutMillis,
         boolean tcpKeepAlive,
         @Nullable UUID clusterId,
+        int failFastAfterMillis,
         boolean gateway) {
     /** A node in this JVM: the kind is {@code mem} or {@code embedded}. */
     public record Embedded(String kind, String nameOrDir) {}
@@ -67,6 +69,7 @@ public record ClientSettings(
                 answerTimeoutMillis,
                 tcpKeepAlive,
                 null,
+                0,
                 false);
     }
 
@@ -116,6 +119,7 @@ public record ClientSettings(
                 answerTimeoutMillis,
                 tcpKeepAlive,
                 clusterId,
+                failFastAfterMillis,
                 gateway);
     }
 }

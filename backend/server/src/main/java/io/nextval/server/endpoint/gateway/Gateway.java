@@ -100,6 +100,7 @@ public final class Gateway implements AutoCloseable {
                         ANSWER_MILLIS,
                         true,
                         null,
+                        0,
                         true);
         try {
             Clients.Lease lease =
