@@ -1,5 +1,6 @@
 package io.nextval.spring;
 
+import io.nextval.client.connection.Threads;
 import io.nextval.jdbc.NextvalDriver;
 
 import org.jspecify.annotations.Nullable;
@@ -9,15 +10,30 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Properties;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
-/** Asks a cluster whether it can issue numbers. Thread-safe. */
+/**
+ * Asks a cluster whether it can issue numbers. Thread-safe.
+ *
+ * <p>The check runs on a background thread, so that no timeout in the URL can delay the caller. At
+ * most one check runs at a time, and concurrent callers share it.
+ */
 final class ClusterHealth {
+    /** Longer than the default {@code answerTimeout}, so that a check can leave a silent node. */
+    private static final int WAIT_MILLIS = 1_850;
+
     private static final int TIMEOUT_SECONDS = 3;
     private static final String LEADERLESS =
             "SELECT count(*) FROM nextval.groups WHERE leader IS NULL AND (slots > 0 OR group_id = 0)";
 
     private final String url;
     private final Properties properties = new Properties();
+    private final NextvalDriver driver = new NextvalDriver();
+    private @Nullable Future<@Nullable String> latest;
 
     ClusterHealth(String url, @Nullable String user, @Nullable String password) {
         this.url = url;
@@ -27,13 +43,42 @@ final class ClusterHealth {
         if (password != null) {
             properties.setProperty("password", password);
         }
+        properties.setProperty("loginTimeout", Integer.toString(TIMEOUT_SECONDS));
+        // The first check loads classes here and on the server, so run it before any caller waits.
+        // Other URLs would start an embedded node.
+        if (url.startsWith("jdbc:nextval://")) {
+            var unused = runningCheck();
+        }
     }
 
     /**
      * Returns what is wrong; null if a node answers, and every group with sequences has a leader.
+     * Returns within two seconds.
      */
     @Nullable String problem() {
-        try (Connection connection = new NextvalDriver().connect(url, properties)) {
+        try {
+            return runningCheck().get(WAIT_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (TimeoutException e) {
+            return "the cluster has not answered within " + WAIT_MILLIS + " ms";
+        } catch (ExecutionException e) {
+            return "the health check failed: " + e.getCause();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return "the health check was interrupted";
+        }
+    }
+
+    private synchronized Future<@Nullable String> runningCheck() {
+        if (latest == null || latest.isDone()) {
+            FutureTask<@Nullable String> task = new FutureTask<>(this::check);
+            Threads.execute("nextval-health", task);
+            latest = task;
+        }
+        return latest;
+    }
+
+    private @Nullable String check() {
+        try (Connection connection = driver.connect(url, properties)) {
             if (connection == null) {
                 return "nextval.url is not the URL of a cluster";
             }
