@@ -96,6 +96,7 @@ public final class Clients {
         }
         all.forEach((key, shared) -> closeIfUnused(key, shared, 0));
         Threads.stopIdle();
+        RecordMethodCaches.evict();
     }
 
     private static void release(Key key, SharedClient shared) {

@@ -42,7 +42,7 @@ final class TomcatIT {
                         .atMost(Duration.ofSeconds(30))
                         .until(
                                 () -> {
-                                    System.gc();
+                                    collectGarbage();
                                     return loader.refersTo(null);
                                 });
             }
@@ -75,6 +75,17 @@ final class TomcatIT {
                 .filteredOn(thread -> thread.getContextClassLoader() == loader)
                 .isEmpty();
         return new WeakReference<>(loader);
+    }
+
+    /** Also clears the soft references of the JDK's caches, by requesting the whole heap. */
+    private static void collectGarbage() {
+        long length = Math.min(Runtime.getRuntime().maxMemory() / 8, Integer.MAX_VALUE - 8);
+        try {
+            long[] unused = new long[(int) length];
+        } catch (OutOfMemoryError expected) {
+            // The JVM clears all soft references before it throws this error.
+        }
+        System.gc();
     }
 
     private Path assemble() throws IOException {
