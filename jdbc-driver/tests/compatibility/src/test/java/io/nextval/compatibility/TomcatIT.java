@@ -8,6 +8,7 @@ import static java.util.Objects.requireNonNull;
 import org.apache.catalina.LifecycleState;
 import org.apache.catalina.core.StandardContext;
 import org.apache.catalina.startup.Tomcat;
+import org.apache.catalina.webresources.TomcatURLStreamHandlerFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +18,7 @@ import java.io.InputStream;
 import java.lang.ref.WeakReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.DriverManager;
 import java.time.Duration;
 import java.util.List;
 
@@ -27,6 +29,9 @@ final class TomcatIT {
 
     @Test
     void leavesNoThreadOrClassLoaderAfterUndeploying() throws Exception {
+        // Other tests share the JVM's URL handlers, and DriverManager looks for drivers only once.
+        TomcatURLStreamHandlerFactory.disable();
+        var unused = DriverManager.getDrivers();
         Path application = assemble();
         Tomcat tomcat = new Tomcat();
         tomcat.setBaseDir(directory.resolve("tomcat").toString());
