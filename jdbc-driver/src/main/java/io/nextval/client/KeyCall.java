@@ -191,7 +191,13 @@ public final class KeyCall {
                     prepared.columns(),
                     List.of(Collections.singletonList(granted.first())),
                     -1,
-                    List.of());
+                    granted.increment() != 0
+                                    && prepared.columns()
+                                            .get(0)
+                                            .label()
+                                            .equals(Execute.NEW_KEY_LABEL)
+                            ? List.of(Execute.NEW_KEY)
+                            : List.of());
         }
         checkNameIfInDoubt();
         if (reply instanceof Result result) {
@@ -255,10 +261,7 @@ public final class KeyCall {
         return new ClientException(
                 ClientException.NO_ANSWER,
                 Retry.UNKNOWN,
-                "a reply was lost, and the retry failed ("
-                        + cause.problem()
-                        + "); "
-                        + SAME_NUMBER,
+                "a reply was lost, and the retry failed (" + cause.problem() + "); " + SAME_NUMBER,
                 cause);
     }
 

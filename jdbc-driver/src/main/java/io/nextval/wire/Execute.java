@@ -36,6 +36,15 @@ public record Execute(
      */
     public static final String IDENTIFY = "IDENTIFY SEQUENCE";
 
+    /**
+     * As the column label of a draw with a key and named arguments: the result has {@link #NEW_KEY}
+     * if this request has drawn the number. Older servers never send that notice.
+     */
+    public static final String NEW_KEY_LABEL = "nextval_new_key";
+
+    /** See {@link #NEW_KEY_LABEL}. */
+    public static final Notice NEW_KEY = new Notice("00000", "the key is new");
+
     /** The time zone of a frame that names none. */
     public static final String UTC = "UTC";
 

@@ -1,5 +1,6 @@
 package io.nextval.jdbc.connection;
 
+import io.nextval.client.KeyOutcome;
 import io.nextval.client.PreparedProgram;
 import io.nextval.jdbc.values.Errors;
 import io.nextval.routing.Statements;
@@ -14,6 +15,7 @@ import java.sql.SQLException;
 import java.sql.Types;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -226,6 +228,32 @@ public final class NextvalPreparedStatement extends ParameterSetters {
         PreparedProgram known = bound();
         @Nullable Object[] parameters = values.length == 0 ? NO_PARAMETERS : values.clone();
         batch().add(new StatementBatch.Entry(null, known, parameters));
+    }
+
+    /**
+     * Executes a draw with an idempotency key for each list of texts, in one round trip. Unlike a
+     * JDBC batch, it gives each call its own error and notices. The list ends early if the
+     * remaining calls were not sent.
+     */
+    public List<KeyOutcome> drawEach(List<List<@Nullable Object>> parameters) throws SQLException {
+        checkOpen();
+        begin();
+        try {
+            PreparedProgram known = program();
+            ProgramRunner.checkMayWrite(connection().session(), known);
+            return Measured.run(
+                    "batch",
+                    () ->
+                            connection()
+                                    .client()
+                                    .numbersOfKeys(
+                                            Collections.nCopies(parameters.size(), known),
+                                            parameters,
+                                            connection().session().zone(),
+                                            deadline));
+        } finally {
+            end();
+        }
     }
 
     @Override

@@ -17,6 +17,7 @@ import io.nextval.server.monitoring.instruments.EntryTimes;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.NoticeText;
 import io.nextval.server.text.ReplicatedTexts;
+import io.nextval.wire.Execute;
 import io.nextval.wire.Failure;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Granted;
@@ -27,6 +28,8 @@ import io.nextval.wire.Registered;
 import io.nextval.wire.Reserved;
 import io.nextval.wire.Result;
 import io.nextval.wire.SetValue;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -158,13 +161,13 @@ final class WireProposal implements Proposal {
 
     private Frame frame(Answer answer) {
         if (answer instanceof Answer.Granted g) {
-            return granted(g, List.of());
+            return messages.besides().isEmpty()
+                    ? granted(g, List.of())
+                    : warned(g, notices(g, null));
         } else if (answer instanceof Answer.Warned w) {
-            return warned(w.value(), notices(List.of(w.warning())));
+            return warned(w.value(), notices(w.value(), w.warning()));
         } else if (answer instanceof Answer.Coded c) {
-            NoticeText warning = c.warning();
-            return CountedAnswer.code(
-                    c.code(), notices(warning == null ? List.of() : List.of(warning)));
+            return CountedAnswer.code(c.code(), notices(c.value(), c.warning()));
         } else if (answer instanceof Answer.Reserved r) {
             return new Reserved(
                     r.sequenceId(),
@@ -214,6 +217,14 @@ final class WireProposal implements Proposal {
 
     private Redirect notReady() {
         return new Redirect(RedirectReason.NOT_READY, replica.group(), "");
+    }
+
+    /** The number of a known key has the increment 0. */
+    private List<Notice> notices(Answer.Granted value, @Nullable NoticeText warning) {
+        List<Notice> all = warning == null ? messages.besides() : notices(List.of(warning));
+        return value.increment() != 0 || all.isEmpty()
+                ? all
+                : all.stream().filter(notice -> !notice.equals(Execute.NEW_KEY)).toList();
     }
 
     private List<Notice> notices(List<NoticeText> texts) {

@@ -188,11 +188,13 @@ final class CounterStatements {
                                                 new StatementRouter.Answered(
                                                         shown(call, around, frame))));
             }
+            AnswerMessages messages = AnswerMessages.of(written, request.schema());
+            if (call.key() != null && call.label().equals(Execute.NEW_KEY_LABEL)) {
+                messages = messages.and(Execute.NEW_KEY);
+            }
             return new StatementRouter.Shown(
                     new StatementRouter.Proposed(
-                            group,
-                            command(call, name, choice, request, actor),
-                            AnswerMessages.of(written, request.schema())),
+                            group, command(call, name, choice, request, actor), messages),
                     replies -> new ObservedReplies(replies, frame -> shown(call, around, frame)));
         } catch (CommandFormatException e) {
             return new StatementRouter.Answered(
