@@ -2,6 +2,8 @@ package io.nextval.client;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.function.Supplier;
+
 /** Receives the driver's measurements, if the application has Micrometer. Thread-safe. */
 public interface CallMetrics {
     /** Null without Micrometer, or with {@code -Dnextval.metrics=false}. */
@@ -17,6 +19,9 @@ public interface CallMetrics {
 
     /** Records that a request was sent again, to the same node or another. */
     void retry();
+
+    /** Publishes a value under a name, unless the name has one. */
+    void gauge(String name, String description, Supplier<Number> value);
 
     private static @Nullable CallMetrics load() {
         try {

@@ -44,9 +44,9 @@ final class SharedClient {
 
     /**
      * Connects the client unless it is connected. Callers that waited for a failed attempt share
-     * its error, unless that attempt ran into its own caller's deadline. A client that has
-     * never connected has no {@link CircuitBreaker}, so during an outage one caller at a time makes
-     * an attempt, and the others fail immediately.
+     * its error, unless that attempt ran into its own caller's deadline. A client that has never
+     * connected has no {@link CircuitBreaker}, so during an outage one caller at a time makes an
+     * attempt, and the others fail immediately.
      */
     void connect(long deadlineNanos) throws ClientException {
         String known = outage;

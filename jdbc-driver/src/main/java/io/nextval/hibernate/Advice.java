@@ -1,5 +1,9 @@
 package io.nextval.hibernate;
 
+import static io.nextval.numbering.Log.oneLine;
+
+import io.nextval.numbering.SequenceName;
+
 import org.jspecify.annotations.Nullable;
 
 import java.math.BigInteger;
@@ -103,26 +107,9 @@ final class Advice {
                         + cause.getMessage());
     }
 
-    static void leftOpen(String what, SequenceName sequence, Exception cause) {
+    static void unguardedKey(Definition definition) {
         LOGGER.warning(
-                "could not "
-                        + what
-                        + " of the Nextval sequence "
-                        + oneLine(sequence)
-                        + ": "
-                        + oneLine(cause.getMessage()));
-    }
-
-    static void settledLater(SequenceName sequence, int count) {
-        LOGGER.info(
-                "settled open numbers of the Nextval sequence "
-                        + oneLine(sequence)
-                        + " whose rows exist: "
-                        + count);
-    }
-
-    /** User text must not start a log line of its own. */
-    private static String oneLine(@Nullable Object text) {
-        return String.valueOf(text).replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", " ");
+                definition.where()
+                        + ": the mapping shows no unique constraint on the number or on its key, so two concurrent transactions with one key could commit the same number. Add one, or use afterCommit = true");
     }
 }

@@ -9,12 +9,15 @@ import org.hibernate.mapping.Property;
 import org.hibernate.mapping.Value;
 import org.jspecify.annotations.Nullable;
 
+import java.lang.annotation.Annotation;
 import java.lang.reflect.AccessibleObject;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Member;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -60,6 +63,16 @@ record AnnotatedMember(String where, boolean isId) {
                                 member.getName().equals(attribute)
                                         || attribute(member.getName()).equals(attribute))
                 .toList();
+    }
+
+    /** The annotation on the field or the getter of an attribute; null if neither has it. */
+    static <A extends Annotation> @Nullable A annotation(
+            Class<?> type, String attribute, Class<A> annotation) {
+        return declaring(type, attribute).stream()
+                .map(member -> ((AnnotatedElement) member).getAnnotation(annotation))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
     }
 
     /** Whether it is the attribute of the definition: its field, or its getter. */

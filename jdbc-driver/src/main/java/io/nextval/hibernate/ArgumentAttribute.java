@@ -9,7 +9,6 @@ import org.hibernate.type.EntityType;
 import org.hibernate.type.Type;
 import org.jspecify.annotations.Nullable;
 
-import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Member;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -75,6 +74,11 @@ final class ArgumentAttribute {
         return List.copyOf(named);
     }
 
+    /** Null if the annotation names no attribute for this role. */
+    static @Nullable ArgumentAttribute of(Definition definition, Role role) {
+        return of(definition).stream().filter(each -> each.role == role).findFirst().orElse(null);
+    }
+
     Role role() {
         return role;
     }
@@ -88,16 +92,20 @@ final class ArgumentAttribute {
         Mapping unused = mapping(entity);
     }
 
-    /** Whether the attribute stands for the session's tenant. */
-    boolean isTenantId(EntityPersister entity) {
-        return mapping(entity).isTenantId();
-    }
-
     /**
      * Returns the HQL path of the attribute, and the value for which it has this text. Null unless
      * that is a string, an integer or a UUID, or an association with such an id.
      */
     Map.@Nullable Entry<String, Object> condition(EntityPersister entity, String text) {
+        Map.Entry<String, Type> path = path(entity);
+        Object value = KeyForm.value(path.getValue().getReturnedClass(), text);
+        return value == null ? null : Map.entry(path.getKey(), value);
+    }
+
+    /**
+     * The HQL path and the type of the attribute, or of its target's id if it is an association.
+     */
+    Map.Entry<String, Type> path(EntityPersister entity) {
         Type type = isId(entity) ? entity.getIdentifierType() : propertyType(entity);
         String path = attribute;
         if (type instanceof EntityType association) {
@@ -108,8 +116,12 @@ final class ArgumentAttribute {
             type = target.getIdentifierType();
             path += "." + target.getIdentifierPropertyName();
         }
-        Object value = KeyForm.value(type.getReturnedClass(), text);
-        return value == null ? null : Map.entry(path, value);
+        return Map.entry(path, type);
+    }
+
+    boolean isNull(SharedSessionContractImplementor session, Object entity) {
+        EntityPersister persister = session.getEntityPersister(null, entity);
+        return !isId(persister) && persister.getPropertyValue(entity, attribute) == null;
     }
 
     /** Returns the argument for an entity that is about to be inserted. */
@@ -166,11 +178,9 @@ final class ArgumentAttribute {
         }
         boolean isTenantId =
                 role == Role.SERIES
-                        && members.stream()
-                                .anyMatch(
-                                        each ->
-                                                ((AnnotatedElement) each)
-                                                        .isAnnotationPresent(TenantId.class));
+                        && AnnotatedMember.annotation(
+                                        entity.getMappedClass(), attribute, TenantId.class)
+                                != null;
         return new Mapping(form, isTenantId);
     }
 

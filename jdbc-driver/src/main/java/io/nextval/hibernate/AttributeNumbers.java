@@ -3,9 +3,15 @@ package io.nextval.hibernate;
 import static java.util.Objects.requireNonNull;
 
 import io.nextval.hibernate.ArgumentAttribute.Role;
+import io.nextval.numbering.Account;
+import io.nextval.numbering.KeyedDraws;
+import io.nextval.numbering.NumberRef;
+import io.nextval.numbering.SequenceName;
 
 import org.hibernate.HibernateException;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
+import org.hibernate.integrator.spi.Integrator;
+import org.hibernate.integrator.spi.IntegratorService;
 import org.hibernate.service.ServiceRegistry;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +21,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.StreamSupport;
 
 /** The numbers of one attribute of an entity, in blocks for each tenant. Any thread. */
 final class AttributeNumbers {
@@ -29,6 +36,8 @@ final class AttributeNumbers {
     private final IdType type;
     private final List<ArgumentAttribute> arguments;
     private final boolean onDemand;
+    private final DocumentChecks checks;
+    private final FlushDraws flushes;
     private final Map<String, Block> blocks = new ConcurrentHashMap<>();
 
     private AttributeNumbers(NextvalCluster cluster, MappedAttribute attribute) {
@@ -38,11 +47,23 @@ final class AttributeNumbers {
         this.type = attribute.type();
         this.arguments = ArgumentAttribute.of(definition);
         this.onDemand = definition.drawsOnDemand();
+        this.checks = new DocumentChecks(cluster, definition);
+        this.flushes =
+                new FlushDraws(
+                        cluster, attribute, (session, entity) -> call(arguments(session, entity)));
     }
 
     /** When the SessionFactory is built, so that its settings must be right. */
     static AttributeNumbers of(ServiceRegistry registry, MappedAttribute attribute) {
         NextvalCluster cluster = NextvalCluster.of(registry);
+        if (StreamSupport.stream(
+                        registry.requireService(IntegratorService.class)
+                                .getIntegrators()
+                                .spliterator(),
+                        false)
+                .noneMatch(NextvalMappings.class::isInstance)) {
+            throw ClusterErrors.lostServiceFile(Integrator.class, NextvalMappings.class);
+        }
         cluster.add(attribute);
         return new AttributeNumbers(cluster, attribute);
     }
@@ -57,7 +78,9 @@ final class AttributeNumbers {
                 return type.id(block.next(), sequence);
             }
             Map<Role, String> given = arguments(session, entity);
-            if (definition.settle() && !isCode && !given.containsKey(Role.KEY)) {
+            if (definition.settle() && given.containsKey(Role.KEY)) {
+                return nextByKey(session, requireNonNull(entity), block, isCode, given);
+            } else if (definition.settle() && !isCode) {
                 requireDate(block, given);
             }
             Object value =
@@ -65,20 +88,13 @@ final class AttributeNumbers {
                             ? cluster.code(definition, sequence, given)
                             : type.id(cluster.number(definition, sequence, given), sequence);
             if (definition.settle() && entity != null) {
-                String key = given.get(Role.KEY);
                 follow(
                         session,
                         entity,
-                        key == null
-                                ? byValue(sequence, value, isCode, given)
-                                : new NumberRef(
-                                        sequence,
-                                        NumberRef.By.KEY,
-                                        key,
-                                        given.getOrDefault(Role.SERIES, ""),
-                                        ""),
+                        byValue(sequence, value, isCode, given),
                         value,
-                        true);
+                        true,
+                        given);
             }
             return value;
         } catch (SQLException e) {
@@ -86,9 +102,57 @@ final class AttributeNumbers {
         }
     }
 
+    /** A key whose number is void continues with the key of its next attempt. */
+    private Object nextByKey(
+            SharedSessionContractImplementor session,
+            Object entity,
+            Block block,
+            boolean isCode,
+            Map<Role, String> given)
+            throws SQLException {
+        SequenceName sequence = block.sequence();
+        for (int attempt = 1; ; attempt++) {
+            KeyedDraws.Call call = call(given).attempt(attempt);
+            KeyedDraws.Drawn drawn =
+                    attempt == 1
+                            ? flushes.draw(session, entity, sequence, isCode, call)
+                            : cluster.draws()
+                                    .draw(sequence, isCode, List.of(call), false, 0)
+                                    .get(0);
+            if (drawn.refusal() != null) {
+                throw drawn.refusal();
+            }
+            Object codeOrNumber = isCode ? drawn.value() : Long.valueOf(drawn.value());
+            if (drawn.isNew() || checks.mayReuse(session, entity, block, call, codeOrNumber)) {
+                Object value =
+                        codeOrNumber instanceof Long number
+                                ? type.id(number, sequence)
+                                : codeOrNumber;
+                follow(
+                        session,
+                        entity,
+                        NumberRef.ofKey(sequence, call.seriesOrEmpty(), call.key()),
+                        value,
+                        true,
+                        given);
+                return value;
+            }
+        }
+    }
+
+    private static KeyedDraws.Call call(Map<Role, String> given) {
+        return new KeyedDraws.Call(
+                requireNonNull(given.get(Role.KEY)), given.get(Role.SERIES), given.get(Role.DATE));
+    }
+
+    /** Notes the session of an entity that gets its number after the commit. */
+    void defer(SharedSessionContractImplementor session, Object entity) {
+        cluster.documents(session).commits().see(session, entity);
+    }
+
     /**
-     * Takes a number that the application has set before the insert: refuses a void one, and
-     * settles an open one with its row.
+     * Takes a number that the application has set before the insert: refuses one that is void or in
+     * use, and settles an open one with its row.
      */
     void adopt(SharedSessionContractImplementor session, Object entity, Object value) {
         if (cluster.settlements().has(entity, value)) {
@@ -102,11 +166,11 @@ final class AttributeNumbers {
                     .filter(
                             each ->
                                     each.role() == Role.SERIES
-                                            || (each.role() == Role.DATE && !isCode))
+                                            || (each.role() == Role.DATE
+                                                    && (!isCode || !each.isNull(session, entity))))
                     .forEach(each -> given.put(each.role(), each.text(session, entity)));
-            AccountCalls.Account account =
-                    account(block, isCode ? value : IdType.number(value), given);
-            if (account != null && account.state().equals("void")) {
+            Account account = account(block, isCode ? value : IdType.number(value), given);
+            if (account != null && account.isVoid()) {
                 throw new HibernateException(
                         definition.where()
                                 + " is "
@@ -114,20 +178,24 @@ final class AttributeNumbers {
                                 + ", which is void in the sequence "
                                 + block.sequence()
                                 + "; clear the attribute to draw a new number");
-            } else if (account != null && account.state().equals("open")) {
-                follow(
-                        session,
-                        entity,
-                        byValue(block.sequence(), value, isCode, given),
-                        value,
-                        false);
+            } else if (account != null) {
+                checks.checkAssigned(session, entity, block, account, isCode, given.get(Role.DATE));
+                if (account.isOpen()) {
+                    follow(
+                            session,
+                            entity,
+                            byValue(block.sequence(), value, isCode, given),
+                            value,
+                            false,
+                            given);
+                }
             }
         } catch (SQLException e) {
             throw ClusterErrors.of("could not check a number of sequence " + block.sequence(), e);
         }
     }
 
-    private AccountCalls.@Nullable Account account(
+    private @Nullable Account account(
             Block block, @Nullable Object codeOrNumber, Map<Role, String> given)
             throws SQLException {
         SequenceName sequence = block.withSchema();
@@ -139,11 +207,14 @@ final class AttributeNumbers {
             requireDate(block, given);
             period = block.options().periodStart(LocalDate.parse(given.get(Role.DATE))).toString();
         }
-        return cluster.accounts()
-                .find(
-                        new AccountCalls.Counter(
-                                sequence, given.getOrDefault(Role.SERIES, ""), period),
-                        codeOrNumber);
+        for (Account each :
+                cluster.accounts()
+                        .find(sequence, given.getOrDefault(Role.SERIES, ""), codeOrNumber)) {
+            if (period.isEmpty() || period.equals(each.periodStart())) {
+                return each;
+            }
+        }
+        return null;
     }
 
     /** After midnight, today's date would select the same number of another period. */
@@ -172,9 +243,11 @@ final class AttributeNumbers {
             Object entity,
             NumberRef ref,
             Object value,
-            boolean drawn) {
+            boolean drawn,
+            Map<Role, String> given) {
         cluster.settlements()
                 .add(
+                        cluster.documents(session),
                         session,
                         entity,
                         new Settlements.Pending(
@@ -182,6 +255,7 @@ final class AttributeNumbers {
                                 attribute,
                                 value,
                                 drawn,
+                                given.get(Role.DATE),
                                 session.getEntityPersister(null, entity),
                                 entity));
     }
@@ -216,9 +290,7 @@ final class AttributeNumbers {
         if (blocks.size() >= TENANTS_MAX) {
             blocks.clear();
         }
-        if (definition.settle() && tenant != null) {
-            cluster.settlements().noteTenant(tenant);
-        }
+
         Block fresh = new Block(cluster, definition, sequence);
         return requireNonNull(blocks.merge(key, fresh, (first, second) -> first));
     }

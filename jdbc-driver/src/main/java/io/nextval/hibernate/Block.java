@@ -1,6 +1,8 @@
 package io.nextval.hibernate;
 
 import io.nextval.client.blocks.Restores;
+import io.nextval.numbering.AccountCalls;
+import io.nextval.numbering.SequenceName;
 
 import org.hibernate.HibernateException;
 import org.jspecify.annotations.Nullable;

@@ -17,7 +17,7 @@ final class ClusterErrors {
     private ClusterErrors() {}
 
     static JDBCException of(String what, SQLException cause) {
-        String message = what + " of the Nextval cluster";
+        String message = what + " of the Nextval cluster: " + cause.getMessage();
         String state = String.valueOf(cause.getSQLState());
         if (state.startsWith("08") || state.startsWith("28")) {
             return new JDBCConnectionException(message, cause);
@@ -29,6 +29,12 @@ final class ClusterErrors {
             return new SQLGrammarException(message, cause);
         }
         return new GenericJDBCException(message, cause);
+    }
+
+    static HibernateException lostServiceFile(Class<?> service, Class<?> provider) {
+        return new HibernateException(
+                "Hibernate did not load %s, which @NextvalSequence needs. Put the driver on the class path; if you repackage jars, merge their files META-INF/services/%s, for example with the Shade plugin's ServicesResourceTransformer"
+                        .formatted(provider.getName(), service.getName()));
     }
 
     static HibernateException setting(String complaint) {

@@ -1,5 +1,8 @@
 package io.nextval.hibernate;
 
+import io.nextval.numbering.Databases;
+import io.nextval.numbering.UrlConnector;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
@@ -16,19 +19,17 @@ record ClusterSettings(
         @Nullable String user,
         @Nullable String password,
         SchemaAction schemaAction,
-        int settleSeconds) {
+        int settleSeconds,
+        boolean settlesInBackground,
+        @Nullable String database) {
     static final String URL = "nextval.url";
     static final String USER = "nextval.user";
     static final String PASSWORD = "nextval.password";
     static final String DATA_SOURCE = "nextval.datasource";
     static final String SETTLE_INTERVAL = "nextval.settleInterval";
-    static final String NOT_A_CLUSTER =
-            URL
-                    + " must be jdbc:nextval://HOST:PORT,..., jdbc:nextval:mem:NAME or"
-                    + " jdbc:nextval:embedded:DIR";
+    static final String SETTLE_IN_BACKGROUND = "nextval.settleInBackground";
+    static final String DATABASE = "nextval.database";
 
-    private static final List<String> CLUSTERS =
-            List.of("jdbc:nextval://", "jdbc:nextval:mem:", "jdbc:nextval:embedded:");
     private static final List<String> ENTITIES_OWN =
             List.of(
                     "jakarta.persistence.nonJtaDataSource",
@@ -55,10 +56,18 @@ record ClusterSettings(
         String password = text(settings.get(PASSWORD));
         SchemaAction action = SchemaAction.of(settings);
         if (url != null) {
-            if (CLUSTERS.stream().noneMatch(url::startsWith)) {
-                throw ClusterErrors.setting(NOT_A_CLUSTER);
+            if (!UrlConnector.isOfCluster(url)) {
+                throw ClusterErrors.setting(URL + " must be " + UrlConnector.FORMS);
             }
-            return new ClusterSettings(url, null, user, password, action, settleSeconds(settings));
+            return new ClusterSettings(
+                    url,
+                    null,
+                    user,
+                    password,
+                    action,
+                    settleSeconds(settings),
+                    inBackground(settings),
+                    database(settings));
         }
         if (!(source instanceof DataSource dataSource)) {
             throw ClusterErrors.setting(
@@ -85,7 +94,15 @@ record ClusterSettings(
                             + URL
                             + ", which needs no pool");
         }
-        return new ClusterSettings("", dataSource, null, null, action, settleSeconds(settings));
+        return new ClusterSettings(
+                "",
+                dataSource,
+                null,
+                null,
+                action,
+                settleSeconds(settings),
+                inBackground(settings),
+                database(settings));
     }
 
     private static int settleSeconds(Map<String, Object> settings) {
@@ -97,6 +114,25 @@ record ClusterSettings(
                             + seconds);
         }
         return seconds == null ? 60 : Integer.parseInt(seconds);
+    }
+
+    private static boolean inBackground(Map<String, Object> settings) {
+        String value = text(settings.get(SETTLE_IN_BACKGROUND));
+        if (value != null && !value.matches("(?i)true|false")) {
+            throw ClusterErrors.setting(
+                    SETTLE_IN_BACKGROUND + " must be true or false, but is " + value);
+        }
+        return Boolean.parseBoolean(value);
+    }
+
+    private static @Nullable String database(Map<String, Object> settings) {
+        String name = text(settings.get(DATABASE));
+        if (name != null && !Databases.isName(name)) {
+            throw ClusterErrors.setting(
+                    DATABASE
+                            + " must be a name of 1 to 63 letters, digits, dots, hyphens or underscores");
+        }
+        return name;
     }
 
     void putLogin(Properties properties) {

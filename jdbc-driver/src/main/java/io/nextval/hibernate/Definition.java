@@ -1,5 +1,8 @@
 package io.nextval.hibernate;
 
+import io.nextval.jdbc.DocumentNumberer;
+import io.nextval.numbering.SequenceName;
+
 import org.hibernate.MappingException;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +24,9 @@ record Definition(
         long incrementBy,
         SeriesOptions options,
         boolean settle,
-        String when) {
+        String when,
+        boolean afterCommit,
+        Class<? extends DocumentNumberer.Listener> listener) {
     private static final int ALLOCATION_MAX = 10_000;
 
     static Definition of(NextvalSequence annotation, Member member) {
@@ -38,10 +43,16 @@ record Definition(
         if (annotation.incrementBy() == 0) {
             throw new MappingException(where + ": incrementBy must not be 0");
         }
+        SequenceName sequence;
+        try {
+            sequence = SequenceName.of(annotation.schema(), annotation.value(), where);
+        } catch (IllegalArgumentException e) {
+            throw new MappingException(e.getMessage());
+        }
         return new Definition(
                 where,
                 type(member).isPrimitive(),
-                SequenceName.of(annotation.schema(), annotation.value(), where),
+                sequence,
                 allocationSize,
                 annotation.key(),
                 annotation.series(),
@@ -50,7 +61,9 @@ record Definition(
                 annotation.incrementBy(),
                 SeriesOptions.of(annotation, where),
                 annotation.settle(),
-                annotation.when());
+                annotation.when(),
+                annotation.afterCommit(),
+                annotation.listener());
     }
 
     /** Whether a value of the attribute is no number: null, a blank text, or 0 in a primitive. */
@@ -62,7 +75,15 @@ record Definition(
 
     /** Whether the application may not change the number after the insert. */
     boolean isFixed() {
-        return settle || !when.isEmpty();
+        return keepsAccounts() || !when.isEmpty();
+    }
+
+    boolean keepsAccounts() {
+        return settle || afterCommit;
+    }
+
+    boolean hasListener() {
+        return listener != DocumentNumberer.Listener.class;
     }
 
     /** The value of the attribute without a number. */
@@ -76,11 +97,7 @@ record Definition(
 
     /** Whether each number is drawn when it is needed, and never as part of a block. */
     boolean drawsOnDemand() {
-        return settle
-                || !when.isEmpty()
-                || !key.isEmpty()
-                || !date.isEmpty()
-                || options.hasCounters();
+        return isFixed() || !key.isEmpty() || !date.isEmpty() || options.hasCounters();
     }
 
     /** Refuses to create a sequence from which this attribute could never draw. */
@@ -99,6 +116,23 @@ record Definition(
                             + sequence
                             + ", because its period or format needs a date; set date or timeZone");
         }
+    }
+
+    /** The statement that creates the sequence, with the bounds that a start below zero needs. */
+    String createSql(SequenceName name, long start) {
+        String bound =
+                incrementBy > 0 && start < 1
+                        ? " MINVALUE " + start
+                        : incrementBy < 0 && start > -1 ? " MAXVALUE " + start : "";
+        return "CREATE SEQUENCE IF NOT EXISTS "
+                + name.sql()
+                + " START WITH "
+                + start
+                + " INCREMENT BY "
+                + incrementBy
+                + bound
+                + options.sql()
+                + (keepsAccounts() ? " WITH ACCOUNTS" : "");
     }
 
     static String where(Member member) {
@@ -139,7 +173,9 @@ record Definition(
                 both("incrementBy", incrementBy, other.incrementBy, other),
                 merged,
                 settle || other.settle,
-                when);
+                when,
+                afterCommit || other.afterCommit,
+                listener);
     }
 
     private long both(String attribute, long mine, long others, Definition other) {

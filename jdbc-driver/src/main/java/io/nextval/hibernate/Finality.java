@@ -50,6 +50,10 @@ final class Finality {
         ((AccessibleObject) member).setAccessible(true);
     }
 
+    boolean isBoolean() {
+        return isBoolean;
+    }
+
     boolean isFinal(Object entity) {
         try {
             Object value =

@@ -1,5 +1,7 @@
 package io.nextval.hibernate;
 
+import io.nextval.numbering.SequenceName;
+
 import org.hibernate.HibernateException;
 import org.hibernate.MappingException;
 import org.jspecify.annotations.Nullable;

@@ -2,6 +2,7 @@ package io.nextval.hibernate;
 
 import static java.util.Objects.requireNonNull;
 
+import org.hibernate.annotations.TenantId;
 import org.hibernate.boot.model.relational.Database;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.generator.GeneratorCreationContext;
@@ -12,11 +13,13 @@ import org.hibernate.mapping.Subclass;
 import org.hibernate.mapping.Table;
 import org.hibernate.mapping.UnionSubclass;
 import org.hibernate.mapping.Value;
+import org.hibernate.persister.entity.EntityPersister;
 import org.jspecify.annotations.Nullable;
 
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * An attribute with the annotation as it is mapped: what it asks for, and where its values are. Of
@@ -46,6 +49,45 @@ record MappedAttribute(
         return requireNonNull(property).getName();
     }
 
+    /** Requires {@link #isTopLevel}. */
+    EntityPersister persister(SessionFactoryImplementor factory) {
+        return factory.getMappingMetamodel()
+                .getEntityDescriptor(requireNonNull(entity).getEntityName());
+    }
+
+    /** The names of the entity and of its subclasses. Requires {@link #isTopLevel}. */
+    List<String> entityNames() {
+        return Stream.concat(Stream.of(requireNonNull(entity)), entity.getSubclasses().stream())
+                .map(PersistentClass::getEntityName)
+                .toList();
+    }
+
+    /** The entity's attribute with {@code @TenantId}; null if it has none. */
+    @Nullable String tenantAttribute() {
+        Class<?> mapped = requireNonNull(entity).getMappedClass();
+        return entity.getPropertyClosure().stream()
+                .map(Property::getName)
+                .filter(name -> AnnotatedMember.annotation(mapped, name, TenantId.class) != null)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /**
+     * Whether the numbering may fill the date, because no UPDATE of a stale object can clear it
+     * again.
+     */
+    boolean setsDate() {
+        Value date =
+                definition.date().isEmpty()
+                        ? null
+                        : requireNonNull(entity).getProperty(definition.date()).getValue();
+        return date != null
+                && !date.hasFormula()
+                && date.isNullable()
+                && !date.hasAnyUpdatableColumns()
+                && date.getTable().equals(requireNonNull(property).getValue().getTable());
+    }
+
     /** Whether it is the entity's whole id or its own attribute, and not part of an embeddable. */
     boolean isTopLevel() {
         return entity != null
@@ -66,16 +108,16 @@ record MappedAttribute(
             return List.of();
         }
         String column = columns.get(0).getQuotedName(factory.getJdbcServices().getDialect());
-        return tables(value.getTable()).stream()
+        return tables().stream()
                 .map(table -> table.getQualifiedName(factory.getSqlStringGenerationContext()))
                 .map(table -> "select " + (greatest ? "max(" : "min(") + column + ") from " + table)
                 .toList();
     }
 
     /** Returns the entity's tables: several if each subclass has one with all columns. */
-    private Set<Table> tables(Table own) {
+    Set<Table> tables() {
         Set<Table> tables = new LinkedHashSet<>();
-        tables.add(own);
+        tables.add(requireNonNull(property).getValue().getTable());
         for (Subclass each : entity == null ? List.<Subclass>of() : entity.getSubclasses()) {
             if (each instanceof UnionSubclass) {
                 tables.add(each.getTable());

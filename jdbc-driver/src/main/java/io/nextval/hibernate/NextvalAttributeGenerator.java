@@ -58,6 +58,10 @@ public final class NextvalAttributeGenerator
             Object owner,
             @Nullable Object current,
             EventType event) {
+        if (requireNonNull(definition).afterCommit()) {
+            requireNonNull(numbers).defer(session, owner);
+            return definition.isUnset(current) ? null : current;
+        }
         if (current == null || requireNonNull(definition).isUnset(current)) {
             return finality == null || finality.isFinal(owner)
                     ? requireNonNull(numbers).next(session, owner)
@@ -71,6 +75,8 @@ public final class NextvalAttributeGenerator
 
     @Override
     public EnumSet<EventType> getEventTypes() {
-        return finality == null ? EventTypeSets.INSERT_ONLY : EventTypeSets.INSERT_AND_UPDATE;
+        return finality == null || requireNonNull(definition).afterCommit()
+                ? EventTypeSets.INSERT_ONLY
+                : EventTypeSets.INSERT_AND_UPDATE;
     }
 }

@@ -4,10 +4,19 @@ import static java.util.Objects.requireNonNull;
 
 import io.nextval.hibernate.ArgumentAttribute.Role;
 import io.nextval.jdbc.NextvalDriver;
+import io.nextval.numbering.AccountCalls;
+import io.nextval.numbering.KeyedDraws;
+import io.nextval.numbering.Log;
+import io.nextval.numbering.SequenceName;
+import io.nextval.numbering.UrlConnector;
 
+import org.hibernate.SessionFactory;
 import org.hibernate.boot.model.relational.Database;
+import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.hibernate.service.Service;
 import org.hibernate.service.ServiceRegistry;
+import org.hibernate.service.UnknownServiceException;
+import org.hibernate.service.spi.ServiceContributor;
 import org.hibernate.service.spi.Stoppable;
 import org.jspecify.annotations.Nullable;
 
@@ -15,9 +24,10 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -29,39 +39,55 @@ import javax.sql.DataSource;
  * The cluster that a SessionFactory's ids come from; a service of its registry, which stops it when
  * the factory is closed. Any thread.
  *
- * <p>There is no pool here. Connections to a cluster are sessions on a client that the whole JVM
- * shares; one is opened for each request, which costs no round trip, because another is kept open.
+ * <p>It reads its settings only when a factory with the annotation is built. Quarkus creates every
+ * service at build time, stops it, and uses it again at run time.
  */
 final class NextvalCluster implements Service, Stoppable {
     private static final long serialVersionUID = 1L;
     private static final String NO_PERMISSION = "42501";
-    private static final String VOID_KEY = "01NV3";
-    private static final String OTHER_PERIOD = "01NV6";
 
-    private final transient ClusterSettings settings;
+    private final transient Log log = new Log("io.nextval.hibernate");
     private final transient Advice advice = new Advice();
-    private final transient AccountCalls accounts = new AccountCalls(this);
-    private final transient Settlements settlements = new Settlements(accounts);
+    private final transient AccountCalls accounts = new AccountCalls(this::open, log);
+    private final transient KeyedDraws draws = new KeyedDraws(this::open, log);
+    private final transient Settlements settlements = new Settlements(accounts, log);
+    private final transient Map<SessionFactory, FactoryDocuments> documents =
+            Collections.synchronizedMap(new IdentityHashMap<>());
     private final transient ReentrantLock lock = new ReentrantLock();
 
-    // What follows is guarded by the lock.
-    /** The attributes of factories that are being built. */
+    /** The attributes of factories that are being built. Guarded by the lock. */
     private final transient List<MappedAttribute> attributes = new ArrayList<>();
 
-    private transient @Nullable Connection kept;
-    private boolean stopped;
-
-    NextvalCluster(ClusterSettings settings) {
-        this.settings = settings;
-    }
+    private transient volatile @Nullable ClusterSettings settings;
+    private transient volatile @Nullable UrlConnector byUrl;
 
     static NextvalCluster of(ServiceRegistry registry) {
-        NextvalCluster cluster = registry.getService(NextvalCluster.class);
+        NextvalCluster cluster;
+        try {
+            cluster = registry.getService(NextvalCluster.class);
+        } catch (UnknownServiceException e) {
+            cluster = null;
+        }
         if (cluster == null) {
-            throw ClusterErrors.setting(
-                    "Hibernate did not load the service file of io.nextval.hibernate");
+            throw ClusterErrors.lostServiceFile(ServiceContributor.class, NextvalServices.class);
         }
         return cluster;
+    }
+
+    /** Reads the settings, unless another factory of the registry is using them. */
+    void start(Map<String, Object> properties) {
+        lock.lock();
+        try {
+            if (byUrl == null) {
+                ClusterSettings read = ClusterSettings.of(properties);
+                Properties login = new Properties();
+                read.putLogin(login);
+                settings = read;
+                byUrl = new UrlConnector(new NextvalDriver(), read.url(), login);
+            }
+        } finally {
+            lock.unlock();
+        }
     }
 
     void add(MappedAttribute attribute) {
@@ -101,12 +127,30 @@ final class NextvalCluster implements Service, Stoppable {
         return settlements;
     }
 
-    int settleSeconds() {
-        return settings.settleSeconds();
+    KeyedDraws draws() {
+        return draws;
+    }
+
+    Log log() {
+        return log;
+    }
+
+    /** By factory, while it is open and has attributes with settle or afterCommit. */
+    Map<SessionFactory, FactoryDocuments> documents() {
+        return documents;
+    }
+
+    FactoryDocuments documents(SharedSessionContractImplementor session) {
+        return requireNonNull(
+                documents.get(session.getFactory()), "the SessionFactory is not open");
+    }
+
+    ClusterSettings settings() {
+        return requireNonNull(settings);
     }
 
     SchemaAction schemaAction() {
-        return settings.schemaAction();
+        return settings().schemaAction();
     }
 
     /** The next {@code count} values, all or none, in one request. */
@@ -165,25 +209,11 @@ final class NextvalCluster implements Service, Stoppable {
                 ask.setString(index++, value);
             }
             try (ResultSet row = ask.executeQuery()) {
-                refuseUnusable(definition, function, ask.getWarnings());
+
                 Advice.warnings(definition, ask.getWarnings());
                 row.next();
                 return row.getString(1);
             }
-        }
-    }
-
-    /**
-     * A text names its period, but a bare number in a row of another period would be a duplicate.
-     */
-    private static void refuseUnusable(
-            Definition definition, String function, @Nullable SQLWarning warning)
-            throws SQLException {
-        String state = warning == null || !definition.settle() ? "" : warning.getSQLState();
-        if (VOID_KEY.equals(state)
-                || (OTHER_PERIOD.equals(state) && !function.equals("nextcode"))) {
-            throw new SQLException(
-                    definition.where() + ": " + requireNonNull(warning).getMessage(), "55000");
         }
     }
 
@@ -219,10 +249,7 @@ final class NextvalCluster implements Service, Stoppable {
             }
             if (step(connection, sequence) == null) {
                 wanted.checkCreatable();
-                statement.execute(
-                        definition(sequence, startWith, wanted.incrementBy())
-                                + wanted.options().sql()
-                                + (wanted.settle() ? " WITH ACCOUNTS" : ""));
+                statement.execute(wanted.createSql(sequence, startWith));
             }
         }
     }
@@ -253,31 +280,11 @@ final class NextvalCluster implements Service, Stoppable {
 
     @Override
     public void stop() {
-        lock.lock();
-        try {
-            stopped = true;
-            if (kept != null) {
-                kept.close();
-                kept = null;
-            }
-        } catch (SQLException e) {
-            // closing is the end of it, whatever it says
-        } finally {
-            lock.unlock();
+        UrlConnector open = byUrl;
+        byUrl = null;
+        if (open != null) {
+            open.close();
         }
-    }
-
-    /** START and INCREMENT with the bounds that they need when they are below zero. */
-    static String definition(SequenceName sequence, long startWith, long incrementBy) {
-        StringBuilder sql = new StringBuilder("CREATE SEQUENCE IF NOT EXISTS ");
-        sql.append(sequence.sql()).append(" START WITH ").append(startWith);
-        sql.append(" INCREMENT BY ").append(incrementBy);
-        if (incrementBy > 0 && startWith < 1) {
-            sql.append(" MINVALUE ").append(startWith);
-        } else if (incrementBy < 0 && startWith > -1) {
-            sql.append(" MAXVALUE ").append(startWith);
-        }
-        return sql.toString();
     }
 
     private static @Nullable Long step(Connection connection, SequenceName sequence)
@@ -308,35 +315,13 @@ final class NextvalCluster implements Service, Stoppable {
     }
 
     Connection open() throws SQLException {
-        DataSource source = settings.dataSource();
+        DataSource source = settings().dataSource();
+        UrlConnector connector = byUrl;
         if (source != null) {
             return source.getConnection();
+        } else if (connector == null) {
+            throw new SQLException("the SessionFactory is closed", "08003");
         }
-        keepOne();
-        return connect();
-    }
-
-    private void keepOne() throws SQLException {
-        lock.lock();
-        try {
-            if (stopped) {
-                throw new SQLException("the SessionFactory is closed", "08003");
-            }
-            if (kept == null) {
-                kept = connect();
-            }
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    private Connection connect() throws SQLException {
-        Properties login = new Properties();
-        settings.putLogin(login);
-        Connection connection = new NextvalDriver().connect(settings.url(), login);
-        if (connection == null) {
-            throw new SQLException(ClusterSettings.NOT_A_CLUSTER, "08001");
-        }
-        return connection;
+        return connector.open();
     }
 }

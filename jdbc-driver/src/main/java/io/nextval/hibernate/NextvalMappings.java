@@ -1,19 +1,18 @@
 package io.nextval.hibernate;
 
-import static java.util.Objects.requireNonNull;
-
 import org.hibernate.MappingException;
 import org.hibernate.SessionFactory;
 import org.hibernate.SessionFactoryObserver;
+import org.hibernate.Version;
 import org.hibernate.boot.Metadata;
 import org.hibernate.boot.spi.BootstrapContext;
+import org.hibernate.engine.config.spi.ConfigurationService;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.integrator.spi.Integrator;
 import org.hibernate.mapping.PersistentClass;
+import org.hibernate.mapping.Property;
 import org.hibernate.service.spi.SessionFactoryServiceRegistry;
-import org.jspecify.annotations.Nullable;
 
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -31,7 +30,31 @@ public final class NextvalMappings implements Integrator {
             Metadata metadata, BootstrapContext bootstrap, SessionFactoryImplementor factory) {
         Set<AnnotatedMember> members = AnnotatedMember.of(metadata.getEntityBindings());
         if (!members.isEmpty()) {
+            NextvalCluster.of(factory.getServiceRegistry())
+                    .start(
+                            factory.getServiceRegistry()
+                                    .requireService(ConfigurationService.class)
+                                    .getSettings());
+            metadata.getEntityBindings().forEach(NextvalMappings::protectLaterNumbers);
             factory.addObserver(new Built(metadata, members));
+        }
+    }
+
+    /**
+     * An object that was read before its row got the number must neither overwrite it, nor fail
+     * because of it.
+     */
+    private static void protectLaterNumbers(PersistentClass entity) {
+        for (Property each : entity.getProperties()) {
+            NextvalSequence annotation =
+                    AnnotatedMember.annotation(
+                            entity.getMappedClass(), each.getName(), NextvalSequence.class);
+            if (annotation != null && annotation.afterCommit()) {
+                each.setOptimisticLocked(false);
+                if (Version.getVersionString().startsWith("6.")) {
+                    each.setUpdateable(false); // as later versions do for every generated attribute
+                }
+            }
         }
     }
 
@@ -46,7 +69,7 @@ public final class NextvalMappings implements Integrator {
 
         private final transient Metadata metadata;
         private final transient Set<AnnotatedMember> members;
-        private transient @Nullable OpenNumberSweeper sweeper;
+        private transient Runnable stop = () -> {};
 
         Built(Metadata metadata, Set<AnnotatedMember> members) {
             this.metadata = metadata;
@@ -70,65 +93,34 @@ public final class NextvalMappings implements Integrator {
                 }
             }
             attributes.forEach(attribute -> checkArguments(attribute, factory));
+            MappingRules.check(attributes, factory);
+            WeakIdentityMap<Object> awaited = new WeakIdentityMap<>();
+            NumberListeners.register(factory, metadata, attributes, awaited);
+            new SequencePlaces(cluster, factory).prepare(attributes);
             List<MappedAttribute> fixed =
                     attributes.stream().filter(each -> each.definition().isFixed()).toList();
-            fixed.forEach(Built::checkFixed);
-            NumberListeners.register(factory, metadata, attributes);
-            new SequencePlaces(cluster, factory).prepare(attributes);
             if (!fixed.isEmpty()) {
-                Set<String> names = new HashSet<>();
-                for (MappedAttribute each : fixed) {
-                    PersistentClass entity = requireNonNull(each.entity());
-                    names.add(entity.getEntityName());
-                    entity.getSubclasses().forEach(subclass -> names.add(subclass.getEntityName()));
-                }
-                new SettlementListeners(cluster.settlements(), names)
+                new SettlementListeners(cluster, fixed)
                         .addTo(factory.getEventEngine().getListenerRegistry());
-                sweeper =
-                        OpenNumberSweeper.start(
-                                cluster,
-                                factory,
-                                fixed.stream().filter(each -> each.definition().settle()).toList());
+            }
+            List<MappedAttribute> withAccounts =
+                    fixed.stream().filter(each -> each.definition().keepsAccounts()).toList();
+            if (!withAccounts.isEmpty()) {
+                FactoryDocuments documents =
+                        new FactoryDocuments(cluster, factory, withAccounts, awaited);
+                cluster.documents().put(factory, documents);
+                stop =
+                        () -> {
+                            documents.stop();
+                            cluster.documents().remove(factory);
+                        };
+                documents.start();
             }
         }
 
         @Override
         public void sessionFactoryClosing(SessionFactory closing) {
-            if (sweeper != null) {
-                sweeper.stop();
-            }
-        }
-
-        private static void checkFixed(MappedAttribute attribute) {
-            Definition definition = attribute.definition();
-            boolean drafts = !definition.when().isEmpty();
-            String problem =
-                    !attribute.isTopLevel()
-                            ? "settle and when do not work in an embeddable or a composite id; move the attribute into the entity"
-                            : drafts && attribute.isId()
-                                    ? "a draft needs its id, so when does not work here; put the number into another attribute"
-                                    : drafts
-                                                    && definition.key().isEmpty()
-                                                    && !requireNonNull(attribute.entity())
-                                                            .isVersioned()
-                                            ? "with when, two transactions could each give the draft a number; set key, for example to the id, or add a @Version attribute"
-                                            : drafts
-                                                            && !requireNonNull(attribute.property())
-                                                                    .getValue()
-                                                                    .hasAnyUpdatableColumns()
-                                                    ? "with when, an UPDATE stores the number; remove updatable = false"
-                                                    : drafts
-                                                                    && !definition.isPrimitive()
-                                                                    && !requireNonNull(
-                                                                                    attribute
-                                                                                            .property())
-                                                                            .getValue()
-                                                                            .isNullable()
-                                                            ? "a draft has no number, so its column must allow NULL; remove nullable = false"
-                                                            : null;
-            if (problem != null) {
-                throw new MappingException(definition.where() + ": " + problem);
-            }
+            stop.run();
         }
 
         private void checkArguments(MappedAttribute attribute, SessionFactoryImplementor factory) {

@@ -1,5 +1,7 @@
 package io.nextval.hibernate;
 
+import io.nextval.jdbc.DocumentNumberer;
+
 import org.hibernate.annotations.IdGeneratorType;
 import org.hibernate.annotations.ValueGenerationType;
 
@@ -60,7 +62,8 @@ public @interface NextvalSequence {
     /**
      * The name of the attribute that holds an idempotency key. An entity with the same key gets the
      * same number, even if the application crashed before the first insert. The key must be set
-     * before the number is generated, and each number takes a request of its own.
+     * before the number is generated. With {@link #settle()}, the numbers of one flush are drawn
+     * together.
      *
      * <p>The key is the value's {@code toString()}. For an association it is that of the target's
      * id, and for a byte array it is PostgreSQL's hex format. A type without a stable string form
@@ -84,21 +87,43 @@ public @interface NextvalSequence {
     String date() default "";
 
     /**
-     * Whether the number follows the transaction, in a sequence WITH ACCOUNTS. After a commit, the
-     * number is settled. After a rollback, a number with a {@link #key()} stays open for the retry,
-     * and one without is voided. If the outcome is unknown, it stays open. A background thread
-     * settles the open numbers whose rows exist, so a crash needs no application code.
+     * Whether the number is drawn after the document has committed, so that a rollback leaves no
+     * gap. The row commits with NULL, and a background thread stores and settles its number; {@link
+     * NextvalDocuments#await} waits for that. After a crash or an outage, any instance of the
+     * application completes the work.
      *
-     * <p>The insert fails if its number is void. A failure to settle is logged, and never fails the
-     * transaction. The attribute must be the entity's id or a top-level attribute.
+     * <p>It requires a sequence WITH ACCOUNTS, and an id that is a String, an integer or a UUID. It
+     * excludes {@link #key()} and {@link #settle()}. A {@link #date()} that is null and has {@code
+     * updatable = false} becomes today's date in the sequence's time zone. A final document must
+     * not be deleted or redated.
+     */
+    boolean afterCommit() default false;
+
+    /**
+     * With {@link #afterCommit()}, a class that learns of each numbered document at least once.
+     * Hibernate creates it as it does an entity listener, so Spring and CDI can inject into it.
+     */
+    Class<? extends DocumentNumberer.Listener> listener() default DocumentNumberer.Listener.class;
+
+    /**
+     * Whether the number is drawn in the transaction and follows it, in a sequence WITH ACCOUNTS.
+     * After a commit, the row is read and its number is settled. After a rollback, a number with a
+     * {@link #key()} stays open for the retry, and one without is voided. If the outcome is
+     * unknown, it stays open. A background thread settles the open numbers whose rows exist, so a
+     * crash needs no application code.
+     *
+     * <p>The insert fails if its number belongs to another row, or contradicts its date. A failure
+     * to settle is logged, and never fails the transaction. The attribute must be the entity's id
+     * or a top-level attribute.
      */
     boolean settle() default false;
 
     /**
      * The name of the entity's attribute or method that says whether the document is final. A draft
      * gets no number; the insert or update that makes it final draws one, once. A boolean must be
-     * true, and any other value must not be null. The entity needs a {@link #key()} or a
-     * {@code @Version}, so that two concurrent transactions cannot each store a number.
+     * true, and any other value must not be null. Without {@link #afterCommit()}, the entity needs
+     * a {@link #key()} or a {@code @Version}, so that two concurrent transactions cannot each store
+     * a number.
      */
     String when() default "";
 

@@ -9,8 +9,8 @@ import java.util.Map;
 
 /**
  * Registers the Hibernate services that {@link NextvalSequence} needs. The service that connects to
- * the cluster is created when the first annotated entity needs it, and other entities are not
- * affected. Hibernate finds this class through the service loader.
+ * the cluster does nothing until a factory with an annotated entity is built, and other entities
+ * are not affected. Hibernate finds this class through the service loader.
  */
 public final class NextvalServices implements ServiceContributor {
     private static final class Initiator implements StandardServiceInitiator<NextvalCluster> {
@@ -22,7 +22,7 @@ public final class NextvalServices implements ServiceContributor {
         @Override
         public NextvalCluster initiateService(
                 Map<String, Object> settings, ServiceRegistryImplementor registry) {
-            return new NextvalCluster(ClusterSettings.of(settings));
+            return new NextvalCluster();
         }
     }
 

@@ -67,7 +67,8 @@ final class NumberListeners
     static void register(
             SessionFactoryImplementor factory,
             Metadata metadata,
-            List<MappedAttribute> attributes) {
+            List<MappedAttribute> attributes,
+            WeakIdentityMap<Object> awaited) {
         IdentityHashMap<Property, Definition> definitions = new IdentityHashMap<>();
         for (MappedAttribute each : attributes) {
             if (!each.isId()) {
@@ -78,7 +79,7 @@ final class NumberListeners
         for (PersistentClass each : metadata.getEntityBindings()) {
             EntityPersister persister =
                     factory.getMappingMetamodel().getEntityDescriptor(each.getEntityName());
-            NumberedEntity entity = new NumberedEntity(each, persister, definitions);
+            NumberedEntity entity = new NumberedEntity(each, persister, definitions, awaited);
             if (!entity.isEmpty()) {
                 entities.put(each.getEntityName(), entity);
             }

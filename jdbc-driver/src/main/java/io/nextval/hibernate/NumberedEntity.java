@@ -35,6 +35,7 @@ final class NumberedEntity {
 
     private final EntityPersister persister;
     private final boolean isDynamicUpdate;
+    private final WeakIdentityMap<Object> awaited;
     private final List<Numbered> numbers = new ArrayList<>();
 
     /** The attributes that Hibernate does not update because they share a number's embeddable. */
@@ -43,13 +44,16 @@ final class NumberedEntity {
     /**
      * Finds the numbers of an entity.
      *
+     * @param awaited the numbers that objects have got from their rows after the commit
      * @throws MappingException if the INSERT would leave one out
      */
     NumberedEntity(
             PersistentClass entity,
             EntityPersister persister,
-            Map<Property, Definition> definitions) {
+            Map<Property, Definition> definitions,
+            WeakIdentityMap<Object> awaited) {
         this.persister = persister;
+        this.awaited = awaited;
         this.isDynamicUpdate = entity.useDynamicUpdate();
         for (Property each : entity.getPropertyClosure()) {
             if (!each.isSynthetic() && hasNumber(each, definitions)) {
@@ -142,7 +146,7 @@ final class NumberedEntity {
                     throw new HibernateException(
                             change(number, entity, stored)
                                     + (number.definition().isFixed()
-                                            ? ", but with settle or when, only Nextval assigns the number after the insert"
+                                            ? ", but with settle, when or afterCommit, only Nextval assigns the number after the insert"
                                             : ", but Hibernate does not update this column; assign the"
                                                     + " number before the entity is inserted, or change it with"
                                                     + " an HQL or SQL UPDATE"));
@@ -175,7 +179,7 @@ final class NumberedEntity {
         return null;
     }
 
-    private static boolean differs(Numbered number, Object entity, @Nullable Object[] stored) {
+    private boolean differs(Numbered number, Object entity, @Nullable Object[] stored) {
         AttributePath path = number.path();
         if (!path.isLoadedIn(stored)) {
             return false;
@@ -183,6 +187,9 @@ final class NumberedEntity {
         Object before = path.inState(stored);
         Object now = path.inEntity(entity);
         return !path.areEqual(before, now)
+                && !(before == null
+                        && number.definition().afterCommit()
+                        && path.areEqual(awaited.get(entity), now))
                 && !(number.definition().isUnset(before) && number.definition().isUnset(now));
     }
 

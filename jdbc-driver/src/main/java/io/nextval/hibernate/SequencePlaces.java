@@ -2,6 +2,8 @@ package io.nextval.hibernate;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.nextval.numbering.SequenceName;
+
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.tool.schema.spi.SchemaManagementException;
 
@@ -9,9 +11,11 @@ import java.math.BigInteger;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /**
  * Creates the sequences of a factory, or looks for them, as schema generation is told. It comes
@@ -41,35 +45,59 @@ final class SequencePlaces {
                 sequences.computeIfAbsent(name, unseen -> new ArrayList<>()).add(each);
             }
         }
-        sequences.forEach(this::prepare);
+        List<String> missing = new ArrayList<>();
+        Set<String> statements = new LinkedHashSet<>();
+        sequences.forEach(
+                (name, users) -> {
+                    if (existsAndMatches(name, users)) {
+                        return;
+                    }
+                    if (cluster.schemaAction() == SchemaAction.VALIDATE) {
+                        missing.add(
+                                "missing sequence ["
+                                        + name
+                                        + "] in the Nextval cluster, used by "
+                                        + users.get(0).definition().where());
+                        if (!name.schema().isEmpty()) {
+                            statements.add("CREATE SCHEMA IF NOT EXISTS " + name.schemaSql());
+                        }
+                        Definition wanted = merged(users);
+                        statements.add(wanted.createSql(name, start(wanted, users)));
+                    } else {
+                        create(name, users);
+                    }
+                });
+        if (!missing.isEmpty()) {
+            throw new SchemaManagementException(
+                    "Schema validation: "
+                            + String.join("; ", missing)
+                            + "; set hibernate.hbm2ddl.auto=update, or run on the cluster:\n"
+                            + String.join(";\n", statements)
+                            + ";");
+        }
     }
 
-    private void prepare(SequenceName name, List<MappedAttribute> users) {
+    private boolean existsAndMatches(SequenceName name, List<MappedAttribute> users) {
         try {
             Long step = cluster.step(name);
             if (step != null) {
                 compare(name, step, users);
-                return;
             }
+            return step != null;
         } catch (SQLException e) {
             throw ClusterErrors.of("could not look up sequence " + name, e);
         }
-        if (cluster.schemaAction() == SchemaAction.VALIDATE) {
-            throw new SchemaManagementException(
-                    "Schema validation: missing sequence ["
-                            + name
-                            + "] in the Nextval cluster, used by "
-                            + users.get(0).definition().where()
-                            + "; create it, or set hibernate.hbm2ddl.auto=update");
-        }
-        create(name, users);
     }
 
-    private void create(SequenceName name, List<MappedAttribute> users) {
+    private static Definition merged(List<MappedAttribute> users) {
         Definition wanted = users.get(0).definition();
         for (MappedAttribute each : users) {
             wanted = wanted.and(each.definition());
         }
+        return wanted;
+    }
+
+    private long start(Definition wanted, List<MappedAttribute> users) {
         long begin = wanted.startWith();
         for (MappedAttribute each : users) {
             // START applies to every counter, so the rows of one counter must not move it.
@@ -81,8 +109,13 @@ final class SequencePlaces {
                 begin = behind(used, begin, wanted.incrementBy(), each.type());
             }
         }
+        return begin;
+    }
+
+    private void create(SequenceName name, List<MappedAttribute> users) {
+        Definition wanted = merged(users);
         try {
-            cluster.create(name, begin, wanted);
+            cluster.create(name, start(wanted, users), wanted);
         } catch (SQLException e) {
             throw ClusterErrors.of("could not create sequence " + name, e);
         }
@@ -103,11 +136,12 @@ final class SequencePlaces {
                 actual.hasCounters() ? cluster.hasNoCounter(name) : Objects.equals(next, 1L);
         for (MappedAttribute each : users) {
             compareOptions(each, actual);
-            if (each.definition().settle() && cluster.accounts().withAccounts(name) == null) {
+            if (each.definition().keepsAccounts()
+                    && cluster.accounts().withAccounts(name) == null) {
                 throw new SchemaManagementException(
                         "Schema validation: "
                                 + each.definition().where()
-                                + " has settle = true, but the sequence ["
+                                + " has settle or afterCommit, but the sequence ["
                                 + name
                                 + "] keeps no accounts that this user may read; run ALTER SEQUENCE "
                                 + name.readable()

@@ -1,9 +1,7 @@
 package io.nextval.hibernate;
 
-import static java.util.Objects.requireNonNullElse;
-
 import io.nextval.hibernate.NextvalSequence.Period;
-import io.nextval.routing.SearchPath;
+import io.nextval.numbering.SequenceName;
 
 import org.jspecify.annotations.Nullable;
 
@@ -11,9 +9,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
@@ -27,7 +23,7 @@ final class SeriesCatalog {
             throws SQLException {
         String sql = "SELECT * FROM nextval.sequences WHERE \"schema\" = ? AND name = ?";
         try (PreparedStatement search = connection.prepareStatement(sql)) {
-            for (String schema : schemas(connection, sequence)) {
+            for (String schema : sequence.schemas(connection)) {
                 search.setString(1, schema);
                 search.setString(2, sequence.name());
                 try (ResultSet row = search.executeQuery()) {
@@ -37,19 +33,6 @@ final class SeriesCatalog {
                 }
             }
             return null;
-        }
-    }
-
-    /** Returns the schemas in which a draw looks for the sequence, in order. */
-    static List<String> schemas(Connection connection, SequenceName sequence) throws SQLException {
-        if (!sequence.schema().isEmpty()) {
-            return List.of(sequence.schema());
-        }
-        try (Statement show = connection.createStatement();
-                ResultSet row = show.executeQuery("SHOW search_path")) {
-            row.next();
-            return requireNonNullElse(
-                    SearchPath.of(row.getString(1)), List.of(connection.getSchema()));
         }
     }
 

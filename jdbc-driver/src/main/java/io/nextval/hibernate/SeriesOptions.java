@@ -7,8 +7,10 @@ import org.hibernate.MappingException;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.Month;
+import java.time.temporal.IsoFields;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
@@ -84,6 +86,38 @@ record SeriesOptions(
             case WEEK -> date.with(DayOfWeek.MONDAY);
             case MONTH -> date.withDayOfMonth(1);
             default -> date;
+        };
+    }
+
+    boolean inOnePeriod(LocalDate one, LocalDate other) {
+        return per == Period.NONE || periodStart(one).equals(periodStart(other));
+    }
+
+    /**
+     * Whether the order of dates, or the text, of a number that was drawn for one date is wrong for
+     * another.
+     */
+    boolean contradicts(LocalDate drawn, LocalDate stored, boolean asText) {
+        return !drawn.equals(stored)
+                && (datesInOrder
+                        || (asText
+                                && DATE_FIELD
+                                        .matcher(format + formatChanges)
+                                        .results()
+                                        .anyMatch(
+                                                field ->
+                                                        shown(field.group(1), drawn)
+                                                                != shown(field.group(1), stored))));
+    }
+
+    private int shown(String field, LocalDate date) {
+        return switch (field.toUpperCase(Locale.ROOT)) {
+            case "DD" -> date.getDayOfMonth();
+            case "MM" -> date.getMonthValue();
+            case "IW" -> date.get(IsoFields.WEEK_OF_WEEK_BASED_YEAR);
+            case "IY", "IYYY" -> date.get(IsoFields.WEEK_BASED_YEAR);
+            case "CY", "CYYY" -> date.getYear();
+            default -> (per == Period.YEAR ? periodStart(date) : date).getYear();
         };
     }
 

@@ -1,44 +1,59 @@
 package io.nextval.hibernate;
 
+import static java.util.Objects.requireNonNullElse;
+
 import org.hibernate.HibernateException;
 import org.hibernate.event.service.spi.EventListenerRegistry;
 import org.hibernate.event.spi.EventType;
-import org.hibernate.event.spi.PostDeleteEvent;
-import org.hibernate.event.spi.PostDeleteEventListener;
 import org.hibernate.event.spi.PostInsertEvent;
 import org.hibernate.event.spi.PostInsertEventListener;
 import org.hibernate.event.spi.PostUpdateEvent;
 import org.hibernate.event.spi.PostUpdateEventListener;
+import org.hibernate.event.spi.PreUpdateEvent;
+import org.hibernate.event.spi.PreUpdateEventListener;
 import org.hibernate.event.spi.PreUpsertEvent;
 import org.hibernate.event.spi.PreUpsertEventListener;
 import org.hibernate.persister.entity.EntityPersister;
 
-import java.util.Set;
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 
 /**
- * Tells {@link Settlements} which rows a session has written. Only Hibernate calls the listener
- * methods. Thread-safe.
+ * Tells {@link Settlements} which rows a session has written, and refuses the writes that would
+ * make a number wrong. Only Hibernate calls the listener methods. Thread-safe.
  */
 final class SettlementListeners
         implements PostInsertEventListener,
                 PostUpdateEventListener,
-                PostDeleteEventListener,
+                PreUpdateEventListener,
                 PreUpsertEventListener {
+    private final NextvalCluster cluster;
     private final Settlements settlements;
 
-    /** The names of the entities that have an attribute with settle or when. */
-    private final Set<String> entities;
+    /** The attributes with settle, when or afterCommit, by entity name. */
+    private final Map<String, List<MappedAttribute>> entities = new HashMap<>();
 
-    SettlementListeners(Settlements settlements, Set<String> entities) {
-        this.settlements = settlements;
-        this.entities = entities;
+    SettlementListeners(NextvalCluster cluster, List<MappedAttribute> attributes) {
+        this.cluster = cluster;
+        this.settlements = cluster.settlements();
+        for (MappedAttribute each : attributes) {
+            each.entityNames()
+                    .forEach(
+                            name ->
+                                    entities.computeIfAbsent(name, first -> new ArrayList<>())
+                                            .add(each));
+        }
     }
 
     void addTo(EventListenerRegistry registry) {
         // Before the application's callbacks, which may change the entity.
         registry.getEventListenerGroup(EventType.POST_INSERT).prependListener(this);
         registry.getEventListenerGroup(EventType.POST_UPDATE).prependListener(this);
-        registry.getEventListenerGroup(EventType.POST_DELETE).prependListener(this);
+        registry.getEventListenerGroup(EventType.PRE_UPDATE).appendListener(this);
         registry.getEventListenerGroup(EventType.PRE_UPSERT).prependListener(this);
     }
 
@@ -57,9 +72,54 @@ final class SettlementListeners
     }
 
     @Override
-    public void onPostDelete(PostDeleteEvent event) {
-        if (concerns(event.getPersister())) {
-            settlements.deleted(event.getEntity());
+    public boolean onPreUpdate(PreUpdateEvent event) {
+        for (MappedAttribute each :
+                entities.getOrDefault(event.getPersister().getEntityName(), List.of())) {
+            if (each.definition().keepsAccounts() && event.getOldState() != null) {
+                checkDate(each, event);
+            }
+        }
+        return false;
+    }
+
+    private void checkDate(MappedAttribute attribute, PreUpdateEvent event) {
+        Definition definition = attribute.definition();
+        EntityPersister persister = event.getPersister();
+        int index = List.of(persister.getPropertyNames()).indexOf(definition.date());
+        Object number =
+                attribute.isId()
+                        ? event.getId()
+                        : persister.getPropertyValue(event.getEntity(), attribute.name());
+        if (index < 0 || definition.isUnset(number)) {
+            return;
+        }
+        String pending = settlements.dateOf(event.getEntity(), attribute);
+        LocalDate drawn =
+                pending != null
+                        ? LocalDate.parse(pending)
+                        : EntityRows.day(event.getOldState()[index]);
+        LocalDate stored = EntityRows.day(event.getState()[index]);
+        if (drawn != null
+                && stored != null
+                && !drawn.equals(stored)
+                && options(definition)
+                        .contradicts(drawn, stored, attribute.type() == IdType.STRING)) {
+            throw new HibernateException(
+                    "%s is %s, whose text or order requires the date %s rather than %s; keep the date, or replace the document with a new one"
+                            .formatted(definition.where(), number, drawn, stored));
+        }
+    }
+
+    /** A transaction with afterCommit must not need the cluster. */
+    private SeriesOptions options(Definition definition) {
+        try {
+            return requireNonNullElse(
+                    definition.sequence().hasTenant() || definition.afterCommit()
+                            ? null
+                            : cluster.options(definition.sequence()),
+                    definition.options());
+        } catch (SQLException e) {
+            throw ClusterErrors.of("could not look up sequence " + definition.sequence(), e);
         }
     }
 
@@ -68,13 +128,13 @@ final class SettlementListeners
         if (concerns(event.getPersister())) {
             throw new HibernateException(
                     event.getPersister().getEntityName()
-                            + " has @NextvalSequence with settle or when, and upsert could store a void number or replace a stored one; use insert or update");
+                            + " has @NextvalSequence with settle, when or afterCommit, and upsert could store a void number or replace a stored one; use insert or update");
         }
         return false;
     }
 
     private boolean concerns(EntityPersister persister) {
-        return entities.contains(persister.getEntityName());
+        return entities.containsKey(persister.getEntityName());
     }
 
     @Override

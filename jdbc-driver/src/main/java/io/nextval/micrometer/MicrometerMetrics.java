@@ -3,6 +3,7 @@ package io.nextval.micrometer;
 import static java.util.Objects.requireNonNull;
 
 import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Metrics;
 import io.micrometer.core.instrument.Timer;
 import io.nextval.client.CallMetrics;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** Records in Micrometer's global registry, to which Spring Boot adds its own. Thread-safe. */
 public final class MicrometerMetrics implements CallMetrics {
@@ -46,5 +48,10 @@ public final class MicrometerMetrics implements CallMetrics {
     @Override
     public void retry() {
         retries.increment();
+    }
+
+    @Override
+    public void gauge(String name, String description, Supplier<Number> value) {
+        Gauge.builder(name, value).description(description).register(Metrics.globalRegistry);
     }
 }

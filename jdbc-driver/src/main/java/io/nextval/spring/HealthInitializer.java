@@ -1,5 +1,7 @@
 package io.nextval.spring;
 
+import io.nextval.numbering.Backlog;
+
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -9,6 +11,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.ClassUtils;
 
 import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.List;
 
@@ -94,10 +97,15 @@ public final class HealthInitializer
     private static Object health(Class<?> health, @Nullable String problem)
             throws ReflectiveOperationException {
         Object builder = health.getMethod(problem == null ? "up" : "down").invoke(null);
+        Method detail = builder.getClass().getMethod("withDetail", String.class, Object.class);
         if (problem != null) {
-            builder.getClass()
-                    .getMethod("withDetail", String.class, Object.class)
-                    .invoke(builder, "error", problem);
+            detail.invoke(builder, "error", problem);
+        }
+        Backlog.Summary documents = Backlog.ofJvm();
+        if (documents != null) {
+            detail.invoke(builder, "waitingDocuments", documents.waiting());
+            detail.invoke(builder, "refusedDocuments", documents.refused());
+            detail.invoke(builder, "oldestWaitingSeconds", (long) documents.oldestSeconds());
         }
         return builder.getClass().getMethod("build").invoke(builder);
     }

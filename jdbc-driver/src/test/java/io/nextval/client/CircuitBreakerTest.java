@@ -138,7 +138,8 @@ final class CircuitBreakerTest {
     void letsOnlyOneCallerWaitForAClusterThatWasNeverReached() throws Exception {
         node.pause();
         String url = url(1) + "&connectTimeout=600000";
-        Future<Connection> first = start(() -> DriverManager.getConnection(url + "&loginTimeout=1"));
+        Future<Connection> first =
+                start(() -> DriverManager.getConnection(url + "&loginTimeout=1"));
         eventually().until(() -> node.acceptedConnections() == 1);
         Future<Connection> second = start(() -> DriverManager.getConnection(url));
         eventually().until(() -> first.isDone() && node.acceptedConnections() == 2);

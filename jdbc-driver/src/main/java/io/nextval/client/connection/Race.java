@@ -81,7 +81,8 @@ public final class Race {
             race.waiting.add(new Target(endpoint, null));
         }
         race.startNext();
-        race.later(limitNanos - System.nanoTime(), () -> race.end("has not answered in time", null));
+        race.later(
+                limitNanos - System.nanoTime(), () -> race.end("has not answered in time", null));
         return race;
     }
 

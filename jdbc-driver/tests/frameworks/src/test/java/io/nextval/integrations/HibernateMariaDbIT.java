@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.zaxxer.hikari.HikariDataSource;
 
+import io.nextval.jdbc.DocumentNumberer;
 import io.nextval.mariadb.MariaDb;
 
 import org.hibernate.JDBCException;
@@ -27,6 +28,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
 
@@ -65,6 +67,24 @@ final class HibernateMariaDbIT {
                 .containsExactly((long) ROWS);
         assertThat(Sql.numbers(MARIADB.url(), LOCAL)).containsExactly(0L);
         assertThat(Sql.numbers(NEXTVAL, "SELECT nextval('orders')")).containsExactly(201L);
+    }
+
+    @Test
+    void numbersCommittedRows() throws SQLException {
+        Sql.execute(NEXTVAL, "CREATE SEQUENCE bills PER YEAR FORMAT '{YY}-{N}' WITH ACCOUNTS");
+        Sql.execute(
+                MARIADB.url(),
+                "CREATE TABLE bill (id char(8) PRIMARY KEY, day date, code char(12))",
+                "INSERT INTO bill VALUES ('a', '2026-05-02', NULL), ('b', '2026-05-01', NULL)");
+        try (DocumentNumberer bills =
+                DocumentNumberer.of(pool, "bill", "id", "code")
+                        .date("day")
+                        .start(NEXTVAL, "bills")) {
+            assertThat(bills.await("a", Duration.ofSeconds(60)).orElseThrow().number())
+                    .isEqualTo("26-2");
+        }
+        assertThat(Sql.numbers(NEXTVAL, "SELECT settled('bills', on_date => '2026-05-01')"))
+                .containsExactly(2L);
     }
 
     @Test

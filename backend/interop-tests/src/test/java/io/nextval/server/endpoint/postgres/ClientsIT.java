@@ -9,6 +9,7 @@ import io.nextval.server.config.SecurityConfig;
 import io.nextval.server.config.TlsConfig;
 import io.nextval.testkit.FreePorts;
 import io.nextval.timeouts.Timeouts;
+import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -25,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -188,6 +190,27 @@ final class ClientsIT {
             row.append(outcome.text.contains(check + ": ok") ? " yes |" : " |");
         }
         ROWS.put(client, row.toString());
+    }
+
+    @Test
+    void theRecipeOfTheManualNumbersCommittedRows() throws Exception {
+        String recipe =
+                Files.readString(DOC.resolveSibling("gap-free.md"))
+                        .replaceAll("(?s).*```python\n(.*?)```.*", "$1");
+        assumeThat(run(List.of("/usr/bin/python3", "-c", "import psycopg")).code)
+                .as("psycopg is installed")
+                .isZero();
+        try (EmbeddedPostgres postgres =
+                EmbeddedPostgres.builder().setPGStartupWait(Duration.ofSeconds(60)).start()) {
+            Outcome outcome =
+                    run(
+                            List.of(
+                                    "/usr/bin/python3",
+                                    "-c",
+                                    recipe + Files.readString(resource("gap-free.py")),
+                                    Integer.toString(postgres.getPort())));
+            assertThat(outcome.code).as(outcome.text).isZero();
+        }
     }
 
     /** What some clients ask for themselves, of which not all can be had here. */

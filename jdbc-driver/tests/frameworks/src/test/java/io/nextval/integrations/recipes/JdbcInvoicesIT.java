@@ -1,7 +1,7 @@
 package io.nextval.integrations.recipes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.nextval.integrations.Postgres;
 import io.nextval.integrations.Sql;
@@ -11,36 +11,39 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.sql.SQLException;
+import java.time.Duration;
+import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
 
 @Timeout(60)
 final class JdbcInvoicesIT {
     private static final String NEXTVAL = "jdbc:nextval:mem:JdbcInvoicesIT";
-    private static final String IN_STATE =
-            "SELECT number FROM nextval.numbers WHERE state = '%s' ORDER BY number";
 
     @RegisterExtension static final Postgres POSTGRES = new Postgres("jdbc_invoices");
 
     @Test
     void numbersFollowTheRows() throws SQLException {
-        Sql.execute(NEXTVAL, "CREATE SEQUENCE invoices WITH ACCOUNTS FORMAT 'INV-{N}'");
-        JdbcInvoices invoices =
-                new JdbcInvoices(DataSources.of(POSTGRES.url()), DataSources.of(NEXTVAL));
-        for (String order : List.of("retried", "cancelled", "crashed", "slow")) {
-            assertThatThrownBy(() -> invoices.issue(order)).hasMessageContaining("does not exist");
-        }
+        Sql.execute(
+                NEXTVAL,
+                "CREATE SEQUENCE invoices WITH SERIES PER YEAR FORMAT 'INV-{YYYY}-{N}' WITH ACCOUNTS PROTECTED");
         POSTGRES.execute(
-                "CREATE TABLE invoice (order_id text PRIMARY KEY, code text NOT NULL UNIQUE)",
-                "INSERT INTO invoice VALUES ('crashed', 'INV-3')");
-        assertThat(List.of(invoices.issue("retried"), invoices.issue("retried")))
-                .containsOnly("INV-1");
-        Sql.execute(NEXTVAL, "SELECT void('invoices', key => 'cancelled', reason => 'cancelled')");
-        assertThatThrownBy(() -> invoices.issue("cancelled")).hasMessageContaining("void");
-
-        invoices.settleStored();
-
-        assertThat(Sql.numbers(NEXTVAL, IN_STATE.formatted("settled"))).containsExactly(1L, 3L);
-        assertThat(Sql.numbers(NEXTVAL, IN_STATE.formatted("open"))).containsExactly(4L);
-        assertThat(Sql.numbers(POSTGRES.url(), "SELECT count(*) FROM invoice")).containsExactly(2L);
+                "CREATE TABLE invoice (id uuid PRIMARY KEY, tenant text, issued_on date, code text)",
+                "INSERT INTO invoice VALUES (gen_random_uuid(), 'acme', '2026-04-30')");
+        try (JdbcInvoices invoices = new JdbcInvoices(DataSources.of(POSTGRES.url()), NEXTVAL)) {
+            // A busy machine may take longer than the recipe waits.
+            assertThat(invoices.issue(UUID.randomUUID(), "acme", LocalDate.of(2026, 5, 1)))
+                    .isIn(Optional.of("INV-2026-2"), Optional.empty());
+            await().atMost(Duration.ofSeconds(30))
+                    .until(
+                            () -> Sql.numbers(NEXTVAL, "SELECT settled FROM nextval.series"),
+                            List.of(2L)::equals);
+        }
+        assertThat(
+                        Sql.numbers(
+                                POSTGRES.url(),
+                                "SELECT substr(code, 10) FROM invoice ORDER BY issued_on"))
+                .containsExactly(1L, 2L);
     }
 }

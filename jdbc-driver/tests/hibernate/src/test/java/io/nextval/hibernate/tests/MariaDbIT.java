@@ -2,6 +2,7 @@ package io.nextval.hibernate.tests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.hibernate.NextvalDocuments;
 import io.nextval.mariadb.MariaDb;
 
 import org.hibernate.SessionFactory;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -61,12 +63,25 @@ final class MariaDbIT {
                                 "create-drop"),
                         Invoice.class,
                         Vehicle.class,
-                        Car.class);
+                        Car.class,
+                        AfterCommitIT.Bill.class);
     }
 
     @AfterEach
     void close() {
         factory.close();
+    }
+
+    @Test
+    void numbersAfterTheCommit() {
+        AfterCommitIT.Bill bill = new AfterCommitIT.Bill();
+        factory.inTransaction(session -> session.persist(bill));
+        assertThat(NextvalDocuments.await(factory, bill, Duration.ofSeconds(60))).isTrue();
+        assertThat(
+                        factory.fromSession(
+                                        session -> session.find(AfterCommitIT.Bill.class, bill.id))
+                                .code)
+                .isEqualTo("26-1");
     }
 
     @Test

@@ -184,7 +184,7 @@ final class SettleIT {
         assertThat(allStates()).containsExactly("open", "void", "void");
 
         Keyed retried = Keyed.of("a");
-        retried.issuedOn = Settled.DAY.plusYears(1);
+        retried.issuedOn = Settled.DAY.plusDays(1);
         factory.inTransaction(session -> session.persist(retried));
         assertThat(retried.code).isEqualTo("26-1");
         assertThat(states("keyed")).containsExactly("settled");
@@ -207,11 +207,11 @@ final class SettleIT {
                 "SELECT void('keyed', key => 'a', series => 'acme', reason => 'cancelled')");
         Unkeyed copied = new Unkeyed();
         copied.number = 1;
-        for (Object entity : List.of(Keyed.of("a"), copied)) {
-            assertThatThrownBy(() -> factory.inTransaction(session -> session.persist(entity)))
-                    .hasStackTraceContaining("is void");
-        }
-        assertThat(rows("Keyed") + rows("Unkeyed")).isZero();
+        assertThatThrownBy(() -> Shop.store(factory, copied)).hasStackTraceContaining("is void");
+        assertThat(rows("Unkeyed")).isZero();
+        Shop.rollBack(factory, Keyed.of("a"));
+        assertThat(Shop.store(factory, Keyed.of("a")).code).isEqualTo("26-2");
+        assertThat(states("keyed")).containsExactly("void", "settled");
     }
 
     @ParameterizedTest

@@ -2,6 +2,7 @@ package io.nextval.hibernate.tests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.arjuna.ats.internal.jta.transaction.arjunacore.TransactionSynchronizationRegistryImple;
 
@@ -9,6 +10,7 @@ import io.agroal.api.AgroalDataSource;
 import io.agroal.api.configuration.supplier.AgroalDataSourceConfigurationSupplier;
 import io.agroal.api.security.NamePrincipal;
 import io.agroal.narayana.NarayanaTransactionIntegration;
+import io.nextval.hibernate.NextvalDocuments;
 import io.nextval.hibernate.tests.Settled.Keyed;
 import io.nextval.hibernate.tests.Settled.Unkeyed;
 
@@ -17,15 +19,22 @@ import jakarta.transaction.TransactionManager;
 
 import org.hibernate.Session;
 import org.hibernate.SessionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 
-/** {@code settle} in transactions of Narayana, with Agroal's pool, as in Quarkus and WildFly. */
+/**
+ * {@code settle} and {@code afterCommit} in transactions of Narayana, with Agroal's pool, as in
+ * Quarkus and WildFly.
+ */
 @Timeout(120)
+@Tag("every-version")
 final class SettleJtaIT {
     @Test
     void numbersFollowTheTransaction(@TempDir Path logs) throws Exception {
@@ -37,7 +46,7 @@ final class SettleJtaIT {
                 new AgroalDataSourceConfigurationSupplier()
                         .connectionPoolConfiguration(
                                 pool ->
-                                        pool.maxSize(2)
+                                        pool.maxSize(1)
                                                 .transactionIntegration(
                                                         new NarayanaTransactionIntegration(
                                                                 manager,
@@ -65,7 +74,8 @@ final class SettleJtaIT {
                                         "hibernate.transaction.coordinator_class",
                                         "jta"),
                                 Keyed.class,
-                                Unkeyed.class)) {
+                                Unkeyed.class,
+                                AfterCommitIT.Bill.class)) {
             manager.begin();
             persist(factory);
             manager.rollback();
@@ -91,6 +101,15 @@ final class SettleJtaIT {
             factory.getCurrentSession().persist(Keyed.of("b"));
             manager.commit();
             assertThat(Settled.states(numbers, "keyed")).containsExactly("settled", "settled");
+
+            await().atMost(Duration.ofSeconds(30))
+                    .until(() -> Settled.states(numbers, "bills"), List.of("settled")::equals);
+            AfterCommitIT.Bill bill = new AfterCommitIT.Bill();
+            manager.begin();
+            factory.getCurrentSession().persist(bill);
+            manager.commit();
+            assertThat(NextvalDocuments.await(factory, bill, Duration.ofSeconds(30))).isTrue();
+            assertThat(bill.code).isEqualTo("26-2");
         }
     }
 
@@ -98,6 +117,7 @@ final class SettleJtaIT {
         Session session = factory.getCurrentSession();
         session.persist(Keyed.of("a"));
         session.persist(new Unkeyed());
+        session.persist(new AfterCommitIT.Bill());
         session.flush();
     }
 }

@@ -1,11 +1,13 @@
 package io.nextval.springboot;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.nextval.postgres.PostgresServer;
 import io.nextval.purchases.Bill;
+import io.nextval.purchases.Receipt;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -82,11 +85,34 @@ final class ClusterOfJpaFaultIT {
                                     .count())
                     .isEqualTo(1);
 
+            transaction.executeWithoutResult(
+                    status -> {
+                        entities.persist(new Bill());
+                        entities.flush();
+                        assertThatThrownBy(
+                                        () ->
+                                                context.getBean(JdbcClient.class)
+                                                        .sql("INSERT INTO bill VALUES (2)")
+                                                        .update())
+                                .hasMessageContaining("duplicate key");
+                    });
+            assertThat(
+                            Sql.rows(
+                                    cluster.url(),
+                                    "SELECT state FROM nextval.numbers WHERE number = 3"))
+                    .as("after a caught error")
+                    .containsExactly("open");
+
             Web web = new Web(context);
             awaitHealth(web, 200);
             assertThat(web.get(HEALTH + "/nextval").body()).contains("UP");
             cluster.killAll();
             awaitHealth(web, 503);
+            transaction.executeWithoutResult(status -> entities.persist(new Receipt()));
+            assertThat(web.get(HEALTH + "/nextval").body())
+                    .contains("\"waitingDocuments\":1", "oldestWaitingSeconds");
+            assertThat(meters.get("nextval.documents.waiting").gauge().value()).isOne();
+            assertThat(meters.get("nextval.documents.oldest.seconds").gauge().value()).isPositive();
             CompletableFuture<Void> waiting =
                     CompletableFuture.runAsync(
                             () ->
@@ -103,6 +129,8 @@ final class ClusterOfJpaFaultIT {
             assertThat(meters.get("nextval.driver.retries").counter().count()).isPositive();
             cluster.restartAll();
             awaitHealth(web, 200);
+            await().atMost(Duration.ofSeconds(60))
+                    .until(() -> meters.get("nextval.documents.waiting").gauge().value() == 0);
         }
     }
 

@@ -1,11 +1,16 @@
 package io.nextval.springboot;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.nextval.hibernate.NextvalDocuments;
 import io.nextval.postgres.PostgresServer;
 import io.nextval.purchases.Purchase;
 import io.nextval.purchases.Purchases;
+import io.nextval.purchases.Receipt;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+
+import jakarta.persistence.EntityManager;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -17,10 +22,13 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import java.io.IOException;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -90,7 +98,32 @@ final class JpaIT {
             assertThat(purchases.findById(2L))
                     .hasValueSatisfying(found -> assertThat(found.customer()).isEqualTo("Ada"));
             keepsTheNumbersOfEntitiesThatChangeAfterSave(context);
+            waitsForANumberWhileSpringHoldsTheOnlyConnection(context);
         }
+    }
+
+    private static void waitsForANumberWhileSpringHoldsTheOnlyConnection(
+            ConfigurableApplicationContext context) {
+        EntityManager entities = context.getBean(EntityManager.class);
+        Receipt receipt = new Receipt();
+        new TransactionTemplate(context.getBean(PlatformTransactionManager.class))
+                .executeWithoutResult(
+                        status -> {
+                            entities.persist(receipt);
+                            TransactionSynchronizationManager.registerSynchronization(
+                                    new TransactionSynchronization() {
+                                        @Override
+                                        public void afterCommit() {
+                                            NextvalDocuments.await(
+                                                    entities.getEntityManagerFactory(),
+                                                    receipt,
+                                                    Duration.ofSeconds(25));
+                                        }
+                                    });
+                        });
+        assertThat(receipt.number()).isOne();
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> entities.find(Receipt.class, receipt.id()).isSent());
     }
 
     private static void keepsTheNumbersOfEntitiesThatChangeAfterSave(

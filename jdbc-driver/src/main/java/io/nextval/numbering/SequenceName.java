@@ -1,21 +1,32 @@
-package io.nextval.hibernate;
+package io.nextval.numbering;
 
-import org.hibernate.MappingException;
+import static java.util.Objects.requireNonNullElse;
+
+import io.nextval.routing.SearchPath;
+
 import org.jspecify.annotations.Nullable;
 
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
 import java.util.Locale;
 
 /**
- * A sequence's name as an entity's annotation gives it, folded as SQL does, perhaps with places for
- * the tenant. An empty schema is the connection's own.
+ * A sequence's name as an application gives it, folded as SQL does, perhaps with places for the
+ * tenant. An empty schema is the connection's own.
  */
-record SequenceName(String schema, String name) {
+public record SequenceName(String schema, String name) {
     private static final String TENANT = "{tenant}";
 
-    /** Reads schema and name of the annotation on {@code where}. */
-    static SequenceName of(String schema, String name, String where) {
+    /**
+     * Reads a schema and a name. The message of an IllegalArgumentException begins with {@code
+     * where}.
+     */
+    public static SequenceName of(String schema, String name, String where) {
         if (name.isBlank()) {
-            throw new MappingException(where + ": the sequence's name is empty");
+            throw new IllegalArgumentException(where + ": the sequence's name is empty");
         }
         return new SequenceName(
                 schema.isBlank() ? "" : folded(schema, "schema", where),
@@ -23,19 +34,19 @@ record SequenceName(String schema, String name) {
     }
 
     /** Whether the tenant is part of it. */
-    boolean hasTenant() {
+    public boolean hasTenant() {
         return schema.contains(TENANT) || name.contains(TENANT);
     }
 
     /** With this tenant's identifier, exactly as it is, in the places for it. */
-    SequenceName withTenant(String tenant) {
+    public SequenceName withTenant(String tenant) {
         return new SequenceName(schema.replace(TENANT, tenant), name.replace(TENANT, tenant));
     }
 
     /**
      * The tenant whose sequence has that name; null if there is none. Any schema fits an empty one.
      */
-    @Nullable String tenantOf(SequenceName actual) {
+    public @Nullable String tenantOf(SequenceName actual) {
         String pattern = schema + '\0' + name;
         String text = (schema.isEmpty() ? "" : actual.schema) + '\0' + actual.name;
         int start = pattern.indexOf(TENANT);
@@ -48,21 +59,34 @@ record SequenceName(String schema, String name) {
     }
 
     /** Returns the name as a statement has it. */
-    String sql() {
+    public String sql() {
         return schema.isEmpty() ? quoted(name) : quoted(schema) + '.' + quoted(name);
     }
 
     /** Returns the name as a person writes it, with quotes only where it needs them. */
-    String readable() {
+    public String readable() {
         return schema.isEmpty() ? plain(name) : plain(schema) + '.' + plain(name);
     }
 
     /** Returns the name as the text that {@code nextval} takes. */
-    String literal() {
+    public String literal() {
         return '\'' + sql().replace("'", "''") + '\'';
     }
 
-    String schemaSql() {
+    /** Returns the schemas in which a draw on this connection looks for the sequence, in order. */
+    public List<String> schemas(Connection connection) throws SQLException {
+        if (!schema.isEmpty()) {
+            return List.of(schema);
+        }
+        try (Statement show = connection.createStatement();
+                ResultSet row = show.executeQuery("SHOW search_path")) {
+            row.next();
+            return requireNonNullElse(
+                    SearchPath.of(row.getString(1)), List.of(connection.getSchema()));
+        }
+    }
+
+    public String schemaSql() {
         return quoted(schema);
     }
 
@@ -77,7 +101,7 @@ record SequenceName(String schema, String name) {
             return trimmed.substring(1, trimmed.length() - 1).replace("\"\"", "\"");
         }
         if (trimmed.indexOf('.') >= 0 || trimmed.indexOf('"') >= 0) {
-            throw new MappingException(
+            throw new IllegalArgumentException(
                     where
                             + ": the sequence's "
                             + what

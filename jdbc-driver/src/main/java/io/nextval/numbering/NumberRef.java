@@ -1,4 +1,4 @@
-package io.nextval.hibernate;
+package io.nextval.numbering;
 
 import java.util.List;
 
@@ -8,11 +8,15 @@ import java.util.List;
  * @param text the key, the formatted number or the digits, as {@code by} says
  * @param date only with a bare number
  */
-record NumberRef(SequenceName sequence, By by, String text, String series, String date) {
-    enum By {
+public record NumberRef(SequenceName sequence, By by, String text, String series, String date) {
+    public enum By {
         KEY,
         CODE,
         NUMBER
+    }
+
+    public static NumberRef ofKey(SequenceName sequence, String series, String key) {
+        return new NumberRef(sequence, By.KEY, key, series, "");
     }
 
     /** Numbers with the same result can share a statement. */

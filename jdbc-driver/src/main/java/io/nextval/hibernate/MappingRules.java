@@ -1,0 +1,208 @@
+package io.nextval.hibernate;
+
+import static java.util.Objects.requireNonNull;
+
+import jakarta.persistence.GeneratedValue;
+
+import org.hibernate.MappingException;
+import org.hibernate.engine.spi.SessionFactoryImplementor;
+import org.hibernate.mapping.Property;
+import org.hibernate.mapping.Table;
+import org.hibernate.mapping.Value;
+import org.hibernate.metamodel.mapping.JdbcMapping;
+import org.hibernate.persister.entity.EntityPersister;
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/** Refuses the mappings in which settle, when or afterCommit cannot work. Stateless. */
+final class MappingRules {
+    private static final Set<Class<?>> SIMPLE_IDS =
+            Set.of(String.class, Long.class, Integer.class, UUID.class);
+
+    private MappingRules() {}
+
+    /** Whether the id is one column whose text identifies it. */
+    static boolean hasSimpleId(EntityPersister entity) {
+        return entity.getIdentifierType() instanceof JdbcMapping
+                && SIMPLE_IDS.contains(entity.getIdentifierType().getReturnedClass());
+    }
+
+    static void check(List<MappedAttribute> all, SessionFactoryImplementor factory) {
+        for (MappedAttribute each : all) {
+            refuseIf(
+                    each.definition().hasListener() && !each.definition().afterCommit(),
+                    each,
+                    "listener requires afterCommit = true");
+            refuseIf(
+                    each.definition().isFixed() && !each.isTopLevel(),
+                    each,
+                    "settle, when and afterCommit do not work in an embeddable or a composite id; move the attribute into the entity");
+        }
+        for (MappedAttribute each : all) {
+            Definition definition = each.definition();
+            if (definition.afterCommit()) {
+                checkAfterCommit(each, all, factory);
+            } else if (!definition.when().isEmpty()) {
+                checkDrafts(each);
+            }
+            if (definition.isFixed() && !definition.key().isEmpty()) {
+                checkKey(each, all, factory);
+            }
+        }
+    }
+
+    private static void checkDrafts(MappedAttribute attribute) {
+        Value column = requireNonNull(attribute.property()).getValue();
+        refuseIf(
+                attribute.isId(),
+                attribute,
+                "a draft needs its id, so when does not work here; put the number into another attribute");
+        refuseIf(
+                attribute.definition().key().isEmpty()
+                        && !requireNonNull(attribute.entity()).isVersioned(),
+                attribute,
+                "with when, two transactions could each give the draft a number; add a @Version attribute, or use afterCommit = true");
+        refuseIf(
+                !column.hasAnyUpdatableColumns(),
+                attribute,
+                "with when, an UPDATE stores the number; remove updatable = false");
+        refuseIf(
+                !attribute.definition().isPrimitive() && !column.isNullable(),
+                attribute,
+                "a draft has no number, so its column must allow NULL; remove nullable = false");
+    }
+
+    private static void checkAfterCommit(
+            MappedAttribute attribute,
+            List<MappedAttribute> all,
+            SessionFactoryImplementor factory) {
+        Definition definition = attribute.definition();
+        Property property = requireNonNull(attribute.property());
+        EntityPersister persister = attribute.persister(factory);
+        ArgumentAttribute series = ArgumentAttribute.of(definition, ArgumentAttribute.Role.SERIES);
+        refuseIf(
+                attribute.isId(),
+                attribute,
+                "a row needs its id before the commit, so afterCommit does not work here; put the number into another attribute");
+        refuseIf(
+                definition.settle() || !definition.key().isEmpty(),
+                attribute,
+                "afterCommit derives the key from the row, and always settles; remove key and settle");
+        refuseIf(
+                definition.isPrimitive() || !property.getValue().isNullable(),
+                attribute,
+                "with afterCommit, a document commits without its number, so the attribute must allow NULL; use no primitive, and remove nullable = false");
+        refuseIf(
+                !hasSimpleId(persister),
+                attribute,
+                "afterCommit requires an id of the type Long, Integer, String or UUID; add one, or use settle = true");
+        refuseIf(
+                requireNonNull(attribute.entity()).getJoinClosure().stream()
+                        .anyMatch(join -> join.containsProperty(property)),
+                attribute,
+                "afterCommit does not work in a secondary table; move the column into the entity's own");
+        refuseIf(
+                series != null && !(series.path(persister).getValue() instanceof JdbcMapping),
+                attribute,
+                "with afterCommit, the series must be a single column, or an association to an entity with such an id");
+        refuseIf(
+                definition.sequence().hasTenant()
+                        && attribute.tenantAttribute() == null
+                        && !EntitySessions.hasDatabasePerTenant(factory),
+                attribute,
+                "the sequence's name contains {tenant}, but a committed row does not show its tenant; add a @TenantId attribute, or use series");
+        refuseIf(
+                all.stream()
+                        .anyMatch(
+                                other ->
+                                        !other.equals(attribute)
+                                                && other.definition().afterCommit()
+                                                && other.entityNames()
+                                                        .contains(persister.getEntityName())),
+                attribute,
+                "an entity can have only one attribute with afterCommit; remove the others");
+    }
+
+    private static void checkKey(
+            MappedAttribute attribute,
+            List<MappedAttribute> all,
+            SessionFactoryImplementor factory) {
+        Definition definition = attribute.definition();
+        if (hasGeneratedKey(attribute, factory)) {
+            refuseIf(
+                    definition.when().isEmpty(),
+                    attribute,
+                    "the key is a generated id, which changes at each retry, so every rollback would leave a number open; use afterCommit = true in place of key and settle, or a key that exists before the transaction");
+            for (MappedAttribute other : all) {
+                refuseIf(
+                        other.definition().sequence().equals(definition.sequence())
+                                && other.isTopLevel()
+                                && hasGeneratedKey(other, factory)
+                                && mayHaveEqualIds(
+                                        attribute.persister(factory), other.persister(factory)),
+                        attribute,
+                        "it shares its sequence with "
+                                + other.definition().where()
+                                + ", and both have their id as the key, so two documents would get one number; use afterCommit = true, or a @Version attribute, in place of key");
+            }
+        }
+        if (definition.settle()
+                && !isUnique(attribute, attribute.name())
+                && !isUnique(attribute, definition.key())) {
+            Advice.unguardedKey(definition);
+        }
+    }
+
+    private static boolean hasGeneratedKey(
+            MappedAttribute attribute, SessionFactoryImplementor factory) {
+        EntityPersister entity = attribute.persister(factory);
+        String key = attribute.definition().key();
+        return key.equals(entity.getIdentifierPropertyName())
+                && (AnnotatedMember.annotation(entity.getMappedClass(), key, GeneratedValue.class)
+                                != null
+                        || (idSequence(entity) != null
+                                && requireNonNull(idSequence(entity)).key().isEmpty()));
+    }
+
+    private static @Nullable NextvalSequence idSequence(EntityPersister entity) {
+        return AnnotatedMember.annotation(
+                entity.getMappedClass(), entity.getIdentifierPropertyName(), NextvalSequence.class);
+    }
+
+    private static boolean mayHaveEqualIds(EntityPersister one, EntityPersister other) {
+        NextvalSequence ids = idSequence(one);
+        return !one.getRootEntityName().equals(other.getRootEntityName())
+                && (ids == null || !ids.equals(idSequence(other)))
+                && Stream.of(one, other)
+                        .allMatch(
+                                each ->
+                                        Number.class.isAssignableFrom(
+                                                each.getIdentifierType().getReturnedClass()));
+    }
+
+    private static boolean isUnique(MappedAttribute attribute, String name) {
+        Value value = requireNonNull(attribute.entity()).getProperty(name).getValue();
+        Table table = value.getTable();
+        return !value.hasFormula()
+                && value.getColumns().stream()
+                        .anyMatch(
+                                column ->
+                                        column.isUnique()
+                                                || (table.getPrimaryKey() != null
+                                                        && table.getPrimaryKey()
+                                                                .containsColumn(column))
+                                                || table.getUniqueKeys().values().stream()
+                                                        .anyMatch(
+                                                                key -> key.containsColumn(column)));
+    }
+
+    private static void refuseIf(boolean broken, MappedAttribute attribute, String problem) {
+        if (broken) {
+            throw new MappingException(attribute.definition().where() + ": " + problem);
+        }
+    }
+}

@@ -1,0 +1,275 @@
+package io.nextval.jdbc;
+
+import static java.util.Objects.requireNonNull;
+
+import io.nextval.numbering.Databases;
+import io.nextval.numbering.Document;
+import io.nextval.numbering.JdbcRows;
+import io.nextval.numbering.Log;
+import io.nextval.numbering.Numberer;
+import io.nextval.numbering.SequenceName;
+import io.nextval.numbering.UrlConnector;
+import io.nextval.numbering.Workers;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+
+import javax.sql.DataSource;
+
+/**
+ * Gives the committed rows of a table gap-free numbers. The application inserts a row with NULL for
+ * its number, through JDBC, jOOQ, MyBatis or anything else, and commits:
+ *
+ * <pre>{@code
+ * DocumentNumberer invoices = DocumentNumberer.of(dataSource, "invoice", "id", "code")
+ *         .series("tenant").date("issued_on").start(clusterUrl, "invoices");
+ * // after each commit:
+ * Optional<Numbered> invoice = invoices.await(id, Duration.ofSeconds(2));
+ * }</pre>
+ *
+ * <p>A rollback draws nothing. After a crash or an outage, any instance of the application
+ * completes the work. The sequence must be WITH ACCOUNTS, and a final document must not be deleted
+ * or redated. Keep one object for each table, and close it before the data source. Thread-safe.
+ */
+public final class DocumentNumberer implements AutoCloseable {
+    private final UrlConnector cluster;
+    private final Workers workers;
+    private final JdbcRows rows;
+    private final Numberer numberer;
+
+    /**
+     * A document with its number.
+     *
+     * @param id with JDBC a Long, a String or a UUID; with Hibernate the entity's id
+     * @param number the formatted text, or the digits if the column is numeric
+     * @param series null if the table has none
+     * @param date null if the table has none
+     * @param tenant Hibernate's tenant identifier; null without multi-tenancy
+     */
+    public record Numbered(
+            Object id,
+            String number,
+            @Nullable String series,
+            @Nullable LocalDate date,
+            @Nullable Object tenant) {}
+
+    /** Learns of each numbered document at least once, in any instance of the application. */
+    @FunctionalInterface
+    public interface Listener {
+        /**
+         * Called on a background thread, after the number has committed and before it is settled.
+         *
+         * @throws Exception to be called again for this document, after the next search
+         */
+        void numbered(Numbered document) throws Exception;
+    }
+
+    private DocumentNumberer(UrlConnector cluster, JdbcRows rows, Duration interval) {
+        this.cluster = cluster;
+        this.rows = rows;
+        this.workers = new Workers(cluster, new Log("io.nextval.jdbc"));
+        this.numberer = workers.number(rows, interval);
+    }
+
+    /**
+     * Describes a table. All names are SQL, and go into statements as they are: never take them
+     * from users.
+     *
+     * @param database must reach the primary, and give connections outside the application's
+     *     transactions
+     * @param id a unique column: an integer, a text or a UUID
+     * @param number a column that allows NULL; a text gets the formatted number, and an integer the
+     *     bare one
+     */
+    public static Builder of(DataSource database, String table, String id, String number) {
+        return new Builder(database, table, id, number);
+    }
+
+    /**
+     * Has a row numbered now rather than at the next search. Call it after the commit; it does not
+     * wait.
+     */
+    public void committed(Object id) {
+        numberer.committed(List.of(checked(id)));
+    }
+
+    /**
+     * Has a row numbered now, and waits for that. Commit and close your connection first: the
+     * numbering needs one.
+     *
+     * @return empty after the timeout or an interrupt; the row still gets its number later
+     * @throws SQLException 02000 if there is no such committed row, 55000 if it is a draft, or the
+     *     error with which the cluster or the database refuses its number
+     */
+    public Optional<Numbered> await(Object id, Duration timeout) throws SQLException {
+        return Optional.ofNullable(numberer.await(checked(id), timeout))
+                .map(DocumentNumberer::numbered);
+    }
+
+    private Object checked(Object id) {
+        Object typed = rows.id(requireNonNull(id, "id").toString());
+        if (typed == null) {
+            throw new IllegalArgumentException(
+                    id + " does not have the type of the ids of " + rows.name());
+        }
+        return typed;
+    }
+
+    private static Numbered numbered(Document row) {
+        return new Numbered(row.id(), requireNonNull(row.number()), row.series(), row.date(), null);
+    }
+
+    /** Completes the work that is due, for ten seconds at most, and stops the threads. */
+    @Override
+    public void close() {
+        workers.close();
+        cluster.close();
+    }
+
+    /** The optional columns and settings. Not thread-safe. */
+    public static final class Builder {
+        private final DataSource source;
+        private final String table;
+        private final String id;
+        private final String number;
+        private final Properties login = new Properties();
+        private @Nullable String series;
+        private @Nullable String date;
+        private boolean setsDate;
+        private String when = "1 = 1";
+        private String orderBy;
+        private @Nullable String database;
+        private Duration interval = Duration.ofMinutes(1);
+        private Listener listener = document -> {};
+
+        private Builder(DataSource source, String table, String id, String number) {
+            this.source = requireNonNull(source, "database");
+            this.table = requireNonNull(table, "table");
+            this.id = requireNonNull(id, "id");
+            this.number = requireNonNull(number, "number");
+            this.orderBy = id;
+        }
+
+        /** The column with the series, for a sequence WITH SERIES. */
+        public Builder series(String column) {
+            series = requireNonNull(column, "column");
+            return this;
+        }
+
+        /** The DATE column that selects the period, and fills the format. */
+        public Builder date(String column) {
+            date = requireNonNull(column, "column");
+            setsDate = false;
+            return this;
+        }
+
+        /**
+         * As {@link #date}, but a row in which it is NULL gets today's date in the sequence's time
+         * zone.
+         */
+        public Builder dateOrToday(String column) {
+            date = requireNonNull(column, "column");
+            setsDate = true;
+            return this;
+        }
+
+        /**
+         * The SQL condition for a row that needs a number, such as {@code status = 'posted'}. By
+         * default, all do.
+         */
+        public Builder when(String condition) {
+            when = requireNonNull(condition, "condition");
+            return this;
+        }
+
+        /**
+         * The columns that order the waiting rows of one date, oldest first. By default, the id.
+         */
+        public Builder orderBy(String columns) {
+            orderBy = requireNonNull(columns, "columns");
+            return this;
+        }
+
+        /**
+         * The database's name in idempotency keys: the same in all instances, and another for each
+         * database that shares the sequence. By default, it is derived from the server, the catalog
+         * and the schema.
+         */
+        public Builder databaseName(String name) {
+            if (!Databases.isName(name)) {
+                throw new IllegalArgumentException(
+                        "the database's name must be 1 to 63 letters, digits, dots, hyphens or underscores, but is "
+                                + name);
+            }
+            database = name;
+            return this;
+        }
+
+        /**
+         * How often to search for rows and open numbers that no instance has completed. By default,
+         * each minute.
+         */
+        public Builder searchInterval(Duration time) {
+            if (time.compareTo(Duration.ofMillis(10)) < 0
+                    || time.compareTo(Duration.ofDays(1)) > 0) {
+                throw new IllegalArgumentException(
+                        "the search interval must be from 10 ms to one day, but is " + time);
+            }
+            interval = time;
+            return this;
+        }
+
+        /** The listener, which every instance of the application needs. */
+        public Builder listener(Listener numbered) {
+            listener = requireNonNull(numbered, "numbered");
+            return this;
+        }
+
+        /** The credentials for the cluster, if the URL has none. */
+        public Builder login(String user, String password) {
+            login.setProperty("user", user);
+            login.setProperty("password", password);
+            return this;
+        }
+
+        /**
+         * Checks the table, and starts to number its rows. The cluster need not be reachable.
+         *
+         * @param url the cluster's JDBC URL, which names the sequence's schema
+         * @param sequence folded to lower case unless it is in double quotes
+         * @throws SQLException if the database is unreachable, or a column is missing or has an
+         *     unsuitable type
+         */
+        public DocumentNumberer start(String url, String sequence) throws SQLException {
+            if (!UrlConnector.isOfCluster(url)) {
+                throw new SQLException("the cluster's URL must be " + UrlConnector.FORMS, "08001");
+            } else if (!sequence.startsWith("\"") && sequence.contains(".")) {
+                throw new SQLException(
+                        "the sequence's name "
+                                + sequence
+                                + " contains a dot; put the schema into the URL, or the name in double quotes",
+                        "42602");
+            }
+            ConnectionUrl unused = ConnectionUrl.parse(url, login);
+            Listener told = listener;
+            JdbcRows rows =
+                    new JdbcRows(
+                            source,
+                            new JdbcRows.Columns(
+                                    table, id, number, series, date, setsDate, when, orderBy),
+                            SequenceName.of("", sequence, table),
+                            database,
+                            row -> told.numbered(numbered(row)));
+            return new DocumentNumberer(
+                    new UrlConnector(new NextvalDriver(), url, (Properties) login.clone()),
+                    rows,
+                    interval);
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package io.nextval.numbering;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+
+/** The log of the numbering. Thread-safe. */
+public final class Log {
+    private static final int REMEMBERED_MAX = 10_000;
+
+    private final Logger logger;
+    private final Map<String, String> lastFailures = new ConcurrentHashMap<>();
+
+    public Log(String name) {
+        logger = Logger.getLogger(name);
+    }
+
+    /** User text must not start a log line of its own. */
+    public static String oneLine(@Nullable Object text) {
+        return String.valueOf(text).replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", " ");
+    }
+
+    public void write(Level level, String message) {
+        logger.log(level, oneLine(message));
+    }
+
+    /** Warns that an action has failed, unless its last attempt failed in the same way. */
+    public void failed(String action, Throwable cause) {
+        if (lastFailures.size() >= REMEMBERED_MAX) {
+            lastFailures.clear();
+        }
+        String kind = cause.getClass().getName() + SqlStates.of(cause);
+        if (!kind.equals(lastFailures.put(action, kind))) {
+            write(
+                    Level.WARNING,
+                    "could not "
+                            + action
+                            + ": "
+                            + (cause instanceof SQLException ? cause.getMessage() : cause));
+        }
+    }
+
+    public void succeeded(String action) {
+        lastFailures.remove(action);
+    }
+}
