@@ -124,6 +124,29 @@ final class RestoreIT {
         }
     }
 
+    @Test
+    void aDocumentKeepsItsKeyAfterHibernateHasReplacedItsVoidNumber() throws Exception {
+        try (LocalNode node = LocalNode.start(own.resolve("data"))) {
+            String url = node.url();
+            Path retried = own.resolve("retried.sql");
+            StoredState.run(
+                    url,
+                    "CREATE SEQUENCE s WITH ACCOUNTS",
+                    "SELECT number_for('s', 'k')",
+                    "SELECT void('s', 1, 'redated')",
+                    "SELECT number_for('s', 'k [attempt 2]')");
+            Run.of("dump", url, "-o", retried.toString()).done();
+            StoredState.run(url, "DROP SEQUENCE s");
+            Path rows = Files.writeString(own.resolve("s.csv"), "key,number\nk,2\n");
+
+            restore(url, retried, "--documents=s=" + rows).done();
+
+            Run.of("audit", url, "--sequence=s", "--documents", rows.toString()).done();
+            assertThat(Sql.rows(url, "SELECT state, key FROM nextval.numbers ORDER BY number"))
+                    .containsExactly("void|k", "settled|k [attempt 2]");
+        }
+    }
+
     private void assertContinuesAfterTheDocuments(String url) throws Exception {
         assertThat(
                         Sql.rows(

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.audit;
 
+import io.nextval.numbering.KeyedDraws;
 import io.nextval.server.cli.documents.Document;
 import io.nextval.server.cli.documents.DocumentJoin;
 import io.nextval.server.monitoring.report.AuditReport;
@@ -115,7 +116,7 @@ final class Comparison implements DocumentJoin.Visitor {
                     "settled" + at(account.endedMillis(), account.endedBy()));
         } else if (!document.key().isEmpty()
                 && !account.key().isEmpty()
-                && !document.key().equals(account.key())) {
+                && !KeyedDraws.Call.isAttemptOf(document.key(), account.key())) {
             add("different key", document, "the number was drawn with the key " + account.key());
         }
     }

@@ -2,6 +2,7 @@ package io.nextval.server.cli.documents;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nextval.numbering.KeyedDraws;
 import io.nextval.server.cli.backup.CounterPositions;
 import io.nextval.server.cli.backup.CounterSettings;
 import io.nextval.server.cli.backup.PackedKey;
@@ -303,9 +304,16 @@ public final class DocumentMerge implements Closeable {
                                 + shown(choice)
                                 + " "
                                 + problem);
-            } else if (!document.key().isEmpty()) {
+            } else if (!document.key().isEmpty() && !hasLaterKey(document, account)) {
                 keys.add(document);
             }
+        }
+
+        /** Then the document's own key has a void number, which it keeps. */
+        private static boolean hasLaterKey(Document document, @Nullable ReportedAccount account) {
+            return account != null
+                    && !account.key().isEmpty()
+                    && !account.key().equals(document.key());
         }
 
         /** Moves the counter past a document without an account, and gives it one. */
@@ -359,7 +367,7 @@ public final class DocumentMerge implements Closeable {
                 CounterChoice choice, Document document, ReportedAccount account) {
             if (!account.key().isEmpty()
                     && !document.key().isEmpty()
-                    && !account.key().equals(document.key())) {
+                    && !KeyedDraws.Call.isAttemptOf(document.key(), account.key())) {
                 return "was drawn with the key "
                         + LogText.quoted(account.key())
                         + ", not "
@@ -441,7 +449,7 @@ public final class DocumentMerge implements Closeable {
             lines.add(
                     "  warning: the sequence is used with idempotency keys, but later documents have none: "
                             + laterWithoutKey
-                            + ". A retry of their requests would get a second number; add the column key");
+                            + ". A retry of their requests would get a second number; add the column key, unless they were numbered after their commit");
         }
         if (stillOpen > 0) {
             lines.add(
