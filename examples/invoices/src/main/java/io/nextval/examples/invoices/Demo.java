@@ -1,11 +1,15 @@
 package io.nextval.examples.invoices;
 
+import io.nextval.hibernate.NextvalDocuments;
+
 import jakarta.persistence.EntityManager;
 
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
+import java.time.Duration;
 import java.time.LocalDate;
+import java.util.Objects;
 
 /** Two days in the life of the application. Replace this class with your own controllers. */
 @Component
@@ -20,7 +24,7 @@ class Demo {
         this.transaction = transaction;
     }
 
-    /** Ends with a crash between drawing a number and committing its invoice. */
+    /** Ends with a crash directly after a commit. */
     void firstDay() {
         print("committed", issue("order 1", "acme", "2026-03-31"));
         print("committed", issue("order 2", "acme", "2026-04-01"));
@@ -28,26 +32,37 @@ class Demo {
         print("committed, back-dated", issue("order 4", "acme", "2026-03-15"));
         transaction.executeWithoutResult(
                 status -> {
-                    Invoice invoice = issue("order 5", "globex", "2026-04-01");
+                    print(
+                            "rolled back",
+                            invoices.issue("order 5", "globex", LocalDate.parse("2026-04-01")));
                     entities.flush();
-                    print("crashing before the commit", invoice);
-                    Runtime.getRuntime().halt(9);
+                    status.setRollbackOnly();
                 });
+        print(
+                "committed; crashing",
+                invoices.issue("order 6", "globex", LocalDate.parse("2026-04-01")));
+        Runtime.getRuntime().halt(9);
     }
 
-    /** The retry gets the number that was drawn before the crash. */
+    /** Order 6 has its number without a retry, and order 5 has left no gap. */
     void secondDay() {
-        print("committed", issue("order 6", "globex", "2026-04-02"));
-        print("retried and committed", issue("order 5", "globex", "2026-04-01"));
+        print("committed", issue("order 7", "globex", "2026-04-02"));
+        print("found", entities.find(Invoice.class, "order 6"));
     }
 
     private Invoice issue(String orderId, String tenant, String issuedOn) {
-        return invoices.issue(orderId, tenant, LocalDate.parse(issuedOn));
+        Invoice invoice = invoices.issue(orderId, tenant, LocalDate.parse(issuedOn));
+        NextvalDocuments.await(entities.getEntityManagerFactory(), invoice, Duration.ofSeconds(30));
+        return invoice;
     }
 
     private static void print(String event, Invoice invoice) {
         System.out.printf(
-                "%s  %-6s  %s  %s  %s%n",
-                invoice.orderId, invoice.tenant, invoice.code, invoice.issuedOn, event);
+                "%s  %-6s  %-16s  %s  %s%n",
+                invoice.orderId,
+                invoice.tenant,
+                Objects.toString(invoice.code, "no number"),
+                invoice.issuedOn,
+                event);
     }
 }

@@ -5,11 +5,14 @@ import io.nextval.hibernate.NextvalSequence.Period;
 
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
+import jakarta.persistence.Table;
+import jakarta.persistence.UniqueConstraint;
 
 import java.time.LocalDate;
 
 /** An invoice, numbered per tenant and fiscal year. */
 @Entity
+@Table(uniqueConstraints = @UniqueConstraint(columnNames = {"code", "tenant"}))
 @SuppressWarnings("NullAway.Init") // Hibernate sets the fields
 class Invoice {
     @Id String orderId;
@@ -20,11 +23,10 @@ class Invoice {
             value = "invoices",
             series = "tenant",
             date = "issuedOn",
-            key = "orderId",
             per = Period.YEAR,
             startingMonth = 4,
             format = "INV/{YY}-{EE}/{N:6}",
-            settle = true)
+            afterCommit = true)
     String code;
 
     Invoice() {}

@@ -16,7 +16,8 @@ class InvoiceService {
     }
 
     /**
-     * Stores the invoice of an order, or returns the one that it has. Retry it after any failure.
+     * Stores the invoice of an order, or returns the one that it has. Its number follows the
+     * commit.
      */
     @Transactional
     Invoice issue(String orderId, String tenant, LocalDate issuedOn) {

@@ -1,73 +1,240 @@
 package io.nextval.examples.invoices;
 
-import jakarta.persistence.EntityManager;
+import static org.awaitility.Awaitility.await;
 
-import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.transaction.support.TransactionTemplate;
+import static java.util.Objects.requireNonNull;
 
+import com.zaxxer.hikari.HikariDataSource;
+
+import io.nextval.hibernate.NextvalDocuments;
+import io.nextval.numbering.Backlog;
+import io.nextval.testkit.Sql;
+
+import org.hibernate.Session;
+import org.hibernate.SessionFactory;
+import org.hibernate.boot.model.naming.PhysicalNamingStrategySnakeCaseImpl;
+import org.hibernate.cfg.Configuration;
+import org.slf4j.LoggerFactory;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Savepoint;
+import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.Map;
+import java.util.Queue;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import javax.sql.DataSource;
 
 /**
- * The example under load, in a process that the test kills. It issues numbered orders until its
- * input ends, and prints a line for each.
+ * The example's entity under load, in a process that the test kills. Until its input ends, it
+ * commits invoices and abandons others, and prints a line for each commit and each failure.
  */
 final class BusyApplication {
     static final int TENANTS = 50;
     static final int THREADS = 2;
 
+    /** Leaves processor time for the instance that is starting. */
+    private static final long PAUSE_NANOS = 40_000_000;
+
     private static final LocalDate DAY = LocalDate.of(2027, 3, 31);
 
-    private BusyApplication() {}
+    /** Where the numbering stops, so that the test can kill the process there. */
+    enum Step {
+        COMMITTED("nextval-number", "before prepareStatement select .* in .*"),
+        DRAWN("nextval-number", "before prepareStatement .* FOR UPDATE.*"),
+        UPDATED("nextval-number", "before commit"),
+        STORED("nextval-number", "after commit"),
+        READ_AGAIN("nextval-settle", "after rollback");
 
-    /** The arguments are the name of this instance, and the settings of the application. */
+        private final String thread;
+        private final String call;
+
+        Step(String thread, String call) {
+            this.thread = thread;
+            this.call = call;
+        }
+    }
+
+    private final String name = UUID.randomUUID().toString();
+    private final AtomicInteger orders = new AtomicInteger();
+    private final Queue<Step> stops;
+    private volatile boolean ended;
+
+    private BusyApplication(String steps) {
+        stops =
+                Stream.of(Step.values())
+                        .filter(step -> steps.contains(step.name()))
+                        .collect(Collectors.toCollection(ConcurrentLinkedQueue::new));
+    }
+
+    /**
+     * The arguments are up to one {@link Step} for each database, the cluster's URL, and those of
+     * the databases.
+     */
     public static void main(String[] args) throws Exception {
-        try (ConfigurableApplicationContext context =
-                new SpringApplicationBuilder(InvoicesApplication.class).run(args)) {
-            AtomicBoolean ended = new AtomicBoolean();
-            List<Thread> clerks =
-                    IntStream.range(0, THREADS)
-                            .mapToObj(i -> new Thread(() -> work(context, args[0] + i, ended)))
-                            .toList();
-            clerks.forEach(Thread::start);
-            System.in.readAllBytes();
-            ended.set(true);
-            for (Thread clerk : clerks) {
-                clerk.join();
+        ((ch.qos.logback.classic.Logger) LoggerFactory.getLogger("ROOT"))
+                .setLevel(ch.qos.logback.classic.Level.ERROR);
+        BusyApplication application = new BusyApplication(args[0]);
+        List<SessionFactory> databases =
+                Stream.of(args)
+                        .skip(2)
+                        .map(database -> application.open(args[1], database))
+                        .toList();
+        List<Thread> clerks =
+                IntStream.range(0, THREADS)
+                        .mapToObj(
+                                i ->
+                                        new Thread(
+                                                () ->
+                                                        application.work(
+                                                                databases.get(
+                                                                        i % databases.size()))))
+                        .toList();
+        clerks.forEach(Thread::start);
+        System.in.readAllBytes();
+        application.ended = true;
+        for (Thread clerk : clerks) {
+            clerk.join();
+        }
+        Instant end = Instant.now();
+        // A number that an outage has left open is settled by a later search.
+        await().atMost(Duration.ofSeconds(60))
+                .until(
+                        () ->
+                                requireNonNull(Backlog.ofJvm()).waiting() == 0
+                                        && Sql.rows(
+                                                        args[1],
+                                                        "SELECT 1 FROM nextval.numbers WHERE state = 'open' AND drawn_at < '"
+                                                                + end
+                                                                + "'")
+                                                .isEmpty());
+        databases.forEach(SessionFactory::close);
+    }
+
+    /**
+     * With one connection, a numbering that held it while waiting for the cluster would stop the
+     * clerks.
+     */
+    private SessionFactory open(String cluster, String database) {
+        HikariDataSource pool = new HikariDataSource();
+        pool.setJdbcUrl(database);
+        pool.setMaximumPoolSize(1);
+        pool.setConnectionTimeout(9_000);
+        Configuration configuration =
+                new Configuration()
+                        .addAnnotatedClass(Invoice.class)
+                        .setPhysicalNamingStrategy(new PhysicalNamingStrategySnakeCaseImpl());
+        configuration
+                .getProperties()
+                .putAll(
+                        Map.of(
+                                "hibernate.connection.datasource",
+                                stopping(DataSource.class, pool),
+                                "nextval.url",
+                                cluster,
+                                "nextval.settleInterval",
+                                "2"));
+        return configuration.buildSessionFactory();
+    }
+
+    private void work(SessionFactory database) {
+        while (!ended) {
+            LockSupport.parkNanos(PAUSE_NANOS);
+            int order = orders.getAndIncrement();
+            Invoice invoice = new Invoice(name + "-" + order, "tenant " + order % TENANTS, DAY);
+            try {
+                if (order % 4 == 0) {
+                    database.inSession(
+                            session ->
+                                    abandon(
+                                            session,
+                                            new Invoice(
+                                                    "abandoned " + invoice.orderId,
+                                                    invoice.tenant,
+                                                    DAY),
+                                            order / 4 % 3));
+                }
+                database.inTransaction(session -> session.persist(invoice));
+                System.out.println(
+                        NextvalDocuments.await(database, invoice, Duration.ofMillis(100))
+                                ? "numbered " + invoice.orderId + "|" + invoice.code
+                                : "waiting");
+            } catch (RuntimeException e) {
+                System.out.println("failed " + e);
             }
         }
     }
 
-    /**
-     * Begins with the order that a kill has interrupted, as a message queue would deliver it again.
-     */
-    private static void work(
-            ConfigurableApplicationContext context, String clerk, AtomicBoolean ended) {
-        InvoiceService invoices = context.getBean(InvoiceService.class);
-        int next =
-                context.getBean(JdbcClient.class)
-                        .sql("SELECT count(*) FROM invoice WHERE order_id LIKE ?")
-                        .param(clerk + "-%")
-                        .query(Integer.class)
-                        .single();
-        do {
-            String order = clerk + "-" + next;
-            String tenant = "tenant " + next % TENANTS;
-            if (next % 7 == 0) {
-                context.getBean(TransactionTemplate.class)
-                        .executeWithoutResult(
-                                status -> {
-                                    invoices.issue(order, tenant, DAY);
-                                    context.getBean(EntityManager.class).flush();
-                                    status.setRollbackOnly();
-                                });
-            }
-            System.out.println("issued " + invoices.issue(order, tenant, DAY).code);
-            next++;
-        } while (!ended.get());
+    /** Inserts an invoice that never commits, although {@code commit} may return. */
+    private static void abandon(Session session, Invoice invoice, int way) {
+        session.beginTransaction();
+        Savepoint before = session.doReturningWork(Connection::setSavepoint);
+        session.persist(invoice);
+        session.flush();
+        if (way == 0) {
+            session.getTransaction().rollback();
+            return;
+        }
+        session.doWork(
+                way == 1
+                        ? connection -> connection.rollback(before)
+                        : BusyApplication::catchAnError);
+        session.getTransaction().commit();
+    }
+
+    private static void catchAnError(Connection connection) {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("INSERT INTO optional_log VALUES (1)");
+        } catch (
+                SQLException
+                        e) { // PostgreSQL has aborted the transaction, and the application does not
+            // notice.
+        }
+    }
+
+    private <T> T stopping(Class<T> type, T target) {
+        InvocationHandler handler =
+                (proxy, method, arguments) -> {
+                    String call = method.getName() + (arguments == null ? "" : " " + arguments[0]);
+                    pass("before " + call);
+                    try {
+                        Object result = method.invoke(target, arguments);
+                        pass("after " + call);
+                        return result instanceof Connection connection
+                                ? stopping(Connection.class, connection)
+                                : result;
+                    } catch (InvocationTargetException e) {
+                        throw e.getCause();
+                    }
+                };
+        return type.cast(
+                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+    }
+
+    private void pass(String call) throws InterruptedException {
+        Step stop = stops.peek();
+        if (stop != null
+                && orders.get() > 10
+                && Thread.currentThread().getName().equals(stop.thread)
+                && call.matches(stop.call)
+                && stops.remove(stop)) {
+            System.out.println("stopped");
+            new CountDownLatch(1).await();
+        }
     }
 }

@@ -3,10 +3,9 @@ package io.nextval.examples.invoices;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import static java.util.Objects.requireNonNull;
-
 import io.nextval.examples.harness.Readme;
 import io.nextval.examples.harness.Run;
+import io.nextval.examples.invoices.BusyApplication.Step;
 import io.nextval.testkit.ClientProcess;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Distribution;
@@ -24,35 +23,41 @@ import org.junit.jupiter.api.io.TempDir;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
 
 /**
- * Runs the example as its README says, and then a drill: faults under load, the loss of the
- * cluster, and one restore.
+ * Runs the example as its README says, and then a drill: two instances on two databases under
+ * faults, the loss of the cluster, and one restore. The long form has {@code -Ddrill.rounds=3
+ * -Ddrill.outageSeconds=120}.
  */
 @Timeout(400)
 final class InvoicesFaultIT {
     private static final String FAST_START = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
     private static final int KILLED = 137;
-    private static final List<String> INSTANCES = List.of("a", "b");
+    private static final int ROUNDS = Integer.getInteger("drill.rounds", 1);
+    private static final Duration OUTAGE =
+            Duration.ofSeconds(Integer.getInteger("drill.outageSeconds", 2));
+    private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final String QUERY =
-            "SELECT tenant AS series, code, issued_on AS on_date, order_id AS key FROM invoice";
+            "SELECT tenant AS series, code, issued_on AS on_date FROM invoice";
     private static final String OF_TENANTS = " FROM invoice WHERE tenant LIKE 'tenant %'";
     private static final String NUMBER = "substr(code, 11)::int";
 
     @RegisterExtension final Clusters clusters = new Clusters();
 
-    private final Map<String, ClientProcess> running = new HashMap<>();
-    private final Map<String, AtomicInteger> issued = new HashMap<>();
+    private final List<Instance> started = new ArrayList<>();
     private String url = "";
     private String database = "";
 
     @AfterEach
     void killApplications() {
-        running.values().forEach(ClientProcess::close);
+        started.forEach(instance -> instance.process.close());
     }
 
     @Test
@@ -66,63 +71,140 @@ final class InvoicesFaultIT {
             Readme readme = Readme.ofThisModule();
             readme.assertShows(readme.run(variables()), "States as of .*", "jdbc:postgresql:\\S*");
 
-            INSTANCES.forEach(this::start);
-            awaitMoreInvoices();
-            assertThat(cluster.leaderOf(cluster.groupOf("invoices")).kill()).isEqualTo(KILLED);
-            awaitMoreInvoices();
-            INSTANCES.forEach(this::kill);
-            INSTANCES.forEach(this::start);
-            awaitMoreInvoices();
-            Path dump = directory.resolve("backup.sql");
-            assertExit(0, "dump \"$URL\" -o " + dump);
-            awaitMoreInvoices();
-            cluster.killTogether(cluster.nodes().stream().filter(NodeProcess::alive).toList());
-            INSTANCES.forEach(this::kill);
-
-            List<String> highest =
-                    Sql.rows(
-                            database,
-                            "SELECT tenant, max(" + NUMBER + ")" + OF_TENANTS + " GROUP BY tenant");
-            url = clusters.start(1).url();
-            assertExit(
-                    0,
-                    "restore \"$URL\" --from "
-                            + dump
-                            + " --documents \"invoices=$DATABASE\" --query 'invoices="
-                            + QUERY
-                            + "'");
-            INSTANCES.forEach(this::start);
-            awaitMoreInvoices();
-            running.values().forEach(application -> assertThat(application.end()).isZero());
-
-            assertNoDuplicateAndNoJump(highest);
+            String second = postgres.getJdbcUrl("postgres", "second");
+            Sql.execute(database, "CREATE DATABASE second");
+            Sql.execute(
+                    second,
+                    "CREATE TABLE invoice (order_id text PRIMARY KEY, tenant text, issued_on date, code text)");
+            drill(cluster, second);
+            restoreAfterTheLoss(cluster, directory.resolve("backup.sql"));
             assertExit(0, audit(QUERY));
             assertThatTheAuditFindsPlantedDiscrepancies();
         }
     }
 
-    private void start(String name) {
-        AtomicInteger count = new AtomicInteger();
-        issued.put(name, count);
-        running.put(
-                name,
-                new ClientProcess(
-                        BusyApplication.class.getName(),
-                        List.of(name, "--URL=" + url, "--DATABASE=" + database),
-                        line -> count.addAndGet(line.startsWith("issued ") ? 1 : 0)));
+    private void drill(TestCluster cluster, String second) throws SQLException {
+        Instance survivor = start(List.of(), database, second);
+        for (int round = 0; round < ROUNDS; round++) {
+            for (List<Step> steps :
+                    List.of(
+                            List.of(Step.COMMITTED, Step.DRAWN),
+                            List.of(Step.UPDATED, Step.STORED),
+                            List.of(Step.READ_AGAIN))) {
+                Instance victim = start(steps, database, second);
+                await(steps.toString())
+                        .atMost(LIMIT)
+                        .until(() -> victim.lines("stopped").size() == steps.size());
+                victim.kill();
+            }
+        }
+        List<Instance> both = List.of(survivor, start(List.of(), database, second));
+        awaitMore("numbered", 10, both);
+        NodeProcess leader = cluster.leaderOf(cluster.groupOf("invoices"));
+        assertThat(leader.kill()).isEqualTo(KILLED);
+        awaitMore("numbered", 10, both);
+
+        List<NodeProcess> others = cluster.nodes().stream().filter(NodeProcess::alive).toList();
+        others.forEach(NodeProcess::pause);
+        for (long begin = System.nanoTime(); System.nanoTime() - begin < OUTAGE.toNanos(); ) {
+            awaitMore("waiting", 10, both);
+        }
+        others.forEach(NodeProcess::resume);
+        awaitMore("numbered", 10, both);
+        both.forEach(Instance::end);
+
+        Sql.execute(
+                database,
+                Sql.rows(
+                                second,
+                                "SELECT format('INSERT INTO invoice SELECT * FROM json_populate_recordset(NULL::invoice, %L)', json_agg(invoice)) FROM invoice")
+                        .get(0));
+        String fromOneToN =
+                "min(%1$s) = 1 AND max(%1$s) = count(*) AND count(DISTINCT %1$s) = count(*)"
+                        .formatted(NUMBER);
+        assertThat(Sql.rows(database, "SELECT " + fromOneToN + OF_TENANTS + " GROUP BY tenant"))
+                .hasSize(BusyApplication.TENANTS)
+                .containsOnly("t");
+        assertThat(Sql.rows(url, "SELECT state, count(*) FROM nextval.numbers GROUP BY state"))
+                .isEqualTo(Sql.rows(database, "SELECT 'settled', count(*) FROM invoice"));
+        Set<String> stored =
+                Set.copyOf(Sql.rows(database, "SELECT 'numbered ' || order_id, code FROM invoice"));
+        assertThat(stored).noneMatch(row -> row.contains("abandoned"));
+        for (Instance each : started) {
+            // A stopped step keeps the only connection.
+            assertThat(each.lines.stream().takeWhile(line -> !line.equals("stopped")))
+                    .noneMatch(line -> line.startsWith("failed"));
+            assertThat(each.lines("numbered")).allMatch(stored::contains);
+        }
+        System.out.printf(
+                "drill: %d invoices, %d kills, %d commits did not wait for their numbers%n",
+                stored.size(),
+                started.size() - both.size(),
+                started.stream().mapToInt(each -> each.lines("waiting").size()).sum());
     }
 
-    private void kill(String name) {
-        ClientProcess application = requireNonNull(running.get(name));
-        application.close();
-        assertThat(application.end()).isEqualTo(KILLED);
+    private void restoreAfterTheLoss(TestCluster cluster, Path dump) throws Exception {
+        Instance before = start(List.of(), database);
+        awaitMore("numbered", 1, List.of(before));
+        assertExit(0, "dump \"$URL\" -o " + dump);
+        awaitMore("numbered", BusyApplication.TENANTS, List.of(before));
+        cluster.killTogether(cluster.nodes().stream().filter(NodeProcess::alive).toList());
+        awaitMore("waiting", 5, List.of(before));
+        before.kill();
+        List<String> highest =
+                Sql.rows(
+                        database,
+                        "SELECT tenant, max(" + NUMBER + ")" + OF_TENANTS + " GROUP BY tenant");
+
+        url = clusters.start(1).url();
+        assertExit(
+                0,
+                "restore \"$URL\" --from "
+                        + dump
+                        + " --documents \"invoices=$DATABASE\" --query 'invoices="
+                        + QUERY
+                        + "'");
+        Instance after = start(List.of(), database);
+        awaitMore("numbered", BusyApplication.TENANTS, List.of(after));
+        after.end();
+        assertNoDuplicateAndNoJump(highest);
     }
 
-    /** Waits until each instance has served every tenant again. */
-    private void awaitMoreInvoices() {
-        for (AtomicInteger count : issued.values()) {
-            int wanted = count.get() + BusyApplication.THREADS * (BusyApplication.TENANTS + 1);
-            await().atMost(Duration.ofMinutes(3)).until(() -> count.get() >= wanted);
+    private record Instance(ClientProcess process, Queue<String> lines) {
+        List<String> lines(String kind) {
+            return lines.stream().filter(line -> line.startsWith(kind)).toList();
+        }
+
+        void kill() {
+            process.close();
+            assertThat(process.end()).isEqualTo(KILLED);
+        }
+
+        void end() {
+            assertThat(process.end()).isZero();
+        }
+    }
+
+    private Instance start(List<Step> stops, String... databases) {
+        Queue<String> lines = new ConcurrentLinkedQueue<>();
+        Instance instance =
+                new Instance(
+                        new ClientProcess(
+                                BusyApplication.class.getName(),
+                                Stream.concat(
+                                                Stream.of(stops.toString(), url),
+                                                Stream.of(databases))
+                                        .toList(),
+                                lines::add),
+                        lines);
+        started.add(instance);
+        return instance;
+    }
+
+    private static void awaitMore(String kind, int count, List<Instance> instances) {
+        for (Instance each : instances) {
+            int wanted = each.lines(kind).size() + count;
+            await(kind).atMost(LIMIT).until(() -> each.lines(kind).size() >= wanted);
         }
     }
 
@@ -133,7 +215,6 @@ final class InvoicesFaultIT {
                 .as("each tenant continues with its next number")
                 .containsAll(highestAtTheLoss);
 
-        // A transaction that was open at the loss misses its number, if a later one was committed.
         List<String> missing =
                 Sql.rows(
                         database,
@@ -144,28 +225,26 @@ final class InvoicesFaultIT {
                                 + " GROUP BY tenant EXCEPT SELECT tenant, "
                                 + NUMBER
                                 + OF_TENANTS);
-        assertThat(missing).hasSizeLessThanOrEqualTo(INSTANCES.size() * BusyApplication.THREADS);
-        assertThat(Sql.rows(url, "SELECT sum(count) FROM nextval.numbers WHERE state <> 'settled'"))
-                .containsExactly(missing.isEmpty() ? "" : "" + missing.size());
-        System.out.println(
-                "invoices: "
-                        + Sql.rows(database, "SELECT count(*) FROM invoice")
-                        + "; skipped numbers: "
-                        + missing);
+        assertThat(missing).isEmpty();
+        assertThat(
+                        Sql.rows(
+                                url,
+                                "SELECT code, state FROM nextval.numbers WHERE state <> 'settled'"))
+                .isEmpty();
     }
 
     private void assertThatTheAuditFindsPlantedDiscrepancies() throws Exception {
         String draw =
                 "SELECT nextcode('invoices', series => 'planted', on_date => '2026-05-01', key => '%s')";
-        String add = QUERY + " UNION ALL SELECT '%s', 'INV/26-27/%06d', '2026-05-01', '%s'";
+        String add = QUERY + " UNION ALL SELECT '%s', 'INV/26-27/%06d', '2026-05-01'";
         Sql.execute(url, draw.formatted("cancelled"));
         Sql.execute(
                 url,
                 "SELECT void('invoices', key => 'cancelled', series => 'planted', reason => 'cancelled')");
-        assertFinds("duplicate", add.formatted("acme", 1, "order 2"));
-        assertFinds("document without an account", add.formatted("acme", 2, "forged"));
-        assertFinds("void number on a document", add.formatted("planted", 1, "cancelled"));
-        assertFinds("settled number without a document", QUERY + " WHERE order_id <> 'a0-7'");
+        assertFinds("duplicate", add.formatted("acme", 1));
+        assertFinds("document without an account", add.formatted("acme", 2));
+        assertFinds("void number on a document", add.formatted("planted", 1));
+        assertFinds("settled number without a document", QUERY + " WHERE order_id <> 'order 2'");
         Sql.execute(url, draw.formatted("abandoned"));
         assertFinds("old open number", QUERY);
     }
