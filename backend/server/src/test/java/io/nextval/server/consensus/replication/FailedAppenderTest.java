@@ -44,7 +44,7 @@ final class FailedAppenderTest {
         n2.confirmAll().hangUp();
         leader.awaitReady();
         leader.writeTo(60);
-        leader.awaitCommitted(60);
+        leader.awaitApplied(60); // the applying thread reads the segments too
         Path current;
         try (Stream<Path> files = Files.walk(directory)) {
             current = files.filter(file -> file.endsWith("current")).findAny().orElseThrow();

@@ -122,6 +122,12 @@ public final class LiveLeader implements Closeable {
         await("the leader serves").atMost(LIMIT).until(() -> division.getInfo().isLeaderReady());
     }
 
+    void awaitApplied(long index) {
+        await("entry " + index + " is applied")
+                .atMost(LIMIT)
+                .until(() -> division.getInfo().getLastAppliedIndex() >= index);
+    }
+
     void awaitCommitted(long index) {
         await("entry " + index + " is committed")
                 .atMost(LIMIT)
