@@ -7,6 +7,7 @@ import io.nextval.numbering.Claim;
 import io.nextval.numbering.Databases;
 import io.nextval.numbering.Log;
 import io.nextval.numbering.NumberRef;
+import io.nextval.numbering.Settler;
 
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
