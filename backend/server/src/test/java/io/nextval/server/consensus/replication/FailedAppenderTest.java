@@ -49,7 +49,8 @@ final class FailedAppenderTest {
         try (Stream<Path> files = Files.walk(directory)) {
             current = files.filter(file -> file.endsWith("current")).findAny().orElseThrow();
         }
-        moveSegments(current, directory); // the log's cache has lost some of them
+        moveSegments(current, directory);
+        leader.evictFromCache(30);
         n3.confirmAll().hangUp();
         await("the read keeps failing")
                 .during(Duration.ofMillis(500))

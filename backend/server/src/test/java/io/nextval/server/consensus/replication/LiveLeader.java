@@ -22,9 +22,11 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 import java.io.Closeable;
 import java.io.IOException;
@@ -203,6 +205,18 @@ public final class LiveLeader implements Closeable {
                             .filter(voter -> !voter.getId().toString().equals(id))
                             .toList());
         }
+    }
+
+    /** Ratis evicts segments in the background, and none if it appends faster than it fsyncs. */
+    void evictFromCache(long index) throws Exception {
+        RaftLog log = division.getRaftLog();
+        Object cache =
+                ReflectionSupport.tryToReadFieldValue(log.getClass().getDeclaredField("cache"), log)
+                        .get();
+        Object segment =
+                ReflectionSupport.invokeMethod(
+                        cache.getClass().getDeclaredMethod("getSegment", long.class), cache, index);
+        ReflectionSupport.invokeMethod(segment.getClass().getDeclaredMethod("evictCache"), segment);
     }
 
     long lastIndex() {
