@@ -141,7 +141,7 @@
     <dropwizard-metrics.version>4.1.12.1</dropwizard-metrics.version>
     <snappy.version>1.1.10.5</snappy.version>
     <test.jvm>${java.home}/bin/java</test.jvm>
-    <test.argLine>-Xmx1g -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.extensions}</test.argLine>
+    <test.argLine>-Xmx1g -XX:+UseSerialGC -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.extensions}</test.argLine>
     <!-- Registers ScaledTimeouts, which applies TEST_TIMEOUT_FACTOR. -->
     <test.extensions>-Djunit.jupiter.extensions.autodetection.enabled=true -Djunit.jupiter.extensions.autodetection.include=io.nextval.*</test.extensions>
     <!-- Tests are short programs: compiling them well costs more than it saves. So is Maven itself
@@ -697,6 +697,9 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-javadoc-plugin</artifactId>
           <version>3.12.0</version>
+          <configuration>
+            <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

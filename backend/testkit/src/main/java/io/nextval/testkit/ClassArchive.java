@@ -22,6 +22,19 @@ final class ClassArchive {
     private static final int FIRST_JAVA_WITH_AOT_CACHE = 25;
     private static final String JAVA_VERSION = System.getProperty("java.version");
 
+    /**
+     * With these, Java maps the cache without rewriting it, does not compile in advance what the
+     * training run has compiled, and has half as many page faults.
+     */
+    private static final List<String> WITH_AOT_CACHE =
+            List.of(
+                    "-XX:+IgnoreUnrecognizedVMOptions",
+                    "-XX:+UnlockDiagnosticVMOptions",
+                    "-XX:ArchiveRelocationMode=0",
+                    "-XX:-AOTReplayTraining",
+                    "-XX:+UseTransparentHugePages",
+                    "-Xlog:pagesize=off");
+
     private ClassArchive() {}
 
     /** Writes one file, and returns the JVM options that use it. */
@@ -29,7 +42,7 @@ final class ClassArchive {
         List<String> write() throws IOException, InterruptedException;
     }
 
-    /** The options for the archive of {@code nextval prepare}; none if there is no such command. */
+    /** The options for the archive of {@code nextval prepare}; none if that command fails. */
     static List<String> shipped(Path distribution) {
         Path archive = distribution.resolve("lib/classes-" + JAVA_VERSION + ".jsa");
         return locked(
@@ -56,7 +69,10 @@ final class ClassArchive {
                 distribution,
                 () ->
                         isCurrent(cache, distribution) || train(cache, jar)
-                                ? List.of("-XX:AOTCache=" + cache)
+                                ? Stream.concat(
+                                                WITH_AOT_CACHE.stream(),
+                                                Stream.of("-XX:AOTCache=" + cache))
+                                        .toList()
                                 : List.of());
     }
 

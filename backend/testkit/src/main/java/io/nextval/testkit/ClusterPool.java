@@ -13,6 +13,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * JUnit extension that leases a cluster of three processes to a test, and keeps it for the next
@@ -23,6 +24,13 @@ import java.util.Objects;
  * healthy. It discards the cluster of a failed test. Used by the test's thread.
  */
 public final class ClusterPool implements BeforeEachCallback, AfterEachCallback {
+    /** A leased node logs the calls that take longer. */
+    public static final Duration SLOW_CALL = Duration.ofMillis(450);
+
+    /** Settings that few tests need, and that disturb no other test. */
+    private static final List<String> SHARED =
+            List.of("--postgres=127.0.0.1:0", "--slow_call=" + SLOW_CALL.toMillis());
+
     private static final Duration RECOVERY_LIMIT = Duration.ofSeconds(60);
 
     private @Nullable ExtensionContext context;
@@ -44,7 +52,11 @@ public final class ClusterPool implements BeforeEachCallback, AfterEachCallback 
             }
             if (cluster == null) {
                 settings = wanted;
-                cluster = owner.start(3, wanted.toArray(String[]::new));
+                cluster =
+                        owner.start(
+                                3,
+                                Stream.concat(SHARED.stream(), wanted.stream())
+                                        .toArray(String[]::new));
             }
             cluster.awaitLeadersWhereTheyBelong();
             String schema = "lease" + ++leases;

@@ -30,6 +30,11 @@ public final class Distribution {
                     "-Xmx384m",
                     "-XX:+UseSerialGC",
                     "-XX:TieredStopAtLevel=1",
+                    // Inlining is a quarter of the compiler's work, and does not pay within
+                    // seconds.
+                    "-XX:C1MaxInlineSize=8",
+                    // The default for C1 alone is so small that it causes full collections.
+                    "-XX:ReservedCodeCacheSize=240m",
                     "-Dnextval.warmUp=false");
 
     private static @Nullable Distribution found;
@@ -42,8 +47,8 @@ public final class Distribution {
 
     private Distribution(Path directory, boolean tested) {
         this.directory = directory;
-        this.classArchive = ClassArchive.shipped(directory);
-        // The releases start too few nodes to repay the training.
+        // The releases start too few nodes to repay a training run.
+        this.classArchive = tested ? ClassArchive.shipped(directory) : List.of();
         this.aotCache = tested ? ClassArchive.aheadOfTime(directory, mainJar()) : List.of();
     }
 

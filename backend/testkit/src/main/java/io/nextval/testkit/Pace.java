@@ -1,7 +1,6 @@
 package io.nextval.testkit;
 
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * The pauses of a test's callers. They call at full speed while the test waits for their answers,
@@ -10,8 +9,12 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class Pace {
     private static final long SHORT_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(3);
-    private static final long FULL_SPEED_NANOS = TimeUnit.SECONDS.toNanos(2);
-    private static final int SLOW_CALLS_PER_SECOND = 100;
+    private static final long FULL_SPEED_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /**
+     * A call costs a new cluster up to 30 ms of processor time, because its code is interpreted.
+     */
+    private static final int SLOW_CALLS_PER_SECOND = 20;
 
     /** A node takes several times as long to start beside busy callers. */
     private static final long PAUSE_DURING_START_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
@@ -22,13 +25,6 @@ public final class Pace {
 
     public Pace(int callers) {
         longPauseNanos = TimeUnit.SECONDS.toNanos(callers) / SLOW_CALLS_PER_SECOND;
-    }
-
-    /** For a caller without a pace: pauses briefly if the test is waiting for a node to start. */
-    static void yieldToStartingNode() {
-        if (TestCluster.awaitsAStart()) {
-            LockSupport.parkNanos(PAUSE_DURING_START_NANOS);
-        }
     }
 
     /** Runs a wait for the callers' answers. Called by the test's thread. */
@@ -45,7 +41,7 @@ public final class Pace {
     /** How long a caller pauses before its next call. */
     public long pauseNanos() {
         if (TestCluster.awaitsAStart()) {
-            return PAUSE_DURING_START_NANOS;
+            return Math.max(PAUSE_DURING_START_NANOS, longPauseNanos);
         }
         return awaited || System.nanoTime() - fullSpeedSince < FULL_SPEED_NANOS
                 ? SHORT_PAUSE_NANOS

@@ -19,8 +19,8 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class SteadyCaller implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final long PAUSE_NANOS = 1_000_000;
 
+    private final Pace pace = new Pace(1);
     private final Thread thread;
     private volatile boolean stopped;
     private final AtomicLong answers = new AtomicLong();
@@ -45,8 +45,7 @@ public final class SteadyCaller implements AutoCloseable {
                 }
                 longestNanos.accumulateAndGet(System.nanoTime() - begin, Math::max);
                 answers.incrementAndGet();
-                LockSupport.parkNanos(PAUSE_NANOS);
-                Pace.yieldToStartingNode();
+                LockSupport.parkNanos(pace.pauseNanos());
             }
         } catch (SQLException e) {
             error = e;
@@ -56,9 +55,11 @@ public final class SteadyCaller implements AutoCloseable {
     /** Waits until it has got so many more numbers. */
     public void awaitAnswers(long more) throws SQLException {
         long goal = answers.get() + more;
-        await(more + " more numbers")
-                .atMost(PATIENCE)
-                .until(() -> error != null || answers.get() >= goal);
+        pace.atFullSpeed(
+                () ->
+                        await(more + " more numbers")
+                                .atMost(PATIENCE)
+                                .until(() -> error != null || answers.get() >= goal));
         SQLException failed = error;
         if (failed != null) {
             throw failed;
