@@ -20,7 +20,7 @@ import java.util.concurrent.locks.LockSupport;
  * monotonic clock, or {@code not BEGAN RETURNED SQLSTATE TEXT}.
  */
 final class DrawingDriver {
-    private static final long PAUSE_NANOS = 500_000;
+    private static final long PAUSE_NANOS = 4_000_000;
     private static final long PAUSE_AFTER_ERROR_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final String END = "";
 

@@ -63,24 +63,6 @@ final class DemoFaultIT {
     }
 
     @Test
-    void goesOnWhereItEndedWhenItKeepsItsData() throws Exception {
-        String data = directory.resolve("data").toString();
-        for (int value = 1; value <= 2; value++) {
-            try (NextvalCommand demo =
-                    NextvalCommand.start(directory, Map.of(), "demo", "--data", data)) {
-                demo.type("CREATE SEQUENCE IF NOT EXISTS s; SELECT NEXTVAL('s');").typeEnd();
-                assertThat(demo.awaitExit()).as("%s%s", demo.out(), demo.err()).isZero();
-                assertThat(demo.out()).containsPattern("-+\\s+" + value + "\\s+\\(1 row\\)");
-            }
-        }
-        try (NextvalCommand demo =
-                NextvalCommand.start(directory, Map.of(), "demo", "--data", data, "--nodes", "5")) {
-            assertThat(demo.typeEnd().awaitExit()).isEqualTo(2);
-            assertThat(demo.err()).contains("has 3 nodes, not 5");
-        }
-    }
-
-    @Test
     void losesNoNumberWhenTheLeaderIsKilledAndRestartedOnFixedPorts() throws Exception {
         int port = freePortRange();
         Path data = directory.resolve("data");
@@ -120,7 +102,24 @@ final class DemoFaultIT {
                 demo.type("SELECT nextval('s');").typeEnd();
                 assertThat(demo.awaitExit()).as("%s%s", demo.out(), demo.err()).isZero();
                 assertThat(values(demo)).containsExactly("1", "2", "3");
+                kill(restarted.handle());
             }
+        }
+        assertContinuesWithItsLayoutOnly(data, port);
+    }
+
+    private void assertContinuesWithItsLayoutOnly(Path data, int port) throws Exception {
+        try (NextvalCommand demo =
+                NextvalCommand.start(directory, Map.of(), "demo", "--data", data.toString())) {
+            demo.type("SELECT nextval('s');").typeEnd();
+            assertThat(demo.awaitExit()).as("%s%s", demo.out(), demo.err()).isZero();
+            assertThat(values(demo)).containsExactly("4");
+        }
+        try (NextvalCommand demo =
+                NextvalCommand.start(
+                        directory, Map.of(), "demo", "--data", data.toString(), "--nodes", "5")) {
+            assertThat(demo.typeEnd().awaitExit()).isEqualTo(2);
+            assertThat(demo.err()).contains("has 3 nodes, not 5");
         }
         try (NextvalCommand demo = demo(data, port + 1)) {
             assertThat(demo.typeEnd().awaitExit()).isEqualTo(2);

@@ -27,7 +27,7 @@ class PrepareFaultIT {
     @TempDir private Path directory;
 
     private Path installed() throws IOException {
-        Distribution.find(); // makes the file, which is no part of what is copied
+        Distribution.find(); // runs the command for the first time
         Path from = Path.of(System.getProperty("nextval.distribution"));
         Path home = directory.resolve("nextval");
         try (Stream<Path> files = Files.walk(from)) {
@@ -37,6 +37,10 @@ class PrepareFaultIT {
                 }
             }
         }
+        String archive = "lib/classes-" + System.getProperty("java.version") + ".jsa";
+        Files.copy(
+                from.resolve(archive),
+                home.resolve(archive)); // last, so that it is newer than the jars
         return home;
     }
 
@@ -75,10 +79,7 @@ class PrepareFaultIT {
     @Test
     void writesTheClassesOnceAndAgainAfterAChange() throws IOException, InterruptedException {
         Path home = installed();
-        assertThat(prepareAsTheServiceDoes(home)).startsWith("wrote ");
-        assertThat(only(home, "classes-")).isNotEmptyFile();
-        assertThat(Files.getPosixFilePermissions(only(home, "classes-")))
-                .contains(PosixFilePermission.OTHERS_READ);
+
         assertThat(run(home, "prepare")).isEmpty();
 
         Path jar = only(home, "nextval-cli-");
@@ -87,6 +88,11 @@ class PrepareFaultIT {
         Files.write(jar, other);
         Files.setLastModifiedTime(jar, built);
         assertThat(run(home, "version")).startsWith("nextval ").hasLineCount(1);
-        assertThat(run(home, "prepare")).startsWith("wrote ");
+
+        assertThat(prepareAsTheServiceDoes(home)).startsWith("wrote ");
+        assertThat(only(home, "classes-")).isNotEmptyFile();
+        assertThat(Files.getPosixFilePermissions(only(home, "classes-")))
+                .contains(PosixFilePermission.OTHERS_READ);
+        assertThat(run(home, "prepare")).isEmpty();
     }
 }

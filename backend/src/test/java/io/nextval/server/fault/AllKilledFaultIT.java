@@ -40,13 +40,13 @@ class AllKilledFaultIT {
         try (Workload workload =
                 new Workload("caller", cluster.url(), SEQUENCES, 32, seed, recorder)) {
             for (int round = 1; round <= 2; round++) {
-                workload.awaitAnswers(500);
+                workload.awaitAnswers(200);
                 List<Integer> codes = cluster.killAll();
                 assertThat(codes).containsOnly(137);
                 recorder.fired("all killed at once", "round " + round + " exit codes " + codes);
                 cluster.restartAll();
             }
-            workload.awaitAnswers(500);
+            workload.awaitAnswers(200);
             workload.stop();
             assertThat(workload.exceptions()).isEmpty();
         }

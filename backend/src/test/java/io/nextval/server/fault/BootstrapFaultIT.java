@@ -79,6 +79,8 @@ class BootstrapFaultIT {
                 List.of(
                         "CREATE SEQUENCE invoices WITH ACCOUNTS",
                         "SELECT number_for('invoices', 'order 1')",
+                        "SELECT number_for('invoices', 'order 1')",
+                        "FOR DATABASE 'shop' USE SEQUENCE invoices",
                         "CREATE SEQUENCE loaded LOADING",
                         "ALTER SEQUENCE loaded RENAME TO renamed",
                         "ALTER CLUSTER SET LEADER ZONE DEFAULT",

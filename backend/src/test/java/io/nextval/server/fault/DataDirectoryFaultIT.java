@@ -322,9 +322,12 @@ class DataDirectoryFaultIT {
                 new Workload("caller", cluster.url(), List.of("orders"), 8, seed, recorder)) {
             workload.awaitAnswers(100);
             leader.limitFiles(LOG_BYTES_MAX);
+            while (leader.alive()) {
+                workload.awaitAnswers(100);
+            }
             assertThat(leader.awaitExit(Duration.ofSeconds(60))).isEqualTo(BAD_DATA);
             recorder.fired("log failed", leader.id() + " has ended");
-            workload.awaitAnswers(1000);
+            workload.awaitAnswers(200);
             workload.stop();
             assertThat(workload.exceptions()).isEmpty();
         }

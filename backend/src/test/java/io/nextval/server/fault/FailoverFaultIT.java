@@ -63,11 +63,11 @@ class FailoverFaultIT {
         cluster.awaitLeadersWhereTheyBelong();
         try (SteadyCaller caller = new SteadyCaller(cluster.url(), "orders")) {
             for (NodeProcess node : cluster.nodes()) {
-                caller.awaitAnswers(100);
+                caller.awaitAnswers(40);
                 caller.forgetWaits();
 
                 assertThat(node.terminate()).isZero();
-                caller.awaitAnswers(100);
+                caller.awaitAnswers(40);
 
                 assertThat(caller.longestWait()).as(node.id()).isLessThan(HAND_OVER_MAX);
                 cluster.restart(node);

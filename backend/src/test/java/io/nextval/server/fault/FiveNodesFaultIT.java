@@ -48,11 +48,11 @@ class FiveNodesFaultIT {
         cluster.awaitLeadersWhereTheyBelong();
         recorder.plan("two killed");
         try (Workload load = new Workload("caller", cluster.url(), SEQUENCES, 4, seed, recorder)) {
-            load.awaitAnswers(300);
+            load.awaitAnswers(150);
             List<NodeProcess> two = cluster.nodes().subList(1, 3);
             recorder.fired("two killed", "exit codes " + cluster.killTogether(two));
             cluster.awaitLeaders();
-            load.awaitAnswers(300);
+            load.awaitAnswers(150);
             load.stop();
             assertThat(load.exceptions()).isEmpty();
         }

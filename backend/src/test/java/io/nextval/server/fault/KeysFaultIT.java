@@ -30,7 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -41,7 +41,8 @@ import java.util.stream.LongStream;
 @Tag("thorough")
 class KeysFaultIT {
     private static final int CALLERS = 8;
-    private static final int KEYS = 400;
+    private static final int KILLS = 2;
+    private static final int KEYS = 50;
 
     @RegisterExtension final Clusters clusters = new Clusters();
     @RegisterExtension final ClusterPool pool = new ClusterPool();
@@ -56,28 +57,30 @@ class KeysFaultIT {
         }
         ExecutorService threads = Executors.newFixedThreadPool(CALLERS);
         try {
-            List<Future<Map<String, Long>>> callers = new ArrayList<>();
-            for (int i = 0; i < CALLERS; i++) {
-                int first = i / 2 * KEYS;
-                Callable<Map<String, Long>> asks = () -> ask(cluster.url(), first);
-                callers.add(threads.submit(asks));
-            }
-            for (int i = 0; i < 2; i++) {
-                NodeProcess leader = cluster.leaderOf(cluster.groupOf("bills"));
-                leader.kill();
-                cluster.awaitOtherLeader(cluster.groupOf("bills"), leader);
-                cluster.restart(leader);
-            }
             Map<String, Long> numbers = new HashMap<>();
-            for (Future<Map<String, Long>> caller : callers) {
-                caller.get().forEach((key, no) -> same(key, no, numbers.putIfAbsent(key, no)));
+            for (int kill = 0; kill < KILLS; kill++) {
+                cluster.awaitLeadersWhereTheyBelong();
+                NodeProcess leader = cluster.leaderOf(cluster.groupOf("bills"));
+                CountDownLatch underWay = new CountDownLatch(KEYS);
+                List<Future<Map<String, Long>>> callers = new ArrayList<>();
+                for (int i = kill * CALLERS; i < (kill + 1) * CALLERS; i++) {
+                    int first = i / 2 * KEYS;
+                    callers.add(
+                            threads.submit(() -> ask(cluster.url(), first, underWay::countDown)));
+                }
+                underWay.await();
+                leader.kill();
+                for (Future<Map<String, Long>> caller : callers) {
+                    caller.get().forEach((key, no) -> same(key, no, numbers.putIfAbsent(key, no)));
+                }
+                cluster.restart(leader);
             }
             assertThat(numbers.values())
                     .containsExactlyInAnyOrderElementsOf(
-                            LongStream.rangeClosed(1, CALLERS / 2 * KEYS).boxed().toList());
+                            LongStream.rangeClosed(1, KILLS * CALLERS / 2 * KEYS).boxed().toList());
             cluster.killAll();
             cluster.restartAll();
-            assertThat(ask(cluster.url(), 0))
+            assertThat(ask(cluster.url(), 0, () -> {}))
                     .allSatisfy((k, n) -> same(k, n, requireNonNull(numbers.get(k))));
         } finally {
             threads.shutdownNow();
@@ -88,13 +91,15 @@ class KeysFaultIT {
         assertThat(before == null || before == number).as("%s: %s", key, number).isTrue();
     }
 
-    private static Map<String, Long> ask(String url, int first) throws SQLException {
+    private static Map<String, Long> ask(String url, int first, Runnable answered)
+            throws SQLException {
         Map<String, Long> numbers = new HashMap<>();
         for (int round = 0; round < 2; round++) {
             try (Connection connection = DriverManager.getConnection(url)) {
                 for (int i = first; i < first + KEYS; i++) {
                     String key = "order " + i;
                     long number = number(connection, key);
+                    answered.run();
                     same(key, number, numbers.putIfAbsent(key, number));
                 }
             }

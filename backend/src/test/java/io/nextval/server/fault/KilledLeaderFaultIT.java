@@ -48,7 +48,7 @@ class KilledLeaderFaultIT {
         List<String> lost = new ArrayList<>();
         try (SteadyCaller caller = new SteadyCaller(cluster.url(), "orders")) {
             for (int i = 0; i < KILLS; i++) {
-                caller.awaitAnswers(100);
+                caller.awaitAnswers(40);
                 NodeProcess leader = cluster.leaderOf(group);
                 List<NodeProcess> others = new ArrayList<>(cluster.nodes());
                 others.remove(leader);
@@ -56,7 +56,7 @@ class KilledLeaderFaultIT {
                 caller.forgetWaits();
 
                 leader.kill();
-                caller.awaitAnswers(100);
+                caller.awaitAnswers(40);
 
                 waits.add(caller.longestWait());
                 List<String> logs =

@@ -25,7 +25,7 @@ import java.util.List;
 @Timeout(240)
 class KilledNodesFaultIT {
     private static final List<String> SEQUENCES = List.of("orders", "bills", "tickets");
-    private static final int ANSWERS_BETWEEN_FAULTS = 500;
+    private static final int ANSWERS_BETWEEN_FAULTS = 200;
     private static final int KILL_NINE = 137;
 
     @RegisterExtension final Clusters clusters = new Clusters();

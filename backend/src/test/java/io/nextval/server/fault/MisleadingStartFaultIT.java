@@ -39,7 +39,7 @@ class MisleadingStartFaultIT {
 
     @Test
     void aDirectoryOfAnEarlierClusterIsRefusedBesideARunningCluster() throws Exception {
-        TestCluster cluster = clusters.start(3);
+        TestCluster cluster = clusters.start(3, Clusters.DEFAULT_GROUPS);
         cluster.killAll();
         Path earlier = clusters.newDirectory();
         for (NodeProcess node : cluster.nodes()) {

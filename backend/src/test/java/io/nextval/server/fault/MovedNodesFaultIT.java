@@ -34,7 +34,7 @@ class MovedNodesFaultIT {
     /** The others hear of it from the catalog; n1 is gone then, so both that are left must vote. */
     @Test
     void aNodeThatHasMovedIsCountedOn() throws SQLException {
-        TestCluster cluster = clusters.start(3);
+        TestCluster cluster = clusters.start(3, Clusters.DEFAULT_GROUPS);
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
         assertThat(Sql.next(cluster.url(), "orders")).isEqualTo(1);
         List<NodeAddress> places = addresses(cluster);
@@ -53,7 +53,7 @@ class MovedNodesFaultIT {
     /** The last to come remembers the others where they were; they have met since. */
     @Test
     void whatANodeRemembersOfOthersDoesNotPartThem() throws SQLException {
-        TestCluster cluster = clusters.start(3);
+        TestCluster cluster = clusters.start(3, Clusters.DEFAULT_GROUPS);
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
         assertThat(Sql.next(cluster.url(), "orders")).isEqualTo(1);
         cluster.nodes().forEach(MovedNodesFaultIT::awaitSavedCatalog);
@@ -76,7 +76,7 @@ class MovedNodesFaultIT {
     /** They have met there once; their saved catalog still says where they were before. */
     @Test
     void nodesThatWereKilledRightAfterTheyMovedFindEachOtherAgain() throws SQLException {
-        TestCluster cluster = clusters.start(3);
+        TestCluster cluster = clusters.start(3, Clusters.DEFAULT_GROUPS);
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
         assertThat(Sql.next(cluster.url(), "orders")).isEqualTo(1);
         cluster.nodes().forEach(MovedNodesFaultIT::awaitSavedCatalog);

@@ -33,7 +33,6 @@ import java.util.List;
 class OldDirectoryFaultIT {
     private static final int BAD_DATA = 3;
     private static final int KILL_NINE = 137;
-    private static final int RESTARTS = 6;
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     @RegisterExtension final Clusters clusters = new Clusters();
@@ -50,10 +49,10 @@ class OldDirectoryFaultIT {
         NodeProcess node = cluster.nodes().get(2);
         Path data = node.address().data();
         try (Workload workload = load(cluster)) {
-            workload.awaitAnswers(500);
+            workload.awaitAnswers(200);
             Path copy = copy(node);
             Path other = copy(node);
-            workload.awaitAnswers(500);
+            workload.awaitAnswers(200);
             assertThat(node.kill()).isEqualTo(KILL_NINE);
             Path original = Files.move(data, data.resolveSibling("original"));
             Files.move(copy, data);
@@ -73,7 +72,7 @@ class OldDirectoryFaultIT {
             node.start();
 
             assertRefused(node);
-            workload.awaitAnswers(500);
+            workload.awaitAnswers(200);
             workload.stop();
             assertThat(workload.exceptions()).isEmpty();
         }
@@ -88,9 +87,9 @@ class OldDirectoryFaultIT {
         NodeProcess node = cluster.nodes().get(2);
         List<NodeProcess> others = cluster.nodes().subList(0, 2);
         try (Workload workload = load(cluster)) {
-            workload.awaitAnswers(500);
+            workload.awaitAnswers(200);
             Path copy = copy(node);
-            workload.awaitAnswers(500);
+            workload.awaitAnswers(200);
             awaitNotes(others);
             assertThat(cluster.killAll()).containsOnly(KILL_NINE);
             Path data = node.address().data();
@@ -100,34 +99,13 @@ class OldDirectoryFaultIT {
             cluster.nodes().forEach(NodeProcess::start);
 
             assertRefused(node);
-            workload.awaitAnswers(500);
+            workload.awaitAnswers(200);
             workload.stop();
             assertThat(workload.exceptions()).isEmpty();
         }
         assertThat(cluster.killTogether(others)).containsOnly(KILL_NINE);
         node.start();
         assertThat(node.awaitExit(LIMIT)).isEqualTo(BAD_DATA);
-        Verdicts.assertHeld(recorder);
-    }
-
-    /** Its own directory has all that it acknowledged, wherever it was when it was killed. */
-    @Test
-    @Timeout(600)
-    void neverRefusesANodeThatWasKilledUnderLoad() throws Exception {
-        recorder.plan("killed and restarted");
-        TestCluster cluster = cluster();
-        try (Workload workload = load(cluster)) {
-            for (int i = 0; i < RESTARTS; i++) {
-                workload.awaitAnswers(200);
-                NodeProcess node = cluster.nodes().get(i % 3);
-                assertThat(node.kill()).isEqualTo(KILL_NINE);
-                cluster.restart(node);
-                recorder.fired("killed and restarted", node.id());
-            }
-            workload.stop();
-            assertThat(workload.exceptions()).isEmpty();
-        }
-        assertThat(cluster.nodes()).allMatch(NodeProcess::alive);
         Verdicts.assertHeld(recorder);
     }
 

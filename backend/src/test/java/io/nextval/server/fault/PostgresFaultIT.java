@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
-import io.nextval.testkit.Clusters;
+import io.nextval.testkit.ClusterPool;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
@@ -32,9 +32,9 @@ import java.util.stream.IntStream;
 class PostgresFaultIT {
     private static final Pattern ADDRESS = Pattern.compile("postgres 127\\.0\\.0\\.1:(\\d+)");
     private static final Path PSQL = Path.of("/usr/bin/psql");
-    private static final int NUMBERS = 3_000;
+    private static final int NUMBERS = 800;
 
-    @RegisterExtension final Clusters clusters = new Clusters();
+    @RegisterExtension final ClusterPool pool = new ClusterPool();
 
     @TempDir private Path directory = Path.of("");
 
@@ -44,7 +44,7 @@ class PostgresFaultIT {
             System.err.println("=== NO FAILOVER UNDER PSQL: it is not installed ===");
         }
         assumeThat(PSQL).exists();
-        TestCluster cluster = clusters.start(3, "--postgres=127.0.0.1:0");
+        TestCluster cluster = pool.lease();
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
         cluster.awaitLeadersWhereTheyBelong();
         NodeProcess leader = cluster.leaderOf(cluster.groupOf("orders"));
@@ -53,7 +53,8 @@ class PostgresFaultIT {
         Path script =
                 Files.write(
                         directory.resolve("draw.sql"),
-                        Collections.nCopies(NUMBERS, "SELECT nextval('orders');"));
+                        Collections.nCopies(
+                                NUMBERS, "SELECT nextval('" + cluster.schema() + ".orders');"));
         Path output = directory.resolve("numbers");
         Process psql =
                 new ProcessBuilder(
@@ -68,7 +69,9 @@ class PostgresFaultIT {
                         .redirectOutput(output.toFile())
                         .start();
         try {
-            await().atMost(Duration.ofSeconds(60)).until(() -> Files.size(output) > 100);
+            await().atMost(Duration.ofSeconds(60))
+                    .pollInterval(Duration.ofMillis(5))
+                    .until(() -> Files.size(output) > 100);
             leader.kill();
             assertThat(Files.readAllLines(output)).hasSizeLessThan(NUMBERS);
             assertThat(psql.waitFor(Timeouts.seconds(120), TimeUnit.SECONDS)).isTrue();

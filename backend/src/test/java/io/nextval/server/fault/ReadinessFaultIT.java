@@ -78,24 +78,10 @@ class ReadinessFaultIT {
                 .until(() -> isSettled(restarted) && restarted.log().contains(READY_LINE));
     }
 
-    /** The groups reach a restarted node one after another; the first must not make it ready. */
-    @Test
-    void aRestartedNodeIsNotReadyBeforeItHasCaughtUpInEveryGroup() {
-        TestCluster cluster = clusters.start(3);
-        cluster.awaitLeadersWhereTheyBelong();
-        NodeProcess restarted = cluster.nodes().get(2);
-        restarted.terminate();
-
-        restarted.start();
-
-        awaitReady(restarted);
-        assertThat(Health.started(restarted).text()).isEqualTo("ready\n");
-    }
-
     private static void awaitReady(NodeProcess node) {
         await(node.id() + " is ready")
                 .atMost(LIMIT)
-                .pollInterval(Duration.ofMillis(5))
+                .pollInterval(Duration.ofMillis(100))
                 .ignoreException(UncheckedIOException.class)
                 .until(() -> Health.of(node).status() == 200);
     }

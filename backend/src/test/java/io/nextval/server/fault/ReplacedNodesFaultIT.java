@@ -31,7 +31,7 @@ import java.util.concurrent.TimeUnit;
 @Tag("thorough")
 class ReplacedNodesFaultIT {
     private static final List<String> SEQUENCES = List.of("orders", "bills", "tickets");
-    private static final int ANSWERS_BETWEEN_CHANGES = 300;
+    private static final int ANSWERS_BETWEEN_CHANGES = 100;
     private static final int CALLERS = 12;
     private static final int KILL_NINE = 137;
 

@@ -3,7 +3,7 @@ package io.nextval.server.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.nextval.testkit.Clusters;
+import io.nextval.testkit.ClusterPool;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
@@ -25,18 +25,18 @@ import java.util.regex.Pattern;
 @Timeout(180)
 @Tag("thorough")
 class SlowCallFaultIT {
-    private static final Duration PAUSE = Duration.ofMillis(900);
+    private static final Duration PAUSE = ClusterPool.SLOW_CALL.multipliedBy(2);
     private static final Pattern LINE =
             Pattern.compile(
-                    "slow call: NEXTVAL of 1 number of sequence \"public\\.orders\", (\\d+) ms.*:"
+                    "slow call: NEXTVAL of 1 number of sequence \"\\w+\\.orders\", (\\d+) ms.*:"
                             + " queue (\\d+), log (\\d+), followers (\\d+), apply (\\d+), reply"
                             + " (\\d+); user \"anna\" from 127\\.0\\.0\\.1:\\d+");
 
-    @RegisterExtension final Clusters clusters = new Clusters();
+    @RegisterExtension final ClusterPool pool = new ClusterPool();
 
     @Test
     void namesTheFollowersWhereTheCallWaitedForThem() throws Exception {
-        TestCluster cluster = clusters.start(3, "--slow_call=" + PAUSE.toMillis() / 2);
+        TestCluster cluster = pool.lease();
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
         cluster.awaitLeadersWhereTheyBelong();
         NodeProcess leader = cluster.leaderOf(cluster.groupOf("orders"));

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.nextval.testkit.ClusterPool;
 import io.nextval.testkit.Clusters;
+import io.nextval.testkit.Health;
 import io.nextval.testkit.NextvalScript;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Sql;
@@ -19,12 +20,16 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** What {@code nextval status} says of real processes at work, and of one that is killed. */
+/**
+ * What {@code nextval status} and the health checks say of real processes that work, die and
+ * restart.
+ */
 @Tag("thorough")
 @Timeout(300)
 class StatusFaultIT {
@@ -45,7 +50,7 @@ class StatusFaultIT {
         HistoryRecorder recorder =
                 new HistoryRecorder(1, List.of(SequenceRule.ascending("orders")));
         try (Workload load = new Workload("load", cluster.url(), ORDERS, 8, 1, recorder)) {
-            load.awaitAnswers(1_000);
+            load.awaitAnswers(200);
             await("the nodes have counted a few seconds")
                     .atMost(LIMIT)
                     .untilAsserted(
@@ -81,6 +86,22 @@ class StatusFaultIT {
                 watch.destroy();
             }
         }
+    }
+
+    /** The groups reach a restarted node one after another; the first must not make it ready. */
+    @Test
+    void aRestartedNodeIsNotReadyBeforeItHasCaughtUpInEveryGroup() throws Exception {
+        TestCluster cluster = pool.lease();
+        NodeProcess restarted = cluster.nodes().get(2);
+        restarted.terminate();
+
+        restarted.start();
+
+        await().atMost(LIMIT)
+                .pollInterval(Duration.ofMillis(5))
+                .ignoreException(UncheckedIOException.class)
+                .until(() -> Health.of(restarted).status() == 200);
+        assertThat(Health.started(restarted).text()).isEqualTo("ready\n");
     }
 
     private static String status(NextvalScript script, String url, String options)

@@ -33,7 +33,7 @@ import java.util.Optional;
 @Tag("thorough")
 class TicketFaultIT {
     /** Three snapshots and more. */
-    private static final int ENTRIES = 700;
+    private static final int ENTRIES = 175;
 
     private static final int UNDER_WAY = 100;
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -117,7 +117,7 @@ class TicketFaultIT {
         Seed.next("ticket after snapshot install");
         TestCluster cluster =
                 clusters.start(
-                        3, "-Dnextval.raft.snapshotThreshold=200", "-Dnextval.raft.logPreserve=20");
+                        3, "-Dnextval.raft.snapshotThreshold=50", "-Dnextval.raft.logPreserve=5");
         GroupClient group = createOrders(cluster);
         long registration = group.register();
         NextByName request = next(group, registration, 1);

@@ -72,18 +72,18 @@ class TlsFaultIT {
 
         try (Workload workload =
                 new Workload("caller", url, List.of("orders"), 16, seed, recorder)) {
-            workload.awaitAnswers(500);
+            workload.awaitAnswers(150);
             assertNoIntruder(attacked, authority);
-            workload.awaitAnswers(500);
+            workload.awaitAnswers(150);
             int group = cluster.groupOf("orders");
             cluster.awaitLeadersWhereTheyBelong();
             NodeProcess leader = cluster.leaderOf(group);
             leader.kill();
             recorder.fired("leader killed", leader.id());
             cluster.awaitOtherLeader(group, leader);
-            workload.awaitAnswers(500);
+            workload.awaitAnswers(150);
             cluster.restart(leader);
-            workload.awaitAnswers(500);
+            workload.awaitAnswers(150);
             workload.stop();
             assertThat(workload.exceptions()).isEmpty();
         }

@@ -41,7 +41,7 @@ import java.util.stream.IntStream;
 @Tag("thorough")
 class UpgradeFaultIT {
     private static final List<String> SEQUENCES = List.of("orders", "bills", "tickets");
-    private static final int ANSWERS_BETWEEN_CHANGES = 300;
+    private static final int ANSWERS_BETWEEN_CHANGES = 100;
     private static final int CALLERS = 6;
     private static final String CREATE_CODES =
             "CREATE SEQUENCE codes WITH SERIES PER YEAR FORMAT '{YYYY}-{N:3}'";

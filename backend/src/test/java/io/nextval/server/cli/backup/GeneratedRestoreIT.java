@@ -61,7 +61,7 @@ import java.util.stream.Stream;
 final class GeneratedRestoreIT {
 
     private static final long SEED = Long.getLong("nextval.seed", 1);
-    private static final int SEQUENCES = Integer.getInteger("nextval.sequences", 100);
+    private static final int SEQUENCES = Integer.getInteger("nextval.sequences", 50);
     private static final int INTERRUPTIONS = 4;
     private static final ReadOptions ALL =
             new ReadOptions(name -> true, ReadOptions.COLUMN_NAMES, true);

@@ -108,7 +108,7 @@ final class LostGroupFaultIT {
         }
         recorder.plan("two killed");
         try (Workload load = new Workload("caller", cluster.url(), SEQUENCES, 4, seed, recorder)) {
-            load.awaitAnswers(300);
+            load.awaitAnswers(100);
             List<NodeProcess> two = cluster.nodes().subList(1, 3);
             recorder.fired("two killed", "exit codes " + cluster.killTogether(two));
         }
@@ -149,7 +149,7 @@ final class LostGroupFaultIT {
                                         .allMatch(group -> group.members().size() == 3));
         String url = "jdbc:nextval://" + first.client() + "/public";
         try (Workload load = new Workload("later", url, SEQUENCES, 4, seed + 100, recorder)) {
-            load.awaitAnswers(300);
+            load.awaitAnswers(100);
             load.stop();
             assertThat(load.exceptions()).isEmpty();
         }

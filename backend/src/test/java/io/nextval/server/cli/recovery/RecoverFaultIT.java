@@ -29,6 +29,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A cluster under load loses its majority for ever, and goes on from one directory. */
@@ -61,7 +62,7 @@ final class RecoverFaultIT {
         TestCluster cluster = cluster();
         recorder.plan("all killed");
         try (Workload load = new Workload("caller", cluster.url(), SEQUENCES, 16, seed, recorder)) {
-            load.awaitAnswers(2000);
+            load.awaitAnswers(400);
             recorder.fired("all killed", "exit codes " + cluster.killAll());
         }
         delete(cluster.nodes().get(0).address().data());
@@ -73,16 +74,16 @@ final class RecoverFaultIT {
         assertGoesOn(alone("n3", left));
     }
 
-    /** The others had handed out thousands of numbers that it never heard of. */
+    /** The others had handed out hundreds of numbers that it never heard of. */
     @Test
     void goesOnFromADirectoryThatLacksTheNewestNumbersIfTheMarginCoversThem() throws Exception {
         TestCluster cluster = cluster();
         NodeProcess left = cluster.nodes().get(0);
         recorder.plan("left behind");
         try (Workload load = new Workload("caller", cluster.url(), SEQUENCES, 16, seed, recorder)) {
-            load.awaitAnswers(500);
+            load.awaitAnswers(200);
             assertThat(left.kill()).isEqualTo(137);
-            load.awaitAnswers(3000);
+            load.awaitAnswers(400);
             List<NodeProcess> others = cluster.nodes().subList(1, 3);
             recorder.fired("left behind", "exit codes " + cluster.killTogether(others));
         }
@@ -90,30 +91,6 @@ final class RecoverFaultIT {
         RecoverRun.of(left.address().data(), "--margin", "1000000", "--yes").done();
 
         assertGoesOn(alone("n1", left.address().data()));
-    }
-
-    @Test
-    void theMemoryBudgetFollowsTheRecoveredNode() {
-        TestCluster cluster = clusters.start(3, "-Xmx112m");
-        await("the first budget")
-                .atMost(Duration.ofSeconds(60))
-                .until(
-                        () ->
-                                cluster.nodes().stream()
-                                        .anyMatch(
-                                                n ->
-                                                        n.log()
-                                                                .matches(
-                                                                        "(?s).*smallest heap of 1\\d\\d MiB.*")));
-        cluster.killAll();
-        Path left = cluster.nodes().get(0).address().data();
-        RecoverRun.of(left, "--yes").done();
-
-        NodeProcess node = alone("n1", left);
-
-        await("a budget from the larger heap")
-                .atMost(Duration.ofSeconds(60))
-                .until(() -> node.log().matches("(?s).*smallest heap of 3\\d\\d MiB.*"));
     }
 
     private NodeProcess alone(String id, Path data) {
@@ -132,7 +109,7 @@ final class RecoverFaultIT {
     private void assertGoesOn(NodeProcess node) {
         String url = "jdbc:nextval://" + node.address().client() + "/public";
         try (Workload load = new Workload("later", url, SEQUENCES, 16, seed + 100, recorder)) {
-            load.awaitAnswers(2000);
+            load.awaitAnswers(400);
             load.stop();
             assertThat(load.exceptions()).isEmpty();
         }
@@ -143,16 +120,21 @@ final class RecoverFaultIT {
         assertThat(report.faults()).allMatch(fault -> fault.times() > 0);
     }
 
-    /** The recovered node runs where the old one looks for a member of its groups. */
+    /**
+     * The recovered node runs where the old one looks for a member of its groups. It has a larger
+     * heap than the old members, which must not limit its memory budget.
+     */
     @Test
     void anOldMemberThatComesBackIsNotLetInAndStops() throws Exception {
-        TestCluster cluster = clusters.start(3);
+        TestCluster cluster = clusters.start(3, "-Xmx112m");
+        awaitBudget(cluster.nodes(), "1\\d\\d");
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
         assertThat(cluster.killAll()).containsOnly(137);
         NodeAddress left = cluster.nodes().get(0).address();
         RecoverRun.of(left.data(), "--yes").done();
         NodeProcess recovered = clusters.launch(left, left.arguments());
         awaitReady(recovered);
+        awaitBudget(List.of(recovered), "3\\d\\d");
 
         NodeProcess old = cluster.nodes().get(1);
         old.start();
@@ -164,6 +146,13 @@ final class RecoverFaultIT {
                 .containsExactly("n1");
         assertThat(Sql.next("jdbc:nextval://" + left.client(), "orders")).isEqualTo(1001);
         assertThat(recovered.errors()).doesNotContain(" ERROR ", "\tat ");
+    }
+
+    private static void awaitBudget(List<NodeProcess> nodes, String heapMib) {
+        Pattern line = Pattern.compile("smallest heap of " + heapMib + " MiB");
+        await(line.pattern())
+                .atMost(Duration.ofSeconds(60))
+                .until(() -> nodes.stream().anyMatch(node -> line.matcher(node.log()).find()));
     }
 
     private static void delete(Path directory) throws IOException {

@@ -49,7 +49,7 @@ final class BusyApplication {
     static final int THREADS = 2;
 
     /** Leaves processor time for the instance that is starting. */
-    private static final long PAUSE_NANOS = 40_000_000;
+    private static final long PAUSE_NANOS = 100_000_000;
 
     private static final LocalDate DAY = LocalDate.of(2027, 3, 31);
 

@@ -63,7 +63,7 @@ final class InvoicesFaultIT {
     @Test
     void noNumberIsMissingAfterTheDeathOfTheLeaderAndOfAClerk(@TempDir Path directory)
             throws Exception {
-        TestCluster cluster = clusters.start(3);
+        TestCluster cluster = clusters.start(3, Clusters.DEFAULT_GROUPS);
         url = cluster.url();
         try (EmbeddedPostgres postgres =
                 EmbeddedPostgres.builder().setPGStartupWait(Duration.ofSeconds(60)).start()) {

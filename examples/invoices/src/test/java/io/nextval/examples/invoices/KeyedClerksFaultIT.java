@@ -44,7 +44,7 @@ final class KeyedClerksFaultIT {
     @Test
     void everyNumberIsOnOneInvoiceThoughClerksDieWithNumbersInHand() throws Exception {
         Random random = new Random(Seed.next("keys"));
-        TestCluster cluster = clusters.start(3);
+        TestCluster cluster = clusters.start(3, Clusters.DEFAULT_GROUPS);
         Sql.execute(cluster.url(), "CREATE SEQUENCE keyed");
         try (EmbeddedPostgres postgres =
                         EmbeddedPostgres.builder()

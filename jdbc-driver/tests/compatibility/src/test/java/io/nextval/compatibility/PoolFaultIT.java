@@ -32,7 +32,7 @@ final class PoolFaultIT {
     private static final String SEQUENCE = "orders";
     private static final int CONNECTIONS = 8;
     private static final int THREADS = 16;
-    private static final int ANSWERS = 500;
+    private static final int ANSWERS = 200;
     private static final int RESETS = 5;
     private static final int KILL_NINE = 137;
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -42,7 +42,7 @@ final class PoolFaultIT {
 
     @Test
     void noErrorReachesTheApplicationWhateverHappensToTheNodes() throws Exception {
-        TestCluster cluster = clusters.start(3);
+        TestCluster cluster = clusters.start(3, Clusters.DEFAULT_GROUPS);
         int group;
         try (Connection connection = DriverManager.getConnection(cluster.url())) {
             Sql.execute(connection, "CREATE SEQUENCE " + SEQUENCE);

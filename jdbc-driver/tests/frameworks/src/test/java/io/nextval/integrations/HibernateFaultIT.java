@@ -42,7 +42,7 @@ final class HibernateFaultIT {
 
     @Test
     void noErrorAndNoDuplicateWhenTheLeaderIsKilled() throws Exception {
-        TestCluster cluster = clusters.start(3);
+        TestCluster cluster = clusters.start(3, Clusters.DEFAULT_GROUPS);
         String hosts = cluster.url().replace("jdbc:nextval://", "").replace("/public", "");
         ExecutorService threads = Executors.newFixedThreadPool(WRITERS);
         try (HikariDataSource pool = Pools.open(POSTGRES.wrappedUrl(hosts, "ticket_*"));

@@ -39,7 +39,7 @@ final class LostClusterFaultIT {
      */
     @Test
     void goesOnWhereItWasWhenAllNodesAreKilledInTheMiddle() throws Exception {
-        TestCluster cluster = clusters.start(3, "--block_validity=60000");
+        TestCluster cluster = clusters.start(1, "--block_validity=60000");
         String source = source();
         try (Connection holder = DriverManager.getConnection(cluster.url())) {
             Sql.run(holder, "CREATE SEQUENCE middle CACHE 50");

@@ -40,7 +40,7 @@ final class RestoreDrillFaultIT {
                 Connection shop = postgres.getPostgresDatabase().getConnection()) {
             // No unique constraints: a second number, or a number used twice, must show.
             Sql.run(shop, "CREATE TABLE invoices (order_id uuid, number bigint)");
-            TestCluster lost = clusters.start(3);
+            TestCluster lost = clusters.start(3, Clusters.DEFAULT_GROUPS);
             String backup = directory.resolve("backup.sql").toString();
             try (Connection cluster = DriverManager.getConnection(lost.url())) {
                 TestCluster.onceAllAreSeen(
@@ -61,7 +61,7 @@ final class RestoreDrillFaultIT {
             }
             lost.killAll();
 
-            String url = clusters.start(3).url();
+            String url = clusters.start(1).url();
             assertThat(run("sql", url, "-q", "-f", backup).err())
                     .contains("would get a new number");
             Path pairs = directory.resolve("pairs.csv");

@@ -39,7 +39,7 @@ final class LeaderKilledFaultIT {
 
     @Test
     void insertsGoOnWithoutAnErrorWhenTheLeaderIsKilled() throws Exception {
-        TestCluster cluster = clusters.start(3);
+        TestCluster cluster = clusters.start(3, Clusters.DEFAULT_GROUPS);
         Map<String, Object> settings =
                 Map.of(
                         Orm.ENTITIES,
