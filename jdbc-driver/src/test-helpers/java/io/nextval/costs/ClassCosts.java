@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.UUID;
 
 /**
  * Records the costs of each test class in {@code target/costs}, as one line: the class, its starts
@@ -37,7 +38,7 @@ public final class ClassCosts implements BeforeAllCallback, AfterAllCallback {
         String name = context.getRequiredTestClass().getName();
         Path directory = Files.createDirectories(Path.of("target", "costs"));
         Files.writeString(
-                directory.resolve(name + "." + ProcessHandle.current().pid() + ".txt"),
+                directory.resolve(name + "." + UUID.randomUUID() + ".txt"),
                 name
                         + " "
                         + (nodes.starts() - nodesBefore.starts())

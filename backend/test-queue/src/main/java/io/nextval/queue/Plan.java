@@ -14,7 +14,7 @@ final class Plan {
     private static final int SPLIT_SECONDS_MIN = 900;
 
     /** Below this processor load, the running jobs are taken to be waiting. */
-    private static final double IDLE_LOAD = 0.6;
+    private static final double IDLE_LOAD = 0.75;
 
     private static final int FILLER_SECONDS_MAX = 40;
 
@@ -26,7 +26,8 @@ final class Plan {
     private Plan() {}
 
     /**
-     * The jobs, longest first, and then those that run alone. Each selected test is in exactly one.
+     * The jobs that run alone, and then the others, longest first. Each selected test is in exactly
+     * one.
      *
      * @param seconds the known durations, by the module and the class with a space between them
      */
@@ -47,7 +48,8 @@ final class Plan {
         for (Suite suite : suites) {
             List<TestClass> timed = suite.classes().stream().filter(TestClass::hasAlone).toList();
             if (!timed.isEmpty()) {
-                jobs.add(new Job(suite, names(timed), "(" + suite.tags() + ") & alone", 0, true));
+                jobs.add(
+                        0, new Job(suite, names(timed), "(" + suite.tags() + ") & alone", 0, true));
             }
         }
         return jobs;
@@ -70,11 +72,11 @@ final class Plan {
         if (first.alone() ? running.isEmpty() : running.size() - fillers < cores) {
             return Optional.of(new Start(first, false));
         }
-        if (fillers >= Math.max(1, cores / 2) || load >= IDLE_LOAD) {
+        if (first.alone() || fillers >= Math.max(1, cores / 2) || load >= IDLE_LOAD) {
             return Optional.empty();
         }
         return waiting.stream()
-                .filter(job -> !job.alone() && job.seconds() <= FILLER_SECONDS_MAX)
+                .filter(job -> job.seconds() <= FILLER_SECONDS_MAX)
                 .findFirst()
                 .map(job -> new Start(job, true));
     }

@@ -121,14 +121,13 @@ public final class TestQueue {
         worker.start(job, finished::add);
     }
 
-    /** Keeps the worker if a waiting job can use it. Those that run alone get a new one. */
+    /** Keeps the worker if a waiting job can use it. */
     private void retire(WorkerProcess worker) throws IOException, InterruptedException {
         running.remove(worker);
         idle.add(worker);
         for (WorkerProcess each : List.copyOf(idle)) {
             if (!each.isUsable()
-                    || waiting.stream()
-                            .noneMatch(job -> !job.alone() && job.suite().equals(each.suite()))) {
+                    || waiting.stream().noneMatch(job -> job.suite().equals(each.suite()))) {
                 idle.remove(each);
                 each.stop();
             }

@@ -47,21 +47,21 @@ class PlanTest {
     }
 
     @Test
-    void ordersTheJobsOfAllModulesLongestFirstAndThoseThatRunAloneLast() {
+    void ordersTheJobsOfAllModulesLongestFirstAfterThoseThatRunAlone() {
         assertThat(Plan.jobs(List.of(BRIEF, LONG), SECONDS))
                 .map(job -> job.classes() + " " + job.tags() + (job.alone() ? ", alone" : ""))
                 .containsExactly(
+                        "[Timed] (t) & alone, alone",
                         "[Timed] (t) & !alone",
                         "[LeasesA, LeasesB] (t)",
                         "[One, Two] (t)",
                         "[Short] (t)",
-                        "[New] (t)",
-                        "[Timed] (t) & alone, alone");
+                        "[New] (t)");
     }
 
     @Test
     void fillsIdleProcessorsOnlyWithShortJobs() {
-        List<Job> waiting = List.of(MINUTES, MOMENT, ALONE);
+        List<Job> waiting = List.of(MINUTES, MOMENT);
         Start main = new Start(MINUTES, false);
         Start filler = new Start(MOMENT, true);
 
@@ -69,14 +69,15 @@ class PlanTest {
         assertThat(Plan.next(waiting, List.of(main, main), 2, 0.9)).isEmpty();
         assertThat(Plan.next(waiting, List.of(main, main), 2, 0.3)).contains(filler);
         assertThat(Plan.next(waiting, List.of(main, main, filler), 2, 0)).isEmpty();
-        assertThat(Plan.next(List.of(MINUTES, ALONE), List.of(main, main), 2, 0)).isEmpty();
+        assertThat(Plan.next(List.of(MINUTES), List.of(main, main), 2, 0)).isEmpty();
     }
 
     @Test
     void runsNothingBesideAJobThatRunsAlone() {
         Start alone = new Start(ALONE, false);
 
-        assertThat(Plan.next(List.of(ALONE), List.of(new Start(MOMENT, true)), 2, 0)).isEmpty();
+        assertThat(Plan.next(List.of(ALONE, MOMENT), List.of(new Start(MOMENT, false)), 2, 0))
+                .isEmpty();
         assertThat(Plan.next(List.of(ALONE), List.of(), 2, 1)).contains(alone);
         assertThat(Plan.next(List.of(MOMENT), List.of(alone), 2, 0)).isEmpty();
     }
