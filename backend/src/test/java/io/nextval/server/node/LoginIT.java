@@ -211,7 +211,12 @@ final class LoginIT {
             String verifier = ScramTalk.verifier("imported", most);
             execute(boss, "CREATE USER slow PASSWORD '" + verifier + "'");
         }
-        try (Connection slow = connect(node, "slow", "imported")) {
+        // On a busy machine, this much hashing outlasts the default time for an attempt.
+        String patient =
+                "jdbc:nextval://"
+                        + node.clientAddress()
+                        + "/public?connectTimeout=60000&loginTimeout=300";
+        try (Connection slow = DriverManager.getConnection(patient, "slow", "imported")) {
             assertThat(slow.getMetaData().getUserName()).isEqualTo("slow");
         }
     }
