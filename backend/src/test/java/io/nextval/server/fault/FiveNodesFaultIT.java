@@ -73,6 +73,7 @@ class FiveNodesFaultIT {
     }
 
     @Test
+    @Tag("matrix")
     void anUpgradedClusterGetsFiveVotersOnceItsLastNodeIsUpgraded() throws SQLException {
         Optional<Distribution> released = Distribution.secondRelease();
         assumeTrue(released.isPresent(), "no released version in -Dnextval.released");

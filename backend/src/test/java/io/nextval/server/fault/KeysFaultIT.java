@@ -118,6 +118,7 @@ class KeysFaultIT {
     }
 
     @Test
+    @Tag("matrix")
     void aClusterWithAnOlderNodeRefusesThemAndTheOlderDriverGetsThemLater() throws Exception {
         Optional<Distribution> given = Distribution.firstRelease();
         assumeTrue(given.isPresent(), "no released version in -Dnextval.released");

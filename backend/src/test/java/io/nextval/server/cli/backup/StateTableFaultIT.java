@@ -125,16 +125,33 @@ final class StateTableFaultIT {
         state.assertKept("import from a cluster", copy + "-cluster", 40, false);
     }
 
-    /** One empty value if there is no release, so that the report shows a skipped test. */
-    static List<Optional<Distribution>> releases() {
-        List<Optional<Distribution>> releases =
+    /** One empty value if there is no such release, so that the report shows a skipped test. */
+    static List<Optional<Distribution>> olderReleases() {
+        List<Optional<Distribution>> all =
                 Distribution.releases().stream().map(Optional::of).toList();
-        return releases.isEmpty() ? List.of(Optional.empty()) : releases;
+        return all.size() < 2 ? List.of(Optional.empty()) : all.subList(0, all.size() - 1);
+    }
+
+    @Test
+    void upgradeCopiesMovesAndRenames() throws Exception {
+        upgrade(Distribution.released(), true);
     }
 
     @ParameterizedTest
-    @MethodSource("releases")
-    void upgrade(Optional<Distribution> release) throws Exception {
+    @MethodSource("olderReleases")
+    void theDataOfAnOlderReleaseOpens(Optional<Distribution> release) throws Exception {
+        upgrade(release, false);
+    }
+
+    @ParameterizedTest
+    @MethodSource("olderReleases")
+    @Tag("matrix")
+    void theDataOfAnOlderReleaseIsCopiedMovedAndRenamed(Optional<Distribution> release)
+            throws Exception {
+        upgrade(release, true);
+    }
+
+    private void upgrade(Optional<Distribution> release, boolean allEvents) throws Exception {
         assumeTrue(release.isPresent(), "no released version in -Dnextval.released");
         TestCluster cluster = clusters.prepare(1);
         NodeProcess node = cluster.node("n1");
@@ -147,7 +164,8 @@ final class StateTableFaultIT {
                                 ? StoredState.Written.WITHOUT_DATES
                                 : StoredState.Written.COMPLETE;
         StoredState state = new StoredState(cluster.url(), written);
-        if (written != StoredState.Written.WITHOUT_KEYS) { // The first release has no dump.
+        // The first release has no dump.
+        if (allEvents && written != StoredState.Written.WITHOUT_KEYS) {
             assertCopies(
                     state,
                     cluster.url(),
@@ -162,7 +180,9 @@ final class StateTableFaultIT {
         cluster.install(Distribution.find(), node);
         cluster.restart(node);
         state.assertKept("upgrade", cluster.url());
-        assertMovesAndRenames(state, cluster);
+        if (allEvents) {
+            assertMovesAndRenames(state, cluster);
+        }
         if (written != StoredState.Written.COMPLETE) {
             StoredCounters.create(cluster.url());
         }
@@ -177,7 +197,7 @@ final class StateTableFaultIT {
 
     @Test
     void datesFollowTheWallClockAcrossAFailoverAndARestart() throws Exception {
-        TestCluster cluster = clusters.start(3);
+        TestCluster cluster = clusters.start(3, Clusters.DEFAULT_GROUPS);
         String url = cluster.url();
         TestCluster.onceAllAreSeen(
                 () -> {

@@ -9,6 +9,7 @@ import io.nextval.testkit.Distribution;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.TestCluster;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -17,6 +18,7 @@ import java.util.Optional;
 
 /** As long as a node is of the released version, which knows no databases, they stay unnamed. */
 @Timeout(240)
+@Tag("matrix")
 final class SharedSequencesFaultIT {
     @RegisterExtension static final Postgres POSTGRES = new Postgres("shared_fault");
     @RegisterExtension final Clusters clusters = new Clusters();
