@@ -64,6 +64,7 @@
     <!-- The profile lint turns these on. -->
     <spotless.check.skip>true</spotless.check.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
+    <errorprone.options>-XepDisableWarningsInGeneratedCode</errorprone.options>
     <!-- libraries -->
     <ratis.version>3.3.0</ratis.version>
     <calcite.version>1.42.0</calcite.version>
@@ -148,8 +149,8 @@
          (.mvn/jvm.config), which builds three modules at a time (.mvn/maven.config). -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
     <unit-test.compiler>${test.compiler}</unit-test.compiler>
-    <!-- These hold limits of time and look for races: in code that is compiled as users' is. -->
-    <thorough-unit-test.compiler>-XX:+TieredCompilation</thorough-unit-test.compiler>
+    <!-- These hold limits of time and look for races: in code that is compiled as a server's is. -->
+    <thorough-unit-test.compiler>-XX:FreqInlineSize=50 -XX:InlineSmallCode=500</thorough-unit-test.compiler>
     <!-- What server processes are started from in tests: the unpacked distribution. -->
     <nextval.distribution>${maven.multiModuleProjectDirectory}/backend/target/nextval-${project.version}</nextval.distribution>
     <nextval.faults.long>false</nextval.faults.long>
@@ -856,7 +857,7 @@
                 <compilerArgs combine.children="append">
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
+                  <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true ${errorprone.options}</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path>

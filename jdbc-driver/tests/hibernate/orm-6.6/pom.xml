@@ -11,6 +11,8 @@
   <name>Nextval driver tests: Hibernate 6.6</name>
   <properties>
     <unpublished>true</unpublished>
+    <!-- Error Prone checks the same sources in orm-7. -->
+    <errorprone.options>-XepExcludedPaths:.*</errorprone.options>
   </properties>
   <dependencies>
     <dependency>

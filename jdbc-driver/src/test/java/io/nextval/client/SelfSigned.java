@@ -62,6 +62,7 @@ record SelfSigned(SSLContext context, Path pem, Certificate certificate) {
     private static void keytool(Path store, String... arguments) throws Exception {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
+        command.add("-J-XX:TieredStopAtLevel=1");
         command.addAll(List.of(arguments));
         command.addAll(List.of("-keystore", store.toString(), "-storepass", STORE));
         Path log = store.resolveSibling("keytool.log");

@@ -33,6 +33,11 @@ import java.util.List;
 final class DocumentedOperationsFaultIT {
     private static final String VERSION = "nextval-0.4.0";
     private static final long DUMP_MARGIN = 1000;
+
+    /** Ends a look before it starts a JVM beside the nodes that are still starting. */
+    private static final String READY =
+            "curl -fsS -o /dev/null http://127.0.0.1:7652/health/ready\n";
+
     private static final Duration PATIENCE = Duration.ofMinutes(5);
 
     @TempDir private Path directory = Path.of("");
@@ -118,7 +123,7 @@ final class DocumentedOperationsFaultIT {
         try {
             await().atMost(PATIENCE)
                     .pollInterval(Duration.ofMillis(500)) // each look is a process
-                    .until(() -> db(number).succeeds(client("look")));
+                    .until(() -> db(number).succeeds(READY + client("look")));
             return db(number).output();
         } catch (ConditionTimeoutException e) {
             StringBuilder report = new StringBuilder("db" + number + " is not well\n");

@@ -58,7 +58,11 @@ class HostileClientFaultIT {
         Path password = clusters.newDirectory().resolve("password");
         Files.writeString(password, PASSWORD + "\n");
         TestCluster cluster =
-                clusters.prepare(1, "--auth=scram", "--superuser_password_file=" + password);
+                clusters.prepare(
+                        1,
+                        Clusters.BUSY_NODES,
+                        "--auth=scram",
+                        "--superuser_password_file=" + password);
         cluster.nodes().get(0).start();
         return cluster;
     }

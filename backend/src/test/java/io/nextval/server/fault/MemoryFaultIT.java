@@ -67,6 +67,7 @@ class MemoryFaultIT {
                 clusters.prepare(
                         3,
                         SMALL_HEAP,
+                        Clusters.BUSY_NODES,
                         CRASH,
                         "-Dnextval.raft.snapshotThreshold=200",
                         "-Dnextval.raft.logPreserve=10",
@@ -221,7 +222,7 @@ class MemoryFaultIT {
         Assumptions.assumeTrue(
                 Distribution.secondRelease().isPresent(),
                 "no released version in -Dnextval.released");
-        TestCluster cluster = clusters.prepare(3, SMALL_HEAP, CRASH);
+        TestCluster cluster = clusters.prepare(3, SMALL_HEAP, Clusters.BUSY_NODES, CRASH);
         NodeProcess old = cluster.node("n3");
         cluster.install(Distribution.secondRelease().orElseThrow(), old);
         cluster.restartAll();

@@ -189,7 +189,8 @@ class RegroupingFaultIT {
     /** An open account counts 48 bytes, so 28 of these sequences fill half of the limit. */
     @Test
     void aNewClusterHasOneGroupAndSplitsBeforeItsAccountsReachTheLimit() throws SQLException {
-        TestCluster cluster = clusters.start(3, Clusters.DEFAULT_GROUPS, "-Xmx1g");
+        TestCluster cluster =
+                clusters.start(3, Clusters.DEFAULT_GROUPS, Clusters.BUSY_NODES, "-Xmx1g");
         String url = cluster.url();
         for (String sequence : SEQUENCES.subList(0, 30)) {
             assertThat(

@@ -34,6 +34,9 @@ public final class Clusters implements BeforeEachCallback, AfterEachCallback {
      */
     public static final String SHIPPED_TIMING = "-Dnextval.shortWaits=false";
 
+    /** A setting for nodes that process so much data that the compiler's inlining pays. */
+    public static final String BUSY_NODES = "-XX:C1MaxInlineSize=35";
+
     private static final String SHORT_WAITS = "-Dnextval.shortWaits=true";
     private static final String GROUPS = "-Dnextval.raft.groups=";
     private static final int TAIL_LINES = 80;

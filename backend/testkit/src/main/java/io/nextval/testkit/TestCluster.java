@@ -12,6 +12,7 @@ import io.nextval.wire.SlotRun;
 import io.nextval.wire.Topology;
 import io.nextval.wire.WireLimits;
 
+import org.awaitility.core.ConditionFactory;
 import org.awaitility.core.ConditionTimeoutException;
 import org.awaitility.core.TerminalFailureException;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +47,6 @@ public final class TestCluster implements AutoCloseable {
     private static final Duration START_LIMIT = Duration.ofSeconds(60);
     private static final Duration MEMBERS_LIMIT = Duration.ofSeconds(90);
     private static final Duration ASK_LIMIT = Duration.ofSeconds(2);
-    private static final Duration POLL = Duration.ofMillis(100);
 
     /** How many threads of this JVM wait for a node to start. */
     private static final AtomicInteger STARTS = new AtomicInteger();
@@ -225,9 +225,7 @@ public final class TestCluster implements AutoCloseable {
     private static void awaitAnswering(NodeProcess node, List<NodeProcess> needed) {
         STARTS.incrementAndGet();
         try {
-            await("answer of " + node.id())
-                    .atMost(START_LIMIT)
-                    .pollInterval(POLL)
+            poll("answer of " + node.id())
                     .failFast(() -> !needed.stream().allMatch(NodeProcess::alive))
                     .until(() -> topology(node).isPresent());
         } catch (ConditionTimeoutException | TerminalFailureException e) {
@@ -249,9 +247,7 @@ public final class TestCluster implements AutoCloseable {
 
     /** Waits until every node is known to the catalog and every group is led by a running node. */
     public void awaitLeaders() {
-        await("a catalog of all nodes, and a leader of every group")
-                .atMost(START_LIMIT)
-                .pollInterval(POLL)
+        poll("a catalog of all nodes, and a leader of every group")
                 .until(
                         () -> {
                             Map<NodeProcess, Topology> all = topologies();
@@ -272,10 +268,7 @@ public final class TestCluster implements AutoCloseable {
      * it; after that, nobody moves it without a reason. For a cluster with one group per node.
      */
     public void awaitLeadersWhereTheyBelong() {
-        await("each group is led by its own node")
-                .atMost(START_LIMIT)
-                .pollInterval(POLL)
-                .until(this::leadersAreWhereTheyBelong);
+        poll("each group is led by its own node").until(this::leadersAreWhereTheyBelong);
     }
 
     private boolean leadersAreWhereTheyBelong() {
@@ -319,18 +312,14 @@ public final class TestCluster implements AutoCloseable {
 
     /** Waits for the leader of a group: the only running node that says it leads. */
     public NodeProcess leaderOf(int group) {
-        return await("leader of group " + group)
-                .atMost(START_LIMIT)
-                .pollInterval(POLL)
+        return poll("leader of group " + group)
                 .until(() -> findLeader(group), Optional::isPresent)
                 .orElseThrow();
     }
 
     /** Waits until a group is led by another running node than this one. */
     public NodeProcess awaitOtherLeader(int group, NodeProcess than) {
-        return await("another leader of group " + group + " than " + than.id())
-                .atMost(START_LIMIT)
-                .pollInterval(POLL)
+        return poll("another leader of group " + group + " than " + than.id())
                 .until(
                         () -> findLeader(group).filter(leader -> !leader.equals(than)),
                         Optional::isPresent)
@@ -352,9 +341,7 @@ public final class TestCluster implements AutoCloseable {
 
     /** The group that owns a sequence: its slot from a plan, the slot's group from the slot map. */
     public int groupOf(String sequence) {
-        return await("group of " + sequence)
-                .atMost(START_LIMIT)
-                .pollInterval(POLL)
+        return poll("group of " + sequence)
                 .until(() -> findGroup(sequence), Optional::isPresent)
                 .orElseThrow();
     }
@@ -370,6 +357,14 @@ public final class TestCluster implements AutoCloseable {
     @Override
     public void close() {
         nodes.stream().filter(NodeProcess::alive).forEach(NodeProcess::kill);
+    }
+
+    /** Each look opens a connection to every node, which takes time from one that is starting. */
+    private static ConditionFactory poll(String what) {
+        return await(what)
+                .atMost(START_LIMIT)
+                .pollDelay(Duration.ofMillis(100))
+                .pollInterval(Duration.ofMillis(250));
     }
 
     /** What each node says that answers, in the order of the nodes. */

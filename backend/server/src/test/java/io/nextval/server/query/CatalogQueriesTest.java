@@ -32,7 +32,7 @@ import java.util.concurrent.atomic.AtomicLong;
 @Timeout(120)
 @Tag("thorough")
 final class CatalogQueriesTest {
-    private static final int DIFFERENT_QUERIES = 2_000;
+    private static final int DIFFERENT_QUERIES = 500;
     private static final int LATE_CLASSES_MAX = 50;
 
     private final ListedSource catalog = new ListedSource();

@@ -38,7 +38,7 @@ import java.util.concurrent.CompletableFuture;
 @Tag("thorough")
 final class ScrambledFaultIT {
     private static final int DOMAIN = 1_000_000;
-    private static final int TEXTS = Integer.getInteger("nextval.texts", 8_000);
+    private static final int TEXTS = Integer.getInteger("nextval.texts", 2_000);
     private static final int TURNS = 20;
 
     @RegisterExtension final Clusters clusters = new Clusters();

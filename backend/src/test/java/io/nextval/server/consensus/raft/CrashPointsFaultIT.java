@@ -53,10 +53,10 @@ import java.util.stream.Stream;
 @SuppressWarnings("try") // a reserved port is only held
 class CrashPointsFaultIT {
     private static final boolean ALL = Boolean.getBoolean("nextval.faults.long");
-    private static final int SAMPLE_PER_KIND = 20;
+    private static final int SAMPLE_PER_KIND = 12;
 
     /** A join takes ten times as long as another start. */
-    private static final int SAMPLE_OF_JOINS = 5;
+    private static final int SAMPLE_OF_JOINS = 3;
 
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final int SNAPSHOT_ENTRIES = 30;

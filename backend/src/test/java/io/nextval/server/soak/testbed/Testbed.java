@@ -39,6 +39,7 @@ public final class Testbed implements AutoCloseable {
     /** Snapshots, purges, comparisons and voter replacement happen within seconds. */
     private static final String[] SETTINGS = {
         Clusters.SHIPPED_TIMING,
+        Clusters.BUSY_NODES,
         "-Dnextval.raft.snapshotThreshold=300",
         "-Dnextval.raft.logPreserve=30",
         "-Dnextval.raft.compareMillis=6000",

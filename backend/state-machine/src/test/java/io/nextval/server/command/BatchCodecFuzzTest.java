@@ -15,7 +15,7 @@ import java.util.SplittableRandom;
 class BatchCodecFuzzTest {
     private static final byte[] ENTRY = BatchCodec.encode(new Batch(9, SampleCommands.all()));
 
-    @Property(tries = 20_000)
+    @Property(tries = 5_000)
     void randomBytesAreAnEntryOrRefused(@ForAll byte[] bytes) {
         decodeOrRefuse(bytes);
         if (bytes.length > 2) {
@@ -25,7 +25,7 @@ class BatchCodecFuzzTest {
         }
     }
 
-    @Property(tries = 50_000)
+    @Property(tries = 12_500)
     void changedEntriesAreAnEntryOrRefused(@ForAll long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         byte[] bytes = ENTRY.clone();

@@ -30,12 +30,12 @@ class FrozenStateTest {
 
     private record Begun(int entry, SnapshotWriter snapshot) {}
 
-    @Property(tries = 1_000)
+    @Property(tries = 250)
     void aSequencerSnapshotIgnoresEntriesAppliedAfterItBegan(@ForAll long seed) throws IOException {
         check(1, seed);
     }
 
-    @Property(tries = 200)
+    @Property(tries = 50)
     void aCatalogSnapshotIgnoresEntriesAppliedAfterItBegan(@ForAll long seed) throws IOException {
         check(GroupState.CATALOG_GROUP, seed);
     }

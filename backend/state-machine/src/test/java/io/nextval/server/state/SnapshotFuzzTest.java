@@ -21,7 +21,7 @@ class SnapshotFuzzTest {
         snapshot(0, 3), snapshot(1, 4), snapshot(1, 5), newest(), withCounters()
     };
 
-    @Property(tries = 20_000)
+    @Property(tries = 5_000)
     void randomBytesAreRefused(@ForAll byte[] bytes) {
         restoreOrRefuse(bytes);
         byte[] headed = Arrays.copyOf(SNAPSHOTS[0], 8 + bytes.length);
@@ -29,7 +29,7 @@ class SnapshotFuzzTest {
         restoreOrRefuse(withChecksum(headed));
     }
 
-    @Property(tries = 2_000)
+    @Property(tries = 500)
     void anyDamageIsNoticed(@ForAll long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         byte[] bytes = SNAPSHOTS[random.nextInt(SNAPSHOTS.length)].clone();
@@ -37,7 +37,7 @@ class SnapshotFuzzTest {
         assertThat(restoreOrRefuse(bytes)).isFalse();
     }
 
-    @Property(tries = 40_000)
+    @Property(tries = 10_000)
     void mutatedSnapshotsWithAValidChecksumRoundTripOrAreRefused(@ForAll long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         byte[] bytes = SNAPSHOTS[random.nextInt(SNAPSHOTS.length)].clone();

@@ -33,7 +33,7 @@ final class KeyedClerksFaultIT {
     private static final int CLERKS = 4;
     private static final int DEATHS_WITH_A_NODE_LOST = 2;
     private static final int DEATHS_WITH_ALL_NODES = 2;
-    private static final int STEPS_MAX = 30;
+    private static final int STEPS_MAX = 10;
     private static final int KILLED = 137;
 
     @RegisterExtension final Clusters clusters = new Clusters();

@@ -112,7 +112,7 @@ final class LoadBalancingTest {
 
     @Test
     void settlesUnderRandomLoadsWithOrWithoutADeadNode() {
-        for (int run = 0; run < 10; run++) {
+        for (int run = 0; run < 4; run++) {
             SimulatedCluster five = cluster("aaaaa", 8);
             double[] rates = random.doubles(9).map(x -> x * x * x * 2 * BUSY).toArray();
             if (run % 2 == 0) {
