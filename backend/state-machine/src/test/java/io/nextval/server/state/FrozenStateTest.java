@@ -30,12 +30,12 @@ class FrozenStateTest {
 
     private record Begun(int entry, SnapshotWriter snapshot) {}
 
-    @Property(tries = 250)
+    @Property(tries = 500)
     void aSequencerSnapshotIgnoresEntriesAppliedAfterItBegan(@ForAll long seed) throws IOException {
         check(1, seed);
     }
 
-    @Property(tries = 50)
+    @Property(tries = 100)
     void aCatalogSnapshotIgnoresEntriesAppliedAfterItBegan(@ForAll long seed) throws IOException {
         check(GroupState.CATALOG_GROUP, seed);
     }

@@ -25,18 +25,18 @@ class ReplicaTest {
     private static long ended;
     private static long sameNumbers;
 
-    @Property(tries = 375)
+    @Property(tries = 1_500)
     void replicasOfASequencerGroupAgreeAndKeepTheirPromises(@ForAll long seed) {
         replay(1, seed);
     }
 
-    @Property(tries = 75)
+    @Property(tries = 300)
     void replicasOfTheCatalogGroupAgree(@ForAll long seed) {
         replay(GroupState.CATALOG_GROUP, seed);
     }
 
     /** What a restored replica counts is what the leader counted step by step. */
-    @Property(tries = 100)
+    @Property(tries = 400)
     void replicasAgreeOnTheirMemoryUseUnderSmallBudgets(
             @ForAll long seed, @ForAll boolean catalog) {
         RandomHistory history = new RandomHistory(seed, catalog).withBudgets();
