@@ -35,8 +35,7 @@ final class DocumentedOperationsFaultIT {
     private static final long DUMP_MARGIN = 1000;
 
     /** Ends a look before it starts a JVM beside the nodes that are still starting. */
-    private static final String READY =
-            "curl -fsS -o /dev/null http://127.0.0.1:7652/health/ready\n";
+    private static final String READY = "curl -fsS http://127.0.0.1:7652/health/ready\n";
 
     private static final Duration PATIENCE = Duration.ofMinutes(5);
 
