@@ -54,9 +54,9 @@ class PausedLeaderFaultIT {
         List<StraightClient> straight = straightClients(cluster, leader, group, recorder);
         try (Workload anywhere = workload("any", cluster.url(), seed, recorder);
                 Workload pinned = workload("pinned", pinnedUrl(cluster, leader), seed, recorder)) {
-            anywhere.awaitAnswers(300);
+            anywhere.awaitAnswers(1000);
             pauseAndResume(cluster, leader, group, straight, anywhere, recorder);
-            anywhere.awaitAnswers(300);
+            anywhere.awaitAnswers(1000);
             anywhere.stop();
             pinned.stop();
             assertThat(anywhere.exceptions()).isEmpty();
@@ -82,7 +82,7 @@ class PausedLeaderFaultIT {
         }
         NodeProcess successor = cluster.awaitOtherLeader(group, leader);
         recorder.fired("leader changed during the pause", leader.id() + " → " + successor.id());
-        workload.awaitAnswers(300);
+        workload.awaitAnswers(1000);
         await().atMost(PAUSE.plusSeconds(10))
                 .until(() -> System.nanoTime() - begin >= PAUSE.toNanos());
         leader.resume();
