@@ -246,6 +246,22 @@ final class FolderImportIT {
     }
 
     @Test
+    void doesNotChooseBetweenTheDefinitionsOfTwoContexts() throws Exception {
+        String changeSet =
+                "--changeset ann:%1$s context:%1$s\nCREATE SEQUENCE IF NOT EXISTS a START WITH %2$d;\n";
+        write(
+                "1.sql",
+                "--liquibase formatted sql\n"
+                        + changeSet.formatted("test", 1)
+                        + changeSet.formatted("prod", 500_000));
+
+        ImportRun run = run();
+
+        assertThat(run.exitCode()).isOne();
+        assertThat(run.line("a")).contains("line 5", "runs only under a condition");
+    }
+
+    @Test
     void namesTheFileAndLineOfEachCause() throws Exception {
         write(
                 "1.sql",

@@ -160,9 +160,11 @@ public final class ChangeSets {
         } else if (!text.isBlank()) {
             Characters characters =
                     new Characters(new StringReader(text), Lexer.KEPT_CHARS, firstLine);
+            contents.conditional(conditional);
             any |=
                     new Statements(new Tokens(characters, contents.dialect(), file), contents)
                             .read();
+            contents.conditional(false);
         }
         sql.setLength(0);
         firstLine = in.line();

@@ -22,6 +22,7 @@ final class Contents {
     private Line line = new Line("", 0);
     private boolean rows;
     private boolean positions;
+    private boolean conditional;
 
     /** The first statement that may have made sequences that the reader does not know. */
     private @Nullable Unknown more;
@@ -77,6 +78,25 @@ final class Contents {
     void beginStatement(Line firstLine) {
         line = firstLine;
         code.beginStatement();
+    }
+
+    /** Says whether the next statements run only under a condition. */
+    void conditional(boolean now) {
+        conditional = now;
+    }
+
+    boolean isConditional() {
+        return conditional;
+    }
+
+    /** Takes a second definition with IF NOT EXISTS, which counts if the first did not run. */
+    void definedAgain(Named object) {
+        if (object.conditional) {
+            fail(
+                    object,
+                    because(
+                            "it is defined a second time, and the changeset with the first definition runs only under a condition"));
+        }
     }
 
     /** A reason that lies in the current statement. */

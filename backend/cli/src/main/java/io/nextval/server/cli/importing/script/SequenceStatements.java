@@ -58,12 +58,15 @@ final class SequenceStatements {
         if (counter != null && counter.defined && !replace) {
             if (!once) {
                 counter.fail(contents.because("it is defined a second time"));
+            } else {
+                contents.definedAgain(counter);
             }
             return;
         } else if (counter == null || counter.defined) {
             counter = contents.counters().add(new Counter(place, quoted, contents.dialect()));
         }
         counter.defined = true;
+        counter.conditional = contents.isConditional();
         counter.temporary = temporary;
         counter.cache = contents.dialect() == Dialect.MYSQL ? MARIADB_CACHE : BigInteger.ONE;
         Unknown earlier = contents.mayExist();

@@ -38,6 +38,8 @@ final class TableStatements {
                         old,
                         contents.because(
                                 "the table " + place.object() + " is defined a second time"));
+            } else {
+                contents.definedAgain(old);
             }
             skipDefinition();
             return;
@@ -48,6 +50,7 @@ final class TableStatements {
         table.temporary = temporary || place.object().startsWith("#");
         table.ordered = true;
         table.defined = true;
+        table.conditional = contents.isConditional();
         if (tokens.accept("PARTITION") && tokens.accept("OF")) {
             inherit(table, contents.table(tokens.requiredName()));
         } else if (tokens.accept("LIKE")) {
