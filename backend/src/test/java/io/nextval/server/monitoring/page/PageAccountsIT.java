@@ -128,6 +128,8 @@ final class PageAccountsIT {
             assertThat(client.isValid(60)).isTrue();
             browser.open("http://anna:sesame@127.0.0.1:" + node.httpAddress().port() + "/");
             awaitText(browser, "#clients", "billing");
+            awaitText(browser, "#sequences", "1 open, 1 void, 0 skipped");
+            assertThat(browser.text("#sequences")).containsOnlyOnce(" open, ");
             for (String text : List.of("INV-1", "order 1", "order 4")) {
                 browser.run(
                         "const find = document.getElementById('find'); find.value = ''; find.focus()");
@@ -151,7 +153,7 @@ final class PageAccountsIT {
                     .until(
                             () ->
                                     browser.run(
-                                                    "const open = [...document.querySelectorAll('button')].find(b => b.textContent === '1 open'); open?.click(); return !!open")
+                                                    "const open = [...document.querySelectorAll('button')].find(b => b.textContent === '1 open, 1 void, 0 skipped'); open?.click(); return !!open")
                                             .equals("true"));
             awaitText(browser, "#listed", "2 found");
             assertThat(browser.text("#unsettled"))

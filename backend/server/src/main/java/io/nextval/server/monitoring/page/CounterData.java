@@ -18,6 +18,7 @@ import io.nextval.sql.Days;
 import io.nextval.sql.SequenceDefinition;
 
 import java.io.IOException;
+import java.math.BigInteger;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
@@ -114,13 +115,31 @@ final class CounterData {
             json.writeBooleanField("closed", end != Days.NONE && end < closedBefore);
             json.writeStringField(
                     "last", counter.isCalled() ? String.valueOf(counter.lastValue()) : "");
-            AccountList accounts = counter.accounts();
-            json.writeNumberField("open", accounts == null ? 0 : accounts.openCount());
+            writeUnsettled(json, List.of(counter).iterator());
             json.writeNumberField(
                     "used", NumbersLeft.used(definition, counter.lastValue(), counter.isCalled()));
             json.writeEndObject();
         }
         json.writeEndArray();
+    }
+
+    /** Writes how many numbers of these counters are open, void and skipped. */
+    static void writeUnsettled(JsonGenerator json, Iterator<? extends CounterInfo> counters)
+            throws IOException {
+        long open = 0;
+        long voided = 0;
+        BigInteger skipped = BigInteger.ZERO;
+        while (counters.hasNext()) {
+            AccountList accounts = counters.next().accounts();
+            if (accounts != null) {
+                open += accounts.openCount();
+                voided += accounts.voidCount();
+                skipped = skipped.add(accounts.skippedCount());
+            }
+        }
+        json.writeNumberField("open", open);
+        json.writeNumberField("void", voided);
+        json.writeStringField("skipped", skipped.toString());
     }
 
     private static Comparator<CounterInfo> order(long increment) {

@@ -9,6 +9,7 @@ import io.nextval.server.monitoring.page.SequenceIndex.Row;
 import io.nextval.server.query.run.Actor;
 import io.nextval.server.query.view.CatalogRows;
 import io.nextval.server.state.estimate.TimeLeft;
+import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.CounterSummary;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.Days;
@@ -33,6 +34,9 @@ final class SequenceData {
 
     /** Who wants more searches, or asks the console. */
     private static final int ROWS_MAX = 10_000;
+
+    /** The page polls, so a sequence with more counters shows its accounts only by counter. */
+    private static final int SUMMED_COUNTERS_MAX = 50_000;
 
     private SequenceData() {}
 
@@ -130,8 +134,13 @@ final class SequenceData {
             } else {
                 json.writeNumberField("counters", counters.count());
             }
-            json.writeBooleanField(
-                    "listable", row.counters() != null && CounterData.mayList(actor, info));
+            CounterList list = CounterData.mayList(actor, info) ? row.counters() : null;
+            json.writeBooleanField("listable", list != null);
+            if (list != null
+                    && info.definition().accounts()
+                    && (counters == null || counters.count() <= SUMMED_COUNTERS_MAX)) {
+                CounterData.writeUnsettled(json, list.from(0));
+            }
             json.writeNumberField("used", info.usedRatio());
             json.writeStringField("hour", String.valueOf(info.drawnLastHour()));
             json.writeStringField("ends", ends == null ? "" : ends);

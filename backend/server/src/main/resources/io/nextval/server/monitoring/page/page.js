@@ -436,7 +436,7 @@ function showSequences(answer) {
 function showSequence(row, s) {
   const secret = s.readable ? null : 'no permission';
   parts(cell(row, 0, 'name'), {span: `${s.schema}.`, b: s.name,
-    small: [s.format, s.numbering].filter(Boolean).join(' · ')});
+    small: [s.format, s.numbering, s.skipped && unsettled(s)].filter(Boolean).join(' · ')});
   if (s.listable) showCountersButton(cell(row, 1, 'number'), s);
   else if (s.counters !== undefined) plainCell(row, many(s.counters, 'counter'), '');
   else plainCell(row, secret ?? lastValue(s), 'last value ');
@@ -448,6 +448,7 @@ function showSequence(row, s) {
   cell(row, 6, 'number', String(s.group), 'group ');
 }
 
+const unsettled = of => `${digits(of.open)} open, ${digits(of.void)} void, ${digits(of.skipped)} skipped`;
 const lastValue = of => of.last === '' ? 'none yet' : digits(of.last);
 
 /** Rows are reused, so the cell may still hold the button of another sequence. */
@@ -542,7 +543,7 @@ function showCounters({found, series, accounts, zone, closedBefore, rows}) {
     const td = cell(row, 4, '');
     td.hidden = !accounts;
     if (!td.children.length) td.append(make('button'));
-    set(td.children[0], `${digits(counter.open)} open`);
+    set(td.children[0], unsettled(counter));
     td.children[0].onclick = () => openCounter(counter, period);
   });
 }

@@ -4,6 +4,7 @@ import io.nextval.server.state.BrokenStateException;
 import io.nextval.server.state.view.Account;
 import io.nextval.wire.codec.ByteReader;
 
+import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.IntToLongFunction;
@@ -29,10 +30,11 @@ final class AccountPage {
     /** The token of the {@link Accounts} that may modify this page; any other must copy it. */
     final Object owner;
 
-    private int count;
-
-    /** How many of its numbers are open. */
-    private int open;
+    // Counts of at most ACCOUNTS_MAX. Each counter has a page, so its size matters.
+    private short count;
+    private short open;
+    private short voided;
+    private short ranges;
 
     /** The total size of the accounts, for the group's limit. */
     private int bytes;
@@ -65,6 +67,8 @@ final class AccountPage {
         parts = original.parts.clone();
         count = original.count;
         open = original.open;
+        voided = original.voided;
+        ranges = original.ranges;
         bytes = original.bytes;
         first = original.first;
         last = original.last;
@@ -76,6 +80,20 @@ final class AccountPage {
 
     int open() {
         return open;
+    }
+
+    int voided() {
+        return voided;
+    }
+
+    /** How many numbers its skipped ranges have. */
+    BigInteger skipped() {
+        return ranges == 0
+                ? BigInteger.ZERO
+                : Arrays.stream(accounts())
+                        .filter(account -> account.span() != null)
+                        .map(range -> BigInteger.valueOf(range.count()))
+                        .reduce(BigInteger.ZERO, BigInteger::add);
     }
 
     int bytes() {
@@ -212,8 +230,10 @@ final class AccountPage {
     }
 
     private void tally(Account account, int sign) {
-        count += sign;
-        open += account.open() ? sign : 0;
+        count = (short) (count + sign);
+        open = (short) (open + (account.open() ? sign : 0));
+        voided = (short) (voided + (account.state() == Account.State.VOID ? sign : 0));
+        ranges = (short) (ranges + (account.span() != null ? sign : 0));
         bytes += sign * AccountBytes.of(account);
     }
 

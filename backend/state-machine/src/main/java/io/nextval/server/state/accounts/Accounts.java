@@ -9,12 +9,14 @@ import io.nextval.server.state.view.AccountList;
 
 import org.jspecify.annotations.Nullable;
 
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -163,6 +165,18 @@ public final class Accounts implements AccountList {
     @Override
     public long openCount() {
         return open;
+    }
+
+    @Override
+    public long voidCount() {
+        return IntStream.range(0, pageCount).mapToLong(i -> page(i).voided()).sum();
+    }
+
+    @Override
+    public BigInteger skippedCount() {
+        return IntStream.range(0, pageCount)
+                .mapToObj(i -> page(i).skipped())
+                .reduce(BigInteger.ZERO, BigInteger::add);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.nextval.server.state.view;
 
 import org.jspecify.annotations.Nullable;
 
+import java.math.BigInteger;
 import java.util.Iterator;
 
 /** A snapshot of a sequence's accounts at one log entry. Thread-safe. */
@@ -32,6 +33,12 @@ public interface AccountList {
 
     /** How many numbers are open. */
     long openCount();
+
+    /** How many numbers are void. Visits every page. */
+    long voidCount();
+
+    /** How many numbers are skipped. Visits every page. */
+    BigInteger skippedCount();
 
     /** The first number that is open; null if there is none. */
     @Nullable Account firstOpen();
