@@ -5,8 +5,8 @@ import static java.util.Objects.requireNonNull;
 import io.nextval.server.cli.audit.Audit;
 import io.nextval.server.cli.backup.Definitions;
 import io.nextval.server.cli.backup.PrivateFile;
-import io.nextval.server.cli.documents.DocumentColumns;
 import io.nextval.server.cli.documents.DocumentSource;
+import io.nextval.server.cli.documents.DocumentSources;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.monitoring.instruments.LogText;
@@ -37,7 +37,6 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -57,8 +56,8 @@ import java.util.concurrent.Callable;
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:The report is complete, and has no discrepancy.",
-            "1:There are discrepancies, or a request to the cluster failed.",
+            "0:Every document in the scope was checked, and there is no discrepancy.",
+            "1:There are discrepancies or unchecked documents, or a request to the cluster failed.",
             "2:Invalid arguments, an unknown sequence, or unreadable documents.",
             ConnectionOptions.EXIT_HELP
         })
@@ -71,10 +70,10 @@ final class AuditCommand implements Callable<Integer> {
 
     @Option(
             names = "--sequence",
-            required = true,
             paramLabel = "NAME",
-            description = "Name of the sequence, in SQL syntax.")
-    private String sequence = "";
+            description =
+                    "Name of the sequence, in SQL syntax. Required unless --documents has it.")
+    private @Nullable String sequence;
 
     @Option(names = "--series", paramLabel = "NAME", description = "Report only this series.")
     private String series = "";
@@ -114,13 +113,7 @@ final class AuditCommand implements Callable<Integer> {
             description = "Write to FILE, readable only by you. Default: standard output.")
     private @Nullable Path output;
 
-    @Option(
-            names = "--documents",
-            paramLabel = "SOURCE",
-            description =
-                    "Compare with a CSV file, - for standard input, or a JDBC URL with"
-                            + " --query. Repeat it for each database that has such documents.")
-    private List<String> documents = new ArrayList<>();
+    @Mixin private DocumentOptions documents = new DocumentOptions();
 
     @Option(
             names = "--open-minutes",
@@ -129,9 +122,6 @@ final class AuditCommand implements Callable<Integer> {
                     "With --documents, a number that has been open for N minutes is a"
                             + " discrepancy. Default: 60.")
     private int openMinutes = 60;
-
-    @Mixin private ColumnOptions columns = new ColumnOptions();
-    @Mixin private DatabaseOptions database = new DatabaseOptions();
 
     AuditCommand(Streams streams, Map<String, String> environment) {
         this.streams = streams;
@@ -147,15 +137,15 @@ final class AuditCommand implements Callable<Integer> {
             throw DatabaseOptions.usage(
                     "bad value '" + openMinutes + "' for --open-minutes; allowed: 0 or more");
         }
-        checkOutput();
-        DocumentColumns named = columns.columns();
-        List<DocumentSource> sources =
-                database.sources(documents, columns.query(), streams, environment);
         try (Connection cluster =
                 connection.connect(
                         passwords.get("Password: ", streams, environment), environment)) {
-            QualifiedName name =
-                    DatabaseOptions.sequence(sequence, cluster.getSchema(), "--sequence");
+            QualifiedName name = documents.only(sequence, cluster.getSchema());
+            DocumentSources.Given given =
+                    documents
+                            .sources(name, cluster.getSchema(), List.of(), streams, environment)
+                            .of(name);
+            checkOutput(given.sources());
             SequenceDefinition definition = definition(cluster, name);
             if (!series.isEmpty() && definition.numbering().series()) {
                 requireSeries(cluster, name);
@@ -167,12 +157,12 @@ final class AuditCommand implements Callable<Integer> {
                             scope(name, definition.numbering()),
                             Duration.ofMinutes(openMinutes),
                             streams)) {
-                AuditReport report = audit.run(sources, named);
+                AuditReport report = audit.run(given);
                 write(report, audit.now());
-                if (report.discrepancyCount() > 0) {
-                    streams.err().println("nextval: discrepancies: " + report.discrepancyCount());
+                if (!report.passed()) {
+                    streams.err().println("nextval: " + report.findings());
                 }
-                return report.discrepancyCount() == 0 ? 0 : StartupException.EXIT_FAILURE;
+                return report.passed() ? 0 : StartupException.EXIT_FAILURE;
             }
         } catch (SQLException e) {
             throw new StartupException(
@@ -182,7 +172,7 @@ final class AuditCommand implements Callable<Integer> {
         }
     }
 
-    private void checkOutput() throws IOException {
+    private void checkOutput(List<DocumentSource> sources) throws IOException {
         if (output == null) {
             return;
         } else if (format == null
@@ -190,14 +180,14 @@ final class AuditCommand implements Callable<Integer> {
             throw DatabaseOptions.usage(
                     "cannot write that kind of file; use .csv for a spreadsheet, or .html for printing");
         }
-        for (String source : documents) {
-            if (!source.startsWith("jdbc:")
+        for (DocumentSource source : sources) {
+            if (source instanceof DocumentSource.File file
                     && Files.exists(output)
-                    && Files.exists(Path.of(source))
-                    && Files.isSameFile(output, Path.of(source))) {
+                    && Files.exists(file.path())
+                    && Files.isSameFile(output, file.path())) {
                 throw DatabaseOptions.usage(
                         "--output would overwrite the documents in "
-                                + source
+                                + source.name()
                                 + "; choose another file");
             }
         }
@@ -289,6 +279,9 @@ final class AuditCommand implements Callable<Integer> {
                                 : file.endsWith(".html") || file.endsWith(".htm")
                                         ? ReportFormat.HTML
                                         : ReportFormat.TEXT;
+        if (chosen == ReportFormat.CSV) {
+            report.notes().forEach(streams.err()::println); // the table has no place for them
+        }
         if (output != null) {
             PrivateFile.write(output, out -> report.write(chosen, now, out));
             return;

@@ -1,94 +1,248 @@
 package io.nextval.server.cli;
 
-import static java.util.Objects.requireNonNull;
-
-import io.nextval.server.cli.documents.DocumentSource;
+import io.nextval.server.cli.documents.DocumentColumns;
 import io.nextval.server.cli.documents.DocumentSources;
+import io.nextval.server.cli.documents.States;
 import io.nextval.server.cli.terminal.Streams;
+import io.nextval.server.config.StartupException;
 import io.nextval.sql.QualifiedName;
+
+import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** A picocli mixin with the documents of several sequences, for a restore or a recovery. */
+/** A picocli mixin with the documents of sequences, the same for every command that reads them. */
 final class DocumentOptions {
+
+    private static final Pattern PREFIXED =
+            Pattern.compile("(?s)((?:\"[^\"]*\"|[^\"=:/\\s])++)=(.+)");
+
     @Option(
             names = "--documents",
             paramLabel = "SEQUENCE=SOURCE",
             description =
-                    "Continue SEQUENCE directly after its documents, without a margin."
-                            + " SOURCE is a CSV file or a JDBC URL. Repeat it for each sequence and database. All"
-                            + " applications must be stopped.")
+                    "The documents of SEQUENCE: a CSV file, - for standard input, or a JDBC URL with --query."
+                            + " Repeat it for each source. A command that has --sequence needs only SOURCE."
+                            + " With SEQUENCE= before its value, --query or a column option applies to that sequence only.")
     private List<String> documents = new ArrayList<>();
 
     @Option(
             names = "--query",
-            paramLabel = "SEQUENCE=SQL",
+            paramLabel = "SQL",
             description =
-                    "SELECT that returns the documents of SEQUENCE from its JDBC URLs: the"
+                    "SELECT that returns the documents from a JDBC URL: the"
                             + " columns code or number, and as needed series, on_date, key, state and reason.")
-    private List<String> queries = new ArrayList<>();
+    private List<String> query = new ArrayList<>();
 
     @Option(
-            names = "--partial-documents",
-            description = "Accept documents that end before a counter's last settled number.")
-    private boolean partial;
+            names = "--key-column",
+            paramLabel = "COLUMN",
+            description =
+                    "Column of the keys: a header name, or a position starting at 1. Default: key.")
+    private List<String> key = new ArrayList<>();
+
+    @Option(
+            names = "--number-column",
+            paramLabel = "COLUMN",
+            description = "Column of the bare numbers. Default: number.")
+    private List<String> number = new ArrayList<>();
+
+    @Option(
+            names = "--code-column",
+            paramLabel = "COLUMN",
+            description =
+                    "Column of the formatted numbers that nextcode returned, instead of --number-column. Default: code.")
+    private List<String> code = new ArrayList<>();
+
+    @Option(
+            names = "--series-column",
+            paramLabel = "COLUMN",
+            description = "Column of the series, for a sequence WITH SERIES. Default: series.")
+    private List<String> series = new ArrayList<>();
+
+    @Option(
+            names = "--date-column",
+            paramLabel = "COLUMN",
+            description = "Column of the documents' dates. Default: on_date or date.")
+    private List<String> date = new ArrayList<>();
+
+    @Option(
+            names = "--state-column",
+            paramLabel = "COLUMN",
+            description =
+                    "Column that says settled, open or void. Default: state or status with --states;"
+                            + " otherwise state, except when reconcile reads a file.")
+    private List<String> state = new ArrayList<>();
+
+    @Option(
+            names = "--reason-column",
+            paramLabel = "COLUMN",
+            description = "Column of the reasons of void numbers. Default: reason.")
+    private List<String> reason = new ArrayList<>();
+
+    @Option(
+            names = "--states",
+            split = ",",
+            paramLabel = "WORD=STATE",
+            description =
+                    "Map the export's own states to settled, open or void, as in Paid=settled,Voided=void.")
+    private List<String> states = new ArrayList<>();
+
+    @Option(
+            names = "--verbatim",
+            description = "Keep trailing spaces and the capitals of UUIDs in keys and series.")
+    private boolean verbatim;
 
     @Mixin private DatabaseOptions database = new DatabaseOptions();
 
-    DocumentSources sources(Streams streams, Map<String, String> environment) {
-        Map<QualifiedName, List<String>> places = bySequence(documents, "--documents", "SOURCE");
-        Map<QualifiedName, List<String>> sql = bySequence(queries, "--query", "SQL");
-        sql.forEach(
-                (name, texts) -> {
-                    if (texts.size() > 1 || !places.containsKey(name)) {
-                        throw DatabaseOptions.usage(
-                                "sequence "
-                                        + name.toSql()
-                                        + " must have --documents, and at most one --query");
-                    }
-                });
-        Map<QualifiedName, List<DocumentSource>> sources = new LinkedHashMap<>();
-        places.forEach(
-                (name, some) ->
-                        sources.put(
-                                name,
-                                database.sources(
-                                        some,
-                                        sql.containsKey(name)
-                                                ? requireNonNull(sql.get(name)).get(0)
-                                                : null,
-                                        streams,
-                                        environment)));
-        return new DocumentSources(sources, partial);
+    /** Adds the value of a released spelling of {@code --documents}. */
+    void add(String source) {
+        documents.add(source);
     }
 
-    private static Map<QualifiedName, List<String>> bySequence(
-            List<String> values, String option, String what) {
-        Map<QualifiedName, List<String>> all = new LinkedHashMap<>();
-        for (String value : values) {
-            Matcher parts =
-                    Pattern.compile("(?s)((?:\"[^\"]*\"|[^\"=:/\\s])+)=(.+)").matcher(value);
-            if (!parts.matches()) {
-                throw DatabaseOptions.usage(
-                        "bad value for "
-                                + option
-                                + "; write SEQUENCE="
-                                + what
-                                + ", beginning with the name of the sequence");
-            }
-            all.computeIfAbsent(
-                            DatabaseOptions.sequence(parts.group(1), "public", option),
-                            first -> new ArrayList<>())
-                    .add(parts.group(2));
+    /**
+     * The one sequence of a command: that of {@code --sequence}, or else of {@code --documents}.
+     */
+    QualifiedName only(@Nullable String sequence, String schema) {
+        if (sequence != null) {
+            return DatabaseOptions.sequence(sequence, schema, "--sequence");
         }
-        return all;
+        List<Value> values = Value.all(documents, schema);
+        QualifiedName first = values.isEmpty() ? null : values.get(0).sequence();
+        if (first == null || !values.stream().allMatch(value -> first.equals(value.sequence()))) {
+            throw DatabaseOptions.usage(
+                    "name one sequence, with --sequence NAME or --documents NAME=SOURCE");
+        }
+        return first;
+    }
+
+    /** The value of an option, and the sequence that it may begin with. */
+    private record Value(String whole, @Nullable QualifiedName sequence, String rest) {
+        static List<Value> all(List<String> texts, String schema) {
+            return texts.stream().map(text -> of(text, schema)).toList();
+        }
+
+        private static Value of(String text, String schema) {
+            Matcher parts = PREFIXED.matcher(text);
+            try {
+                return parts.matches()
+                        ? new Value(
+                                text,
+                                DatabaseOptions.sequence(parts.group(1), schema, ""),
+                                parts.group(2))
+                        : new Value(text, null, text);
+            } catch (StartupException noName) {
+                return new Value(text, null, text);
+            }
+        }
+    }
+
+    /** Selects the values that apply to one of the sequences that have documents. */
+    private record Selection(QualifiedName name, Set<QualifiedName> all, String schema) {
+        List<String> own(List<String> texts) {
+            return Value.all(texts, schema).stream()
+                    .filter(value -> name.equals(value.sequence()))
+                    .map(Value::rest)
+                    .toList();
+        }
+
+        List<String> common(List<String> texts) {
+            return Value.all(texts, schema).stream()
+                    .filter(value -> !all.contains(value.sequence()))
+                    .map(Value::whole)
+                    .toList();
+        }
+
+        List<String> both(List<String> texts) {
+            return Stream.concat(own(texts).stream(), common(texts).stream()).toList();
+        }
+
+        @Nullable String one(List<String> texts, String option) {
+            List<String> values = own(texts).isEmpty() ? common(texts) : own(texts);
+            if (values.size() > 1) {
+                throw DatabaseOptions.usage(
+                        option
+                                + " is given twice for sequence "
+                                + name.toSql()
+                                + "; begin each value with SEQUENCE=");
+            }
+            return values.isEmpty() ? null : values.get(0);
+        }
+    }
+
+    /**
+     * Returns the documents by sequence.
+     *
+     * @param only the one sequence of the command; null if it takes any
+     * @param schema of the names that have none
+     * @param accepted the values of {@link AcceptOption}
+     */
+    DocumentSources sources(
+            @Nullable QualifiedName only,
+            String schema,
+            List<String> accepted,
+            Streams streams,
+            Map<String, String> environment) {
+        Set<QualifiedName> names = new LinkedHashSet<>();
+        for (Value value : Value.all(documents, schema)) {
+            QualifiedName name = only != null ? only : value.sequence();
+            if (name == null) {
+                throw DatabaseOptions.usage(
+                        "bad value for --documents; write SEQUENCE=SOURCE, beginning with the name of the sequence");
+            }
+            names.add(name);
+        }
+        for (Value value : Value.all(query, schema)) {
+            // One query for several sequences would give each the documents of all.
+            if (value.sequence() == null ? names.size() != 1 : !names.contains(value.sequence())) {
+                throw DatabaseOptions.usage(
+                        "--query must belong to one sequence that has --documents; write --query SEQUENCE=SQL");
+            }
+        }
+        Map<QualifiedName, DocumentSources.Given> given = new LinkedHashMap<>();
+        for (QualifiedName name : names) {
+            Selection of = new Selection(name, names, schema);
+            given.put(
+                    name,
+                    new DocumentSources.Given(
+                            database.sources(
+                                    of.both(documents),
+                                    of.one(query, "--query"),
+                                    streams,
+                                    environment),
+                            columns(of),
+                            AcceptOption.kinds(of.both(accepted))));
+        }
+        return new DocumentSources(given);
+    }
+
+    private DocumentColumns columns(Selection of) {
+        DocumentColumns columns =
+                new DocumentColumns(
+                        of.one(key, "--key-column"),
+                        of.one(number, "--number-column"),
+                        of.one(code, "--code-column"),
+                        of.one(series, "--series-column"),
+                        of.one(date, "--date-column"),
+                        of.one(state, "--state-column"),
+                        of.one(reason, "--reason-column"),
+                        States.parse(states),
+                        verbatim);
+        if (columns.code() != null && columns.number() != null) {
+            throw DatabaseOptions.usage(
+                    "--code-column replaces --number-column; give only one of them");
+        }
+        return columns;
     }
 }

@@ -1,16 +1,25 @@
 package io.nextval.server.cli;
 
+import io.nextval.server.cli.backup.CounterSettings;
 import io.nextval.server.cli.backup.Definitions;
-import io.nextval.server.cli.documents.Document;
-import io.nextval.server.cli.documents.DocumentColumns;
-import io.nextval.server.cli.documents.DocumentSource;
-import io.nextval.server.cli.documents.DocumentTable;
-import io.nextval.server.cli.documents.Reconciler;
+import io.nextval.server.cli.backup.LiveSequence;
+import io.nextval.server.cli.backup.PositionRule;
+import io.nextval.server.cli.backup.RecordSink;
+import io.nextval.server.cli.backup.StatementWriter;
+import io.nextval.server.cli.documents.DocumentMerge;
+import io.nextval.server.cli.documents.DocumentSources;
+import io.nextval.server.cli.documents.MergeSummary;
+import io.nextval.server.cli.documents.Purpose;
 import io.nextval.server.cli.terminal.Streams;
+import io.nextval.server.command.AccountBatch;
 import io.nextval.server.config.StartupException;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SqlState;
+import io.nextval.sql.statement.AddAccounts;
+import io.nextval.sql.statement.AddKeys;
+
+import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -19,9 +28,9 @@ import picocli.CommandLine.Option;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
@@ -41,12 +50,11 @@ import java.util.concurrent.Callable;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:All pairs were loaded, or --dry-run found no conflict.",
-            "1:There are conflicts, or a request to the cluster failed.",
+            "1:There are conflicts or doubts, or a request to the cluster failed.",
             "2:Invalid arguments, an unknown sequence, or an invalid file.",
             ConnectionOptions.EXIT_HELP
         })
 final class ReconcileCommand implements Callable<Integer> {
-    private static final int CONFLICTS_SHOWN_MAX = 100;
 
     private final Streams streams;
     private final Map<String, String> environment;
@@ -56,22 +64,17 @@ final class ReconcileCommand implements Callable<Integer> {
 
     @Option(
             names = "--sequence",
-            required = true,
             paramLabel = "NAME",
-            description = "Name of the sequence, in SQL syntax.")
-    private String sequence = "";
-
-    @Option(
-            names = "--from",
-            required = true,
-            paramLabel = "SOURCE",
             description =
-                    "CSV file to load, - for standard input, or a JDBC URL with --query."
-                            + " Without a header row, the key is the first column.")
-    private String from = "";
+                    "Name of the sequence, in SQL syntax. Required unless --documents has it.")
+    private @Nullable String sequence;
 
-    @Mixin private ColumnOptions columns = new ColumnOptions();
-    @Mixin private DatabaseOptions database = new DatabaseOptions();
+    /** The released spelling of {@code --documents}. */
+    @Option(names = "--from", hidden = true)
+    private List<String> from = new ArrayList<>();
+
+    @Mixin private DocumentOptions documents = new DocumentOptions();
+    @Mixin private AcceptOption accept = new AcceptOption();
 
     @Option(names = "--dry-run", description = "Check for conflicts without writing anything.")
     private boolean dryRun;
@@ -83,49 +86,30 @@ final class ReconcileCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        DocumentColumns named = columns.columns();
-        DocumentSource source =
-                database.sources(List.of(from), columns.query(), streams, environment).get(0);
-        try (DocumentTable table = new DocumentTable(source.name(), named, true)) {
-            source.readInto(table);
-            return load(table);
-        }
-    }
-
-    private int load(DocumentTable file) throws IOException {
+        from.forEach(documents::add);
         String password = passwords.get("Password: ", streams, environment);
         try (Connection cluster = connection.connect(password, environment)) {
-            QualifiedName name =
-                    DatabaseOptions.sequence(sequence, cluster.getSchema(), "--sequence");
+            QualifiedName name = documents.only(sequence, cluster.getSchema());
+            DocumentSources sources =
+                    documents.sources(
+                            name, cluster.getSchema(), accept.values(), streams, environment);
+            if (!sources.has(name)) {
+                throw DatabaseOptions.usage(
+                        "name the keys and their numbers with --documents SOURCE");
+            }
             SequenceDefinition definition = Definitions.of(cluster, name);
             if (definition == null) {
                 throw DatabaseOptions.usage(
                         "there is no sequence " + name.toSql() + "; restore or create it first");
             }
-            Reconciler reconciler = new Reconciler(cluster, name, definition);
-            file.warnings(definition.numbering()).forEach(streams.err()::println);
-            List<Document> documents = new ArrayList<>();
-            file.resolve(definition.numbering(), documents::add);
-            List<String> conflicts = reconciler.check(documents);
-            if (!conflicts.isEmpty()) {
-                conflicts.stream().limit(CONFLICTS_SHOWN_MAX).forEach(streams.err()::println);
-                throw new StartupException(
-                        StartupException.EXIT_FAILURE,
-                        "nothing was loaded; conflicts: "
-                                + conflicts.size()
-                                + ". Correct or remove these rows, and run the command again");
-            } else if (!dryRun) {
-                reconciler.load();
+            try (DocumentMerge merge = new DocumentMerge(name, definition, Purpose.RECONCILE, "")) {
+                CounterSettings settings = new LiveSequence(cluster, name, definition).read(merge);
+                MergeSummary summary =
+                        merge.merge(sources.of(name), new PositionRule(definition, settings, 0));
+                summary.remarks().forEach(streams.err()::println);
+                load(merge, cluster);
+                streams.out().println(summary.keys(name, dryRun));
             }
-            streams.out()
-                    .printf(
-                            Locale.ROOT,
-                            "%s: new keys %s: %d; already known: %d; rows without a number: %d%n",
-                            name.toSql(),
-                            dryRun ? "to load" : "loaded",
-                            reconciler.unknown(),
-                            reconciler.size() - reconciler.unknown(),
-                            file.withoutNumber());
             return 0;
         } catch (SQLException e) {
             throw new StartupException(
@@ -139,5 +123,37 @@ final class ReconcileCommand implements Callable<Integer> {
                                     + "); run the command again",
                     e);
         }
+    }
+
+    /** The cluster checks all accounts before the first is written. */
+    private void load(DocumentMerge merge, Connection cluster) throws SQLException, IOException {
+        try (Statement statement = cluster.createStatement()) {
+            try {
+                merge.writeTo(new Trial(statement));
+            } catch (SQLException e) {
+                if (!SqlState.UNIQUE_VIOLATION.equals(e.getSQLState())) {
+                    throw e;
+                }
+                throw new StartupException(
+                        StartupException.EXIT_FAILURE, "nothing was loaded: " + e.getMessage(), e);
+            }
+            if (!dryRun) {
+                merge.writeTo((StatementWriter) statement::execute);
+            }
+        }
+    }
+
+    private record Trial(Statement statement) implements RecordSink {
+        @Override
+        public void accounts(AddAccounts accounts) throws SQLException {
+            AccountBatch batch = AccountBatch.unpack(accounts.packed());
+            for (String packed : new AccountBatch(true, batch.counter(), batch.entries()).pack()) {
+                statement.execute(new AddAccounts(accounts.name(), packed).toSql());
+            }
+        }
+
+        /** The merge has compared the keys. */
+        @Override
+        public void keys(AddKeys keys) {}
     }
 }

@@ -36,7 +36,7 @@ import java.util.concurrent.Callable;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:The directory was recovered or retired.",
-            "1:You did not confirm, or the documents have conflicts. Nothing was changed.",
+            "1:You did not confirm, or the documents have conflicts or doubts. Nothing was changed.",
             "2:Invalid arguments, or no terminal for the confirmation and no --yes.",
             "3:The directory is in use, is damaged, or needs no recovery."
         })
@@ -81,6 +81,7 @@ final class RecoverCommand implements Callable<Integer> {
     private boolean yes;
 
     @Mixin private DocumentOptions documents = new DocumentOptions();
+    @Mixin private AcceptOption accept = new AcceptOption();
 
     RecoverCommand(Streams streams, Map<String, String> environment) {
         this.environment = environment;
@@ -100,7 +101,8 @@ final class RecoverCommand implements Callable<Integer> {
                     "--retire and --with are separate steps; see docs/recovery.md");
         }
         requireDistinctDirectories();
-        DocumentSources sources = documents.sources(streams, environment);
+        DocumentSources sources =
+                documents.sources(null, "public", accept.values(), streams, environment);
         List<StoppedNode> retired = new ArrayList<>();
         try (StoppedNode node = StoppedNode.open(data)) {
             if (node.resumed()) {

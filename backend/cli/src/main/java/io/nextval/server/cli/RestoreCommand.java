@@ -32,6 +32,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -42,14 +43,15 @@ import java.util.concurrent.Callable;
         description = {
             "Restore a dump into a new cluster.",
             "A sequence with --documents continues directly after its highest document, in"
-                    + " every counter and with its keys. Other sequences skip a margin that"
+                    + " every counter and with its keys, if the documents agree with the dump."
+                    + " Other sequences skip a margin that"
                     + " follows from their rate and the dump's age. Stop the applications and the"
                     + " old cluster first. Requires a superuser."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:The dump was restored, or --dry-run found no problem.",
-            "1:The documents have conflicts, or the restore is incomplete. It is safe to run it"
+            "1:The documents have conflicts or doubts, or the restore is incomplete. It is safe to run it"
                     + " again.",
             "2:Invalid arguments, a damaged dump, or unreadable documents.",
             ConnectionOptions.EXIT_HELP
@@ -62,13 +64,17 @@ final class RestoreCommand implements Callable<Integer> {
     @Mixin private PasswordOptions passwords = new PasswordOptions();
 
     @Option(
-            names = "--from",
-            required = true,
-            paramLabel = "DUMP",
-            description = "File that nextval dump of any release has written.")
-    private Path from = Path.of("");
+            names = "--dump",
+            paramLabel = "FILE",
+            description = "File that nextval dump of any release has written. Required.")
+    private List<Path> dumps = new ArrayList<>();
+
+    /** The released spelling of {@code --dump}. */
+    @Option(names = "--from", hidden = true)
+    private List<Path> releasedDumps = new ArrayList<>();
 
     @Mixin private DocumentOptions documents = new DocumentOptions();
+    @Mixin private AcceptOption accept = new AcceptOption();
 
     @Option(
             names = "--margin",
@@ -90,14 +96,23 @@ final class RestoreCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, SQLException {
+        dumps.addAll(releasedDumps);
+        if (dumps.size() != 1) {
+            throw DatabaseOptions.usage("name one dump, with --dump FILE");
+        }
+        Path from = dumps.get(0);
         if (margin != null && margin < 0) {
             throw DatabaseOptions.usage(
                     "bad value '" + margin + "' for --margin; allowed: 0 or more");
         } else if (!Files.isReadable(from) || Files.isDirectory(from)) {
-            throw DatabaseOptions.usage("cannot read the file " + from + "; --from takes a dump");
+            throw DatabaseOptions.usage(
+                    "cannot read the file "
+                            + from
+                            + "; --dump takes what nextval dump has written");
         }
-        DocumentSources sources = documents.sources(streams, environment);
-        Path dump = dump();
+        DocumentSources sources =
+                documents.sources(null, "public", accept.values(), streams, environment);
+        Path dump = rereadable(from);
         DumpPositions positions =
                 DumpMarks.isDump(dump, null) ? DumpPositions.read(dump, null) : null;
         if (positions == null) {
@@ -136,7 +151,7 @@ final class RestoreCommand implements Callable<Integer> {
     }
 
     /** A dump is read several times, which a pipe does not allow. */
-    private Path dump() throws IOException {
+    private static Path rereadable(Path from) throws IOException {
         if (Files.isRegularFile(from)) {
             return from;
         }
@@ -180,6 +195,10 @@ final class RestoreCommand implements Callable<Integer> {
             streams.err()
                     .println(
                             "The cluster was in use, so it lacks users or privileges of the dump; nextval import --with-privileges adds them.");
+        }
+        if (!failed) {
+            streams.out().println();
+            plan.verdict().lines().forEach(streams.out()::println);
         }
         if (dryRun) {
             streams.err().println("Dry run: nothing was written.");

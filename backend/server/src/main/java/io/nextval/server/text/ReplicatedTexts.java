@@ -58,6 +58,9 @@ public final class ReplicatedTexts {
                     rule(
                             "%s; who owns the sequence does it on a direct connection to the cluster, or with nextval.owner=true in the application's URL",
                             "%s; the owner can do it on a direct connection to the cluster, or with nextval.owner=true in the application's URL"),
+                    rule(
+                            "If the load was interrupted, run nextval import again. %s",
+                            "If the load was interrupted, run the same nextval restore or nextval import again. %s"),
                     rule("ticket already settled", "request id was already acknowledged"),
                     rule("too many unsettled calls", "too many unacknowledged requests"),
                     rule(

@@ -80,10 +80,11 @@ final class AuditIT {
         Run run = audit().done();
         assertThat(words(run))
                 .containsSequence(
-                        "series period number last number settled void open skipped",
-                        "acme 2025-01-01 1 1 1 0 0 0",
-                        "acme 2026-01-01 1 10 2 1 0 7",
-                        "beta 2026-01-01 1 2 1 0 1 0");
+                        "series period first text last text first number last number settled void open skipped",
+                        "acme 2025 25-1 25-1 1 1 1 0 0 0",
+                        "acme 2026 26-1 26-10 1 10 2 1 0 7",
+                        "beta 2026 26-1 26-2 1 2 1 0 1 0",
+                        "total 4 1 1 7");
         assertThat(run.out())
                 .contains(HOSTILE, "paper forms")
                 .doesNotContain("26-3", "Discrepancies");
@@ -93,8 +94,37 @@ final class AuditIT {
     @Test
     void reportsASeriesAndARangeOfDates() {
         Run run = audit("--series=acme", "--from=2026-01-01", "--to=2026-02-28").done();
-        assertThat(words(run)).contains("acme 2026-01-01 1 2 1 1 0 0");
-        assertThat(run.out()).doesNotContain("beta", "2025-01-01");
+        assertThat(words(run)).contains("acme 2026 26-1 26-2 1 2 1 1 0 0");
+        assertThat(run.out()).doesNotContain("beta", "25-1");
+    }
+
+    @Test
+    void theVerdictTellsNoGapsFromExplainedOnes() throws IOException {
+        assertThat(words(audit("--to=2025-12-31", "--documents", file(DOCUMENTS)).done()))
+                .contains(
+                        "No gaps: 1 settled. The documents agree with the accounts.",
+                        "Rows outside the scope, which were not compared: 3.");
+        assertThat(audit("--series=acme", "--format=html").done().out())
+                .containsSubsequence(
+                        "Every gap is explained: 3 settled, 1 void, 7 skipped. No documents were compared.",
+                        "Summary",
+                        "total",
+                        "Legend");
+        assertThat(audit("--series=beta").done().out())
+                .contains("Not every number is accounted for: 1 settled, 1 open.");
+    }
+
+    @Test
+    void aJumpWithoutAnAccountIsNoCleanVerdict() {
+        StoredState.run(
+                URL,
+                "CREATE SEQUENCE step WITH ACCOUNTS INCREMENT 5",
+                "SELECT nextval('step') FROM generate_series(1, 2)",
+                "SELECT settle('step', 1, 6)",
+                "ALTER SEQUENCE step INCREMENT 1");
+
+        assertThat(Run.of("audit", URL, "--sequence=step").done().out())
+                .contains("unrecorded jumps: 1", "no account between 1 and 6");
     }
 
     @Test
@@ -141,8 +171,7 @@ final class AuditIT {
     void findsAnOldOpenNumber() throws IOException {
         Run run = audit("--open-minutes=0", "--documents", file(DOCUMENTS));
         assertThat(run.exitCode()).isEqualTo(1);
-        assertThat(words(run))
-                .anyMatch(line -> line.startsWith("beta 2026-01-01 old open number 26-2"));
+        assertThat(words(run)).anyMatch(line -> line.startsWith("beta 2026 old open number 26-2"));
     }
 
     @Test

@@ -167,13 +167,15 @@ final class ConflictsIT {
 
         Map.of(
                         "A,5",
-                        "the key already has number 1 in the cluster",
+                        "the key already has number 1 in the sequence",
                         "Z,2",
-                        "the number already has another key in the cluster",
+                        options.equals("CACHE 1")
+                                ? "the number already has another key"
+                                : "was drawn with the key \"B\"",
                         "C,4",
-                        "gives the key number",
+                        "the key already has number 3 in",
                         "D,3",
-                        "gives the number another key",
+                        "has number 3 too, with another key",
                         "D,-4",
                         "the sequence starts at 1",
                         "D,13",

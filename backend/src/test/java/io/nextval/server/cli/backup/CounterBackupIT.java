@@ -453,9 +453,13 @@ final class CounterBackupIT {
                 Map.of(
                                 "a,1,acme,2027-03-04", "the key already has the date 2026-03-04",
                                 "a,1,acme,2026-04-04", "the key already has the date 2026-03-04",
-                                "z,1,acme,2026-12-31", "the number already has another key",
-                                "ok,5,acme,2027-06-01", "line 2 gives the key the date 2026-06-01",
-                                "z,5,acme,2026-07-01", "line 2 gives the number another key",
+                                "z,1,acme,2026-12-31",
+                                        options.equals("CACHE 1")
+                                                ? "the number already has another key"
+                                                : "was drawn with the key \"a\"",
+                                "ok,5,acme,2027-06-01", "the key already has the date 2026-06-01",
+                                "z,5,acme,2026-07-01",
+                                        "pairs.csv:2 has number 5 too, with another key",
                                 "z,12,acme,2026-07-01",
                                         "12, series => 'acme', on_date => '2026-07-01')",
                                 "z,11,beta,2026-07-01",

@@ -87,7 +87,7 @@ final class RestoreIT {
     private static Run restore(String url, Path from, String... options) {
         return Run.of(
                 Stream.concat(
-                                Stream.of("restore", url, "--from", from.toString()),
+                                Stream.of("restore", url, "--dump", from.toString()),
                                 Stream.of(options))
                         .toArray(String[]::new));
     }
@@ -273,11 +273,11 @@ final class RestoreIT {
                             DOCUMENTS + "acme,26-3,other\n",
                             "was drawn with the key",
                             DOCUMENTS + "acme,26-8,a7\n",
-                            "the key has number 8 here",
+                            "number 8 of 2026-01-01: the key already has number 7",
                             DOCUMENTS + "acme,26/9,a9\n",
                             "inv.csv:8",
                             DOCUMENTS.replace("idle,26-1,i1\n", ""),
-                            "--partial-documents");
+                            "--accept public.inv=missing");
             for (Map.Entry<String, String> refusal : refusals.entrySet()) {
                 Run run = restore(target.url(), dump, documents("inv", refusal.getKey()));
                 assertThat(run.exitCode()).isNotZero();

@@ -101,10 +101,14 @@ final class AccountReader {
     /** Whether the sequence has deleted the account of a number, after it was settled or voided. */
     boolean isForgotten(String series, int period, long number) {
         Long upTo = forgotten.get(List.of(series, period));
-        // A counter of a closed period is freed with its last account.
-        return upTo == null
-                ? isClosed(period) && !closed.contains(List.of(series, period))
-                : definition.increment() > 0 ? number <= upTo : number >= upTo;
+        return upTo != null && (definition.increment() > 0 ? number <= upTo : number >= upTo);
+    }
+
+    /**
+     * Whether the counter is missing from a closed period, where it is freed with its last account.
+     */
+    boolean mayBeFreed(String series, int period) {
+        return isClosed(period) && !closed.contains(List.of(series, period));
     }
 
     boolean hasForgotten() {

@@ -3,20 +3,20 @@ package io.nextval.server.cli.audit;
 import io.nextval.server.cli.backup.Definitions;
 import io.nextval.server.cli.console.ProgressBar;
 import io.nextval.server.cli.documents.Document;
-import io.nextval.server.cli.documents.DocumentColumns;
 import io.nextval.server.cli.documents.DocumentJoin;
 import io.nextval.server.cli.documents.DocumentSource;
-import io.nextval.server.cli.documents.DocumentTable;
+import io.nextval.server.cli.documents.DocumentSources;
+import io.nextval.server.cli.documents.Documents;
+import io.nextval.server.cli.documents.KnownNames;
+import io.nextval.server.cli.documents.Purpose;
 import io.nextval.server.cli.spill.Codec;
 import io.nextval.server.cli.spill.SpillFile;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.StartupException;
-import io.nextval.server.monitoring.instruments.LogText;
 import io.nextval.server.monitoring.report.AuditReport;
 import io.nextval.server.monitoring.report.ReportScope;
 import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.server.monitoring.report.RowStore;
-import io.nextval.sql.Days;
 import io.nextval.sql.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
@@ -34,8 +34,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One run of {@code nextval audit}. One thread.
@@ -53,7 +53,8 @@ public final class Audit implements Closeable {
     private final List<SpillFile<List<String>>> tables = new ArrayList<>();
     private final AuditReport report;
     private final DocumentJoin join;
-    private long documents;
+    private final Documents documents = new Documents();
+    private long rows;
     private long accounts;
 
     /**
@@ -70,7 +71,7 @@ public final class Audit implements Closeable {
         this.scope = scope;
         this.openLimit = openLimit;
         this.streams = streams;
-        this.report = new AuditReport(scope, this::newTable);
+        this.report = new AuditReport(scope, definition.increment(), this::newTable);
         this.join = new DocumentJoin(definition);
     }
 
@@ -94,12 +95,16 @@ public final class Audit implements Closeable {
      * Builds the report, which is valid until this object is closed. Without sources, it compares
      * nothing.
      */
-    public AuditReport run(List<DocumentSource> sources, DocumentColumns columns)
-            throws SQLException, IOException {
+    public AuditReport run(DocumentSources.Given given) throws SQLException, IOException {
         long beganMillis = now().toEpochMilli();
-        for (DocumentSource source : sources) {
-            read(source, columns);
+        List<DocumentSource> sources = given.sources();
+        ProgressBar reading = bar("documents");
+        try {
+            documents.read(given, definition, Purpose.AUDIT, () -> reading.update(++rows));
+        } finally {
+            reading.clear();
         }
+        KnownNames known = new KnownNames();
         ProgressBar bar = bar("accounts");
         AccountReader reader =
                 new AccountReader(
@@ -108,6 +113,7 @@ public final class Audit implements Closeable {
                         scope,
                         account -> {
                             join.add(account);
+                            known.add(account.series(), account.key());
                             bar.update(++accounts);
                         });
         try {
@@ -129,6 +135,7 @@ public final class Audit implements Closeable {
                         reader,
                         beganMillis,
                         beganMillis - openLimit.toMillis());
+        documents.resolve(known, comparison);
         join.visit(
                 new DocumentJoin.Visitor() {
                     private long done;
@@ -153,67 +160,16 @@ public final class Audit implements Closeable {
                     }
                 });
         compared.clear();
-        if (reader.hasForgotten()) {
-            report.note(
-                    "Accounts that were deleted with forget() are not reported, and their documents are not checked.");
-        }
         if (!sources.isEmpty()) {
-            report.compared(
-                    String.format(
-                            Locale.ROOT,
-                            "Compared with %s. Documents: %,d; discrepancies: %,d.",
-                            sources.stream()
-                                    .map(DocumentSource::name)
-                                    .collect(Collectors.joining(", ")),
-                            documents,
-                            report.discrepancyCount()));
+            comparison.describe(
+                    sources.stream().map(DocumentSource::name).collect(Collectors.joining(", ")));
+            Stream.concat(join.remarks().stream(), documents.remarks().stream())
+                    .forEach(remark -> report.note(remark + "."));
+        }
+        if (reader.hasForgotten()) {
+            report.note("Accounts that were deleted with forget() are not reported.");
         }
         return report;
-    }
-
-    private void read(DocumentSource source, DocumentColumns columns) throws IOException {
-        ProgressBar bar = bar("documents");
-        try (DocumentTable table = new DocumentTable(source.name(), columns, false)) {
-            table.onProgress(bar::update);
-            try {
-                source.readInto(table);
-            } finally {
-                bar.clear();
-            }
-            table.warnings(scope.numbering()).forEach(streams.err()::println);
-            table.resolve(
-                    scope.numbering(),
-                    new DocumentTable.Sink() {
-                        @Override
-                        public void document(Document document) {
-                            if (scope.includesCounter(document.series(), join.period(document))) {
-                                documents++;
-                                join.add(document);
-                            }
-                        }
-
-                        @Override
-                        public boolean foreignCode(
-                                String where, String series, String code, String key) {
-                            if (scope.includesCounter(
-                                    series.isEmpty() ? scope.series() : series, Days.NONE)) {
-                                documents++;
-                                report.addDiscrepancy(
-                                        Comparison.NO_ACCOUNT,
-                                        series,
-                                        Days.NONE,
-                                        null,
-                                        code,
-                                        key,
-                                        where
-                                                + ": "
-                                                + LogText.quoted(code)
-                                                + " does not fit the sequence's format");
-                            }
-                            return true;
-                        }
-                    });
-        }
     }
 
     private ProgressBar bar(String unit) {
@@ -236,6 +192,7 @@ public final class Audit implements Closeable {
     @Override
     public void close() {
         join.close();
+        documents.close();
         tables.forEach(SpillFile::close);
     }
 }

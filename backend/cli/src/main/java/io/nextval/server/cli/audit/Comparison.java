@@ -1,9 +1,11 @@
 package io.nextval.server.cli.audit;
 
-import io.nextval.numbering.KeyedDraws;
 import io.nextval.server.cli.documents.Document;
 import io.nextval.server.cli.documents.DocumentJoin;
+import io.nextval.server.cli.documents.Documents;
+import io.nextval.server.monitoring.instruments.LogText;
 import io.nextval.server.monitoring.report.AuditReport;
+import io.nextval.server.monitoring.report.AuditReport.Finding;
 import io.nextval.server.monitoring.report.ReportScope;
 import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.server.state.view.Account;
@@ -11,13 +13,14 @@ import io.nextval.sql.Days;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Locale;
 import java.util.Objects;
 
 /**
  * Decides which accounts and documents are discrepancies, and adds them to a report. One thread.
  */
-final class Comparison implements DocumentJoin.Visitor {
-    static final String NO_ACCOUNT = "document without an account";
+final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
+    private static final String NO_ACCOUNT = "document without an account";
 
     private final AuditReport report;
     private final ReportScope scope;
@@ -29,6 +32,14 @@ final class Comparison implements DocumentJoin.Visitor {
 
     /** Whether the latest document is void; an account follows its document. */
     private boolean documentIsVoid;
+
+    private @Nullable Document previous;
+    private long documents;
+    private long outside;
+    private long texts;
+    private long dates;
+    private long keys;
+    private long backdated;
 
     Comparison(
             AuditReport report,
@@ -43,6 +54,44 @@ final class Comparison implements DocumentJoin.Visitor {
         this.reader = reader;
         this.beganMillis = beganMillis;
         this.oldBeforeMillis = oldBeforeMillis;
+    }
+
+    /** A row whose date is in the scope is checked even if its text is of another period. */
+    @Override
+    public void document(Document document) {
+        if (scope.includesCounter(document.series(), join.period(document))) {
+            join.add(document);
+        } else if (document.dateContradictsText()
+                && scope.includes(document.statedDay())
+                && scope.includesCounter(document.series(), Days.NONE)) {
+            documents++;
+            addContradiction(document);
+        } else {
+            outside++;
+        }
+    }
+
+    @Override
+    public boolean foreignCode(String where, String series, int day, String code, String key) {
+        if (scope.includesCounter(series.isEmpty() ? scope.series() : series, Days.NONE)
+                && scope.includes(day)) {
+            documents++;
+            report.addDiscrepancy(
+                    new Finding(
+                            NO_ACCOUNT,
+                            series,
+                            Days.NONE,
+                            null,
+                            code,
+                            key,
+                            where
+                                    + ": "
+                                    + LogText.quoted(code)
+                                    + " does not fit the sequence's format"));
+        } else {
+            outside++;
+        }
+        return true;
     }
 
     @Override
@@ -80,15 +129,40 @@ final class Comparison implements DocumentJoin.Visitor {
     @Override
     public void document(Document document, @Nullable ReportedAccount account) {
         documentIsVoid = document.state() == Account.State.VOID;
+        // Without a date of its own, a document may be of any day in its period.
+        boolean dated = document.statedDay() != Days.NONE;
         if (account == null
-                ? !scope.includes(document.day()) || isForgotten(document)
-                : !scope.includes(account)
-                        && (document.day() == Days.NONE || !scope.includes(document.day()))) {
+                ? !scope.includes(document.statedDay()) && !document.dateContradictsText()
+                : !scope.includes(account) && !(dated && scope.includes(document.statedDay()))) {
+            outside++;
             return;
         }
-        if (account == null) {
-            add(NO_ACCOUNT, document, "the number was not drawn since the sequence keeps accounts");
-        } else if (account.state() == Account.State.SKIPPED) {
+        documents++;
+        if (account != null) {
+            compare(document, account);
+        } else if (reader.isForgotten(
+                document.series(), join.period(document), document.number())) {
+            report.addUnchecked(
+                    finding(
+                            "forgotten account",
+                            document,
+                            "forget() has deleted its account; leave the row out, or audit from a later date"));
+        } else {
+            add(
+                    NO_ACCOUNT,
+                    document,
+                    reader.mayBeFreed(document.series(), join.period(document))
+                            ? "the closed period has no such counter: it issued no numbers, or all of its accounts were forgotten"
+                            : "the number was not drawn since the sequence keeps accounts");
+        }
+        checkOrder(document);
+    }
+
+    private void compare(Document document, ReportedAccount account) {
+        texts += document.code().isEmpty() ? 0 : 1;
+        dates += document.hasDateToCompare(account) ? 1 : 0;
+        keys += document.key().isEmpty() ? 0 : 1;
+        if (account.state() == Account.State.SKIPPED) {
             add(
                     NO_ACCOUNT,
                     document,
@@ -114,36 +188,121 @@ final class Comparison implements DocumentJoin.Visitor {
                     "settled number on a void document",
                     document,
                     "settled" + at(account.endedMillis(), account.endedBy()));
-        } else if (!document.key().isEmpty()
-                && !account.key().isEmpty()
-                && !KeyedDraws.Call.isAttemptOf(document.key(), account.key())) {
+        } else if (document.hasOtherKeyThan(account)) {
             add("different key", document, "the number was drawn with the key " + account.key());
+        } else if (!document.key().isEmpty() && account.key().isEmpty() && !documentIsVoid) {
+            add(
+                    "unknown key",
+                    document,
+                    "the account has no key, so a retry would get a second number; nextval reconcile adds it");
+        } else if (document.hasOtherDateThan(account)) {
+            add(
+                    "different date",
+                    document,
+                    "it is dated "
+                            + Days.text(document.statedDay())
+                            + ", but the number was drawn for "
+                            + Days.text(account.day()));
+        } else if (document.dateContradictsText()) {
+            addContradiction(document);
         }
     }
 
-    private boolean isForgotten(Document document) {
-        return reader.isForgotten(document.series(), join.period(document), document.number());
+    private void addContradiction(Document document) {
+        add(
+                "different date",
+                document,
+                "it is dated " + Days.text(document.statedDay()) + ", which does not fit its text");
+    }
+
+    private void checkOrder(Document document) {
+        if (document.statedDay() == Days.NONE || documentIsVoid) {
+            return;
+        }
+        Document before = previous;
+        previous = document;
+        if (before != null
+                && before.series().equals(document.series())
+                && join.period(before) == join.period(document)
+                && before.statedDay() > document.statedDay()) {
+            backdated++;
+            if (scope.numbering().datesInOrder()) {
+                add(
+                        "date out of order",
+                        document,
+                        "it is dated "
+                                + Days.text(document.statedDay())
+                                + ", but number "
+                                + before.number()
+                                + " is dated "
+                                + Days.text(before.statedDay()));
+            }
+        }
     }
 
     @Override
     public void duplicate(Document document, Document first) {
-        if (scope.includes(document.day()) || scope.includes(first.day())) {
-            add("duplicate", document, first.where() + " has the same number");
+        if (scope.includes(document.statedDay()) || scope.includes(first.statedDay())) {
+            documents++;
+            add("duplicate", document, document.duplicates(first));
+        } else {
+            outside++;
+        }
+    }
+
+    /** Tells the report what was compared, after the last document. */
+    void describe(String sources) {
+        report.compared(
+                String.format(
+                        Locale.ROOT,
+                        "Compared with %s. Documents: %,d; %s.",
+                        sources,
+                        documents,
+                        report.findings()));
+        report.note(
+                String.format(
+                        Locale.ROOT,
+                        "Besides numbers and states, the audit compared texts: %,d; dates: %,d%s; keys: %,d.",
+                        texts,
+                        dates,
+                        scope.numbering().needsDate() ? "" : " (the sequence records none)",
+                        keys));
+        if (previous != null) {
+            report.note(
+                    backdated == 0
+                            ? "In each counter, the dates are in the order of the numbers."
+                            : "Documents with an earlier date than the number before: "
+                                    + backdated
+                                    + (scope.numbering().datesInOrder()
+                                            ? "."
+                                            : ". The sequence allows that."));
+        }
+        if (outside > 0) {
+            report.note(
+                    String.format(
+                            Locale.ROOT,
+                            "Rows outside the scope, which were not compared: %,d.",
+                            outside));
         }
     }
 
     private void add(String problem, ReportedAccount account, String detail) {
         report.addDiscrepancy(
-                problem,
-                account.series(),
-                account.period(),
-                account.number(),
-                account.code(),
-                account.key(),
-                detail);
+                new Finding(
+                        problem,
+                        account.series(),
+                        account.period(),
+                        account.number(),
+                        account.code(),
+                        account.key(),
+                        detail));
     }
 
     private void add(String problem, Document document, String detail) {
+        report.addDiscrepancy(finding(problem, document, detail));
+    }
+
+    private Finding finding(String problem, Document document, String detail) {
         String code =
                 document.code().isEmpty()
                         ? scope.numbering()
@@ -153,7 +312,7 @@ final class Comparison implements DocumentJoin.Visitor {
                                         document.day(),
                                         document.number())
                         : document.code();
-        report.addDiscrepancy(
+        return new Finding(
                 problem,
                 document.series(),
                 join.period(document),

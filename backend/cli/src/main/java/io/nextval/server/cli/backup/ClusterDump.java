@@ -123,7 +123,7 @@ public final class ClusterDump {
                         + " steps further on"
                         + DumpMarks.CHECKED
                         + "\n"
-                        + "-- To restore it: nextval restore --from FILE\n"
+                        + "-- To restore it: nextval restore --dump FILE\n"
                         + "-- Into an empty cluster: nextval sql -q -f FILE\n"
                         + "-- Into one in use:       nextval import --from FILE\n");
         // Releases up to 0.2.0 report neither their id nor rates.

@@ -87,7 +87,7 @@ public final class CounterDump implements Closeable {
             throw e;
         }
         CounterSettings settings = pages.settings();
-        long skip = settings.skipWith(margin);
+        long skip = new PositionRule(definition, settings, margin).newCountersSkip();
         if (skip > 0) {
             out.write(
                     new AlterCounters(as, AlterCounters.Setting.NEW_COUNTERS_SKIP, skip).toSql()
@@ -116,19 +116,20 @@ public final class CounterDump implements Closeable {
             Writer out)
             throws IOException {
         List<AdvanceCounters.Position> positions = new ArrayList<>();
+        PositionRule rule = new PositionRule(definition, settings, margin);
         boolean cut = false;
         for (CounterPages.Counter counter : page) {
             AdvanceCounters.Position now = counter.position();
-            boolean open = !settings.isPeriodClosed(definition.numbering(), now.day());
-            AdvanceCounters.Position then =
-                    CounterPositions.skip(definition, now, open ? margin : 0);
-            positions.add(then);
+            positions.add(rule.continued(now));
             Long next = CounterPositions.next(definition, now);
-            if (next != null && CounterPositions.next(definition, then) == null) {
+            if (rule.exhausts(now)) {
                 cut = true;
                 exactPositions.append(DumpPositions.line(name, now));
             }
-            if (definition.accounts() && open && next != null && !counter.moreAccounts()) {
+            if (definition.accounts()
+                    && !rule.isClosed(now.day())
+                    && next != null
+                    && !counter.moreAccounts()) {
                 counter.accounts().add(AccountEntry.margin(next, reason));
             }
         }

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.backup;
 
+import io.nextval.server.command.CounterChoice;
 import io.nextval.server.state.Grid;
 import io.nextval.sql.Days;
 import io.nextval.sql.Numbering;
@@ -18,7 +19,7 @@ public final class CounterPositions {
     private CounterPositions() {}
 
     /** The same counter, a margin further on, or exhausted if it has fewer values left. */
-    public static AdvanceCounters.Position skip(
+    static AdvanceCounters.Position skip(
             SequenceDefinition definition, AdvanceCounters.Position from, long margin) {
         long last = Math.max(definition.minValue(), Math.min(definition.maxValue(), from.value()));
         Position to = Position.of(definition, last, false, margin);
@@ -50,9 +51,19 @@ public final class CounterPositions {
         return Grid.isForward(one.value(), one.called(), other.value(), other.called(), increment);
     }
 
-    /** The date by which dumps name the counter that a document's date selects. */
-    public static int dayOfCounter(Numbering numbering, int day) {
-        return numbering.needsDate() ? Math.max(numbering.periodStart(day), Days.MIN) : Days.NONE;
+    /** The counter that a series and any date of its period select, as dumps name it. */
+    public static CounterChoice counter(Numbering numbering, String series, int day) {
+        return new CounterChoice(
+                series,
+                numbering.needsDate() ? Math.max(numbering.periodStart(day), Days.MIN) : Days.NONE);
+    }
+
+    /** Whether a counter at this position has issued or skipped a number. */
+    public static boolean hasPassed(
+            AdvanceCounters.Position position, long number, long increment) {
+        return number == position.value()
+                ? position.called()
+                : number < position.value() == increment > 0;
     }
 
     /** As many ADVANCE COUNTERS as the limits of a statement require. */

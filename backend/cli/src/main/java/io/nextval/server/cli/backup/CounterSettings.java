@@ -1,5 +1,7 @@
 package io.nextval.server.cli.backup;
 
+import io.nextval.server.state.view.CounterSummary;
+import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.Days;
 import io.nextval.sql.Numbering;
 import io.nextval.sql.statement.AlterCounters;
@@ -16,18 +18,26 @@ public record CounterSettings(int closedBefore, long skip, long quota) {
     public static final CounterSettings NONE =
             new CounterSettings(Days.NONE, 0, AlterSequenceQuota.DEFAULT);
 
+    /** The settings of a sequence in a group's state. */
+    public static CounterSettings of(SequenceInfo sequence) {
+        CounterSummary summary = sequence.counters();
+        return summary == null
+                ? NONE
+                : new CounterSettings(
+                        summary.closedBefore(), summary.newCountersSkip(), summary.quota());
+    }
+
+    public CounterSettings withSkip(long count) {
+        return new CounterSettings(closedBefore, count, quota);
+    }
+
     /** The settings after a statement. */
     public CounterSettings with(AlterCounters alter) {
         return switch (alter.setting()) {
             case CLOSE_BEFORE -> new CounterSettings((int) alter.value(), skip, quota);
-            case NEW_COUNTERS_SKIP -> new CounterSettings(closedBefore, alter.value(), quota);
+            case NEW_COUNTERS_SKIP -> withSkip(alter.value());
             case QUOTA -> new CounterSettings(closedBefore, skip, alter.value());
         };
-    }
-
-    /** The skip of new counters after one more restore; margins add up. */
-    public long skipWith(long margin) {
-        return skip + Math.min(margin, Long.MAX_VALUE - skip);
     }
 
     /** Whether the whole period of a date is closed, so that its counters issue nothing more. */

@@ -59,6 +59,10 @@ public record SourceDatabase(
         if (password != null) {
             properties.setProperty("password", password);
         }
+        if (url.startsWith("jdbc:sqlite:")) {
+            // Read-only. Its driver cannot change that later, and would create a missing file.
+            properties.setProperty("open_mode", "1");
+        }
         try {
             for (Driver driver : drivers()) {
                 Connection connection =

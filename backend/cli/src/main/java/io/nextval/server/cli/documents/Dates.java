@@ -7,23 +7,28 @@ import org.jspecify.annotations.Nullable;
 
 import java.time.DateTimeException;
 import java.time.LocalDate;
+import java.time.LocalTime;
 import java.time.Month;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.time.format.TextStyle;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads one column of dates, in any spelling that can mean only one day. */
 final class Dates {
-    /** Databases and spreadsheets add this time to a date. Another one depends on a time zone. */
-    private static final Pattern MIDNIGHT =
+    private static final Pattern TIME =
             Pattern.compile(
-                    "(?i)(,? |T)(0?0:00(:00([.,]0+)?)?|12:00(:00)? ?AM)( ?(Z|UTC|[+-]\\d\\d(:?\\d\\d)?))?$");
+                    "(?i)(?:,? | at |T)(?<hour>[01]?\\d|2[0-3]):(?<minute>[0-5]\\d)(?::(?<second>[0-5]\\d)(?:[.,]\\d+)?)?"
+                            + "(?: ?(?<half>[AP])\\.?M\\.?)?(?: ?(?<offset>Z|UTC|GMT|[+-]\\d\\d(?::?\\d\\d)?))?$");
+    private static final Pattern SPACES = Pattern.compile("\\h+");
 
     /** pgjdbc writes a date with the offset of its JVM, which does not change it. */
     private static final Pattern YEAR_FIRST =
@@ -57,6 +62,15 @@ final class Dates {
 
     private final Map<String, Integer> known = new HashMap<>();
 
+    private final String zone;
+
+    /**
+     * @param zone the sequence's TIME ZONE; empty if it has none
+     */
+    Dates(String zone) {
+        this.zone = zone;
+    }
+
     /**
      * Learns from a cell in which order the column has day and month. Call it for all cells first.
      */
@@ -67,7 +81,7 @@ final class Dates {
         if (!seen.add(cell)) {
             return;
         }
-        Matcher parts = YEAR_LAST.matcher(plain(cell));
+        Matcher parts = YEAR_LAST.matcher(withoutTime(cell));
         if (parts.matches()) {
             Integer byDay = day(parts.group(4), parts.group(3), parts.group(1));
             Integer byMonth = day(parts.group(4), parts.group(1), parts.group(3));
@@ -92,8 +106,12 @@ final class Dates {
         return Map.copyOf(months);
     }
 
-    private static String plain(String cell) {
-        return MIDNIGHT.matcher(cell.replaceAll("\\h+", " ").strip()).replaceFirst("");
+    private static Matcher time(String cell) {
+        return TIME.matcher(SPACES.matcher(cell).replaceAll(" ").strip());
+    }
+
+    static String withoutTime(String cell) {
+        return cell.isEmpty() ? cell : time(cell).replaceFirst("");
     }
 
     /** The date in a cell of the column; see {@link Days}. */
@@ -109,15 +127,40 @@ final class Dates {
     }
 
     private int parse(String cell) throws BadCell {
-        String text = plain(cell);
+        String text = withoutTime(cell);
         Matcher parts = YEAR_LAST.matcher(text);
         Integer day = parts.matches() ? yearLast(cell, parts) : otherSpelling(text);
         if (day == null) {
             throw invalid(
                     cell,
-                    "; write a day of the calendar with a year of four digits and without a time, as in 2026-03-31");
+                    "; write a day of the calendar with a year of four digits, as in 2026-03-31");
         }
-        return day;
+        Matcher time = time(cell);
+        return !zone.isEmpty() && time.find() && time.group("offset") != null
+                ? inZone(cell, day, time)
+                : day;
+    }
+
+    /** The day of an instant in the sequence's zone. Midnight is how programs write a bare date. */
+    private int inZone(String cell, int day, Matcher time) throws BadCell {
+        int hour = Integer.parseInt(time.group("hour"));
+        String half = time.group("half");
+        LocalTime at =
+                LocalTime.of(
+                        half == null ? hour : hour % 12 + (half.equalsIgnoreCase("P") ? 12 : 0),
+                        Integer.parseInt(time.group("minute")),
+                        Integer.parseInt(Objects.requireNonNullElse(time.group("second"), "0")));
+        try {
+            ZonedDateTime written =
+                    Days.date(day)
+                            .atTime(at)
+                            .atZone(ZoneId.of(time.group("offset").toUpperCase(Locale.ROOT)));
+            return at.equals(LocalTime.MIDNIGHT)
+                    ? day
+                    : Days.of(written.withZoneSameInstant(ZoneId.of(zone)).toLocalDate());
+        } catch (DateTimeException e) {
+            throw invalid(cell, " in the time zone " + zone + "; export it without a time");
+        }
     }
 
     private @Nullable Integer yearLast(String cell, Matcher parts) throws BadCell {

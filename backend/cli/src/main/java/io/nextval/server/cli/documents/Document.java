@@ -1,8 +1,11 @@
 package io.nextval.server.cli.documents;
 
+import io.nextval.numbering.KeyedDraws;
 import io.nextval.server.cli.spill.Codec;
 import io.nextval.server.command.AccountEntry;
+import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.server.state.view.Account;
+import io.nextval.sql.Days;
 
 import java.io.DataInput;
 import java.io.DataOutput;
@@ -14,11 +17,15 @@ import java.io.IOException;
  * @param key the idempotency key of its draw
  * @param line where its row begins in the file, or its position in the result of a query
  * @param series empty unless the sequence has series
- * @param day the date of the document, if the sequence needs one; see {@code Days}
+ * @param day a date that gives its counter and its text, if the sequence needs one; see {@code
+ *     Days}
+ * @param statedDay the date in its row; differs from {@code day} if that is missing or gives
+ *     another text
  * @param code the formatted number, if the row has that instead of the bare one
  * @param state settled, unless the row says otherwise
  * @param reason why it is void
  * @param source the file or the database, for messages
+ * @param group rows in different groups are different documents
  */
 public record Document(
         String key,
@@ -26,10 +33,12 @@ public record Document(
         long line,
         String series,
         int day,
+        int statedDay,
         String code,
         Account.State state,
         String reason,
-        String source) {
+        String source,
+        String group) {
     static final Codec<Document> CODEC =
             new Codec<>() {
                 @Override
@@ -39,10 +48,12 @@ public record Document(
                     out.writeLong(document.line);
                     Codec.writeText(out, document.series);
                     out.writeInt(document.day);
+                    out.writeInt(document.statedDay);
                     Codec.writeText(out, document.code);
                     Codec.writeText(out, document.state.name());
                     Codec.writeText(out, document.reason);
                     Codec.writeText(out, document.source);
+                    Codec.writeText(out, document.group);
                 }
 
                 @Override
@@ -53,8 +64,10 @@ public record Document(
                             in.readLong(),
                             Codec.readText(in),
                             in.readInt(),
+                            in.readInt(),
                             Codec.readText(in),
                             Account.State.valueOf(Codec.readText(in)),
+                            Codec.readText(in),
                             Codec.readText(in),
                             Codec.readText(in));
                 }
@@ -65,15 +78,68 @@ public record Document(
         return source + ":" + line;
     }
 
-    /** Its account, for a number that has none. */
-    AccountEntry entry(long nowMillis) {
-        return entry(key, 0, nowMillis);
+    /** Whether a row with the same number is a line item of this document. */
+    boolean includes(Document row) {
+        return key.equals(row.key)
+                && statedDay == row.statedDay
+                && code.equals(row.code)
+                && state == row.state
+                && group.equals(row.group);
+    }
+
+    /** Says that an earlier row is another document with the same number, and why. */
+    public String duplicates(Document first) {
+        return first.where()
+                + " has number "
+                + number
+                + " too"
+                + (!key.equals(first.key)
+                        ? ", with another key"
+                        : statedDay != first.statedDay
+                                ? ", with another date"
+                                : state != first.state
+                                        ? ", with another state"
+                                        : !source.equals(first.source)
+                                                ? ""
+                                                : "; if both are line items of one document, export one row for each document");
+    }
+
+    public boolean dateContradictsText() {
+        return statedDay != Days.NONE && statedDay != day;
+    }
+
+    public boolean hasOtherKeyThan(ReportedAccount account) {
+        return !key.isEmpty()
+                && !account.key().isEmpty()
+                && !KeyedDraws.Call.isAttemptOf(key, account.key());
     }
 
     /**
-     * Its account, which takes the place of an open one with this key and this time of the draw.
+     * Whether both have a date. An account that was restored from a bare text has only the first
+     * day that fits.
+     */
+    public boolean hasDateToCompare(ReportedAccount account) {
+        return statedDay != Days.NONE
+                && account.day() != Days.NONE
+                && (statedDay == account.day()
+                        || account.drawnMillis() != 0
+                        || (account.day() != account.period()
+                                && Days.date(account.day()).getDayOfMonth() != 1));
+    }
+
+    public boolean hasOtherDateThan(ReportedAccount account) {
+        return statedDay != account.day() && hasDateToCompare(account);
+    }
+
+    /**
+     * Its account.
+     *
+     * @param drawnMillis of the open account that it replaces; 0 if there is none
      */
     AccountEntry entry(String withKey, long drawnMillis, long nowMillis) {
+        if (state == Account.State.SETTLED && !withKey.isEmpty()) {
+            return AccountEntry.stored(number, withKey).on(day);
+        }
         return new AccountEntry(
                 AccountEntry.Kind.valueOf(state.name()),
                 number,

@@ -13,118 +13,168 @@ import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Locale;
+import java.util.stream.Stream;
 
-/** Turns the cells of a row into a {@link Document} of one sequence. One thread. */
+/** Turns the rows of a {@link DocumentTable} into documents of one sequence. One thread. */
 final class DocumentCells {
-    /** The positions in a row of cells. */
-    static final int KEY = 0;
 
-    static final int NUMBER = 1;
-    static final int SERIES = 2;
-    static final int DATE = 3;
-    static final int STATE = 4;
-    static final int REASON = 5;
+    // The positions in a row.
+    private static final int KEY = 0;
+    private static final int NUMBER = 1;
+    private static final int SERIES = 2;
+    private static final int DATE = 3;
+    private static final int STATE = 4;
+    private static final int REASON = 5;
     static final int LINE = 6;
+    private static final int GROUP = 7;
 
     private static final String DEFAULT_REASON = "void in the application";
 
     private final Numbering numbering;
-    private final boolean isCode;
-    private final @Nullable Dates dates;
-    private final boolean datesMustFit;
+    private final boolean needsDate;
+    private final Header header;
+    private final Dates dates;
+    private final KnownNames known;
     private final String source;
+    private final int sourceIndex;
+    private final Spelling seriesSpelling = new Spelling("series");
+    private final Spelling keySpelling = new Spelling("key");
     private final int today = Days.of(LocalDate.now(ZoneOffset.UTC));
 
-    /**
-     * Creates a reader.
-     *
-     * @param dates null if the rows have none
-     * @param datesMustFit whether a date that gives another text than the row's is an error.
-     *     Otherwise the text decides, since a retry may have stored a later date
-     */
     DocumentCells(
             Numbering numbering,
-            boolean isCode,
-            @Nullable Dates dates,
-            boolean datesMustFit,
-            String source) {
+            Header header,
+            Dates dates,
+            KnownNames known,
+            String source,
+            int sourceIndex) {
         this.numbering = numbering;
-        this.isCode = isCode;
+        this.needsDate = numbering.needsDate();
+        this.header = header;
         this.dates = dates;
-        this.datesMustFit = datesMustFit;
+        this.known = known;
         this.source = source;
+        this.sourceIndex = sourceIndex;
     }
 
-    /** Returns null if the sequence gives no number the row's text. */
-    @Nullable Document read(List<String> cells) throws BadCell {
-        String series = numbering.series() ? cells.get(SERIES) : "";
-        boolean seriesFromText = isCode && series.isEmpty() && numbering.printsSeries();
+    void observeSeries(List<String> row) {
+        seriesSpelling.observe(row.get(SERIES), known::hasSeries);
+    }
+
+    /** A key is known only with its series, so all series are observed first. */
+    void observeKey(List<String> row) throws BadCell {
+        if (!Spelling.isCanonical(row.get(KEY))) {
+            String given = series(row, true);
+            CodeReading reading =
+                    numbering.series() && given.isEmpty() ? reading(row, given, Days.NONE) : null;
+            String series = reading == null ? given : reading.series();
+            keySpelling.observe(row.get(KEY), key -> known.hasKey(series, key));
+        }
+    }
+
+    /** Empty if the sequence has no series, or if the code decides. */
+    private String series(List<String> row, boolean respells) throws BadCell {
+        if (!numbering.series()) {
+            return "";
+        }
+        String series =
+                respells ? seriesSpelling.read(row.get(SERIES), known::hasSeries) : row.get(SERIES);
         String problem =
-                numbering.series() && !seriesFromText ? Numbering.problemOfSeries(series) : null;
+                header.isCode && series.isEmpty() && numbering.printsSeries()
+                        ? null
+                        : Numbering.problemOfSeries(series);
         if (problem != null) {
             throw new BadCell(problem.replaceAll("\\p{Cntrl}", " "));
         }
-        int day = numbering.needsDate() && dates != null ? dates.day(cells.get(DATE)) : Days.NONE;
-        if (!isCode) {
-            return document(cells, series, day, Long.parseLong(cells.get(NUMBER)), "");
+        return series;
+    }
+
+    /** Null if the sequence gives no number the row's text. */
+    private @Nullable CodeReading reading(List<String> row, String series, int day) {
+        String code = row.get(NUMBER);
+        if (!header.isCode) {
+            return new CodeReading(series, day, Long.parseLong(code), "");
         }
-        String code = cells.get(NUMBER);
-        CodeReading reading =
-                CodeReading.nearest(numbering, series, code, day == Days.NONE ? today : day);
+        int near = day == Days.NONE ? today : day;
+        CodeReading reading = CodeReading.nearest(numbering, series, Padding.strip(code), near);
+        return reading != null ? reading : CodeReading.nearest(numbering, series, code, near);
+    }
+
+    void read(List<String> row, boolean respells, boolean dateMustFit, Documents.Sink to)
+            throws BadCell {
+        String series = series(row, respells);
+        int stated = needsDate && header.date >= 0 ? dates.day(row.get(DATE)) : Days.NONE;
+        CodeReading reading = reading(row, series, stated);
         if (reading == null) {
-            return null;
+            if (to.foreignCode(
+                    source + ":" + row.get(LINE), series, stated, row.get(NUMBER), row.get(KEY))) {
+                return;
+            }
+            throw new BadCell(
+                    LogText.quoted(row.get(NUMBER))
+                            + " is not a text that the sequence's FORMAT gives"
+                            + (series.isEmpty() ? "" : " for series " + LogText.quoted(series))
+                            + "; correct or remove the row, or use --number-column if the column has bare numbers");
         }
+        // If the date gives another text, the text decides: a retry may have stored a later date.
         boolean fits =
-                (day != Days.NONE || !numbering.needsDate())
+                header.isCode
+                        && stated != Days.NONE
                         && reading.text()
                                 .equals(
                                         numbering.codeIfKnown(
-                                                reading.series(), day, day, reading.number()));
-        if (!fits && day != Days.NONE && datesMustFit) {
-            return null;
+                                                reading.series(),
+                                                stated,
+                                                stated,
+                                                reading.number()));
+        if (dateMustFit && header.isCode && stated != Days.NONE && !fits) {
+            throw new BadCell(
+                    LogText.quoted(reading.text())
+                            + " is not a text that the sequence's FORMAT gives on "
+                            + Days.text(stated)
+                            + "; correct the date");
         }
-        return document(
-                cells,
-                reading.series(),
-                fits ? day : reading.day(),
-                reading.number(),
-                reading.text());
-    }
-
-    private Document document(List<String> cells, String series, int day, long number, String code)
-            throws BadCell {
-        Account.State state = state(cells.get(STATE));
+        String key =
+                respells
+                        ? keySpelling.read(
+                                row.get(KEY), text -> known.hasKey(reading.series(), text))
+                        : row.get(KEY);
+        Account.State state = Account.State.valueOf(row.get(STATE));
         String reason =
                 state != Account.State.VOID
                         ? ""
-                        : cells.get(REASON).isBlank() ? DEFAULT_REASON : cells.get(REASON);
-        if (reason.getBytes(StandardCharsets.UTF_8).length > CommandLimits.REASON_BYTES_MAX) {
-            throw new BadCell(
-                    "the reason has more than " + CommandLimits.REASON_BYTES_MAX + " bytes");
-        }
-        return new Document(
-                cells.get(KEY),
-                number,
-                Long.parseLong(cells.get(LINE)),
-                series,
-                day,
-                code,
-                state,
-                reason,
-                source);
+                        : row.get(REASON).isBlank()
+                                ? DEFAULT_REASON
+                                : row.get(REASON).stripTrailing();
+        to.document(
+                new Document(
+                        limited("key", key, CommandLimits.KEY_BYTES_MAX),
+                        reading.number(),
+                        Long.parseLong(row.get(LINE)),
+                        reading.series(),
+                        fits ? stated : reading.day(),
+                        stated,
+                        reading.text(),
+                        state,
+                        limited("reason", reason, CommandLimits.REASON_BYTES_MAX),
+                        source,
+                        sourceIndex
+                                + " "
+                                + row.get(GROUP)
+                                + (needsDate ? "" : " " + Dates.withoutTime(row.get(DATE)))));
     }
 
-    private static Account.State state(String cell) throws BadCell {
-        return switch (cell.strip().toLowerCase(Locale.ROOT)) {
-            case "", "settled" -> Account.State.SETTLED;
-            case "open" -> Account.State.OPEN;
-            case "void" -> Account.State.VOID;
-            default ->
-                    throw new BadCell(
-                            "the state "
-                                    + LogText.quoted(cell)
-                                    + " is not settled, open or void; translate the application's states, or rename the column if it means something else");
-        };
+    private static String limited(String what, String text, int bytesMax) throws BadCell {
+        if (text.getBytes(StandardCharsets.UTF_8).length > bytesMax) {
+            throw new BadCell("the " + what + " has more than " + bytesMax + " bytes");
+        }
+        return text;
+    }
+
+    List<String> warnings() {
+        return Stream.concat(
+                        seriesSpelling.warnings(source).stream(),
+                        keySpelling.warnings(source).stream())
+                .toList();
     }
 }

@@ -3,8 +3,10 @@ package io.nextval.server.cli.documents;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The columns that the user has named. Each is a header, a position from 1, or null for the usual
- * header.
+ * How the user has described the rows. Each column is a header, a position from 1, or null for the
+ * usual header.
+ *
+ * @param verbatim whether keys and series keep their padding and their capitals
  */
 public record DocumentColumns(
         @Nullable String key,
@@ -13,7 +15,10 @@ public record DocumentColumns(
         @Nullable String series,
         @Nullable String date,
         @Nullable String state,
-        @Nullable String reason) {
+        @Nullable String reason,
+        States states,
+        boolean verbatim) {
+
     public static final DocumentColumns USUAL =
-            new DocumentColumns(null, null, null, null, null, null, null);
+            new DocumentColumns(null, null, null, null, null, null, null, States.USUAL, false);
 }

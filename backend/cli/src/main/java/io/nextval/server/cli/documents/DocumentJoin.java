@@ -15,6 +15,7 @@ import java.io.DataOutput;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -66,6 +67,7 @@ public final class DocumentJoin implements Closeable {
     private final SortedSpill<ReportedAccount> accounts;
     private final SortedSpill<Document> documents;
     private final Numbering numbering;
+    private long lineItems;
 
     /** The period of each date; the sort needs it for every comparison. */
     private final Map<Integer, Integer> periods = new HashMap<>();
@@ -84,7 +86,7 @@ public final class DocumentJoin implements Closeable {
          */
         void document(Document document, @Nullable ReportedAccount account);
 
-        /** Takes a further document with that number. */
+        /** Takes a further document with that number; not a line item of one. */
         void duplicate(Document document, Document first);
     }
 
@@ -154,7 +156,11 @@ public final class DocumentJoin implements Closeable {
             }
             if (first != null
                     && compare(document, first.series(), period(first), first.number()) == 0) {
-                visitor.duplicate(document, first);
+                if (first.includes(document)) {
+                    lineItems++;
+                } else {
+                    visitor.duplicate(document, first);
+                }
             } else {
                 first = document;
                 matched =
@@ -172,6 +178,15 @@ public final class DocumentJoin implements Closeable {
             visitor.account(account, matched);
         }
         rest.forEachRemaining(later -> visitor.account(later, false));
+    }
+
+    /** How many rows {@link #visit} took for further line items; empty if none. */
+    public List<String> remarks() {
+        return lineItems == 0
+                ? List.of()
+                : List.of(
+                        "Rows that repeat a number, and count as line items of its document: "
+                                + lineItems);
     }
 
     @Override

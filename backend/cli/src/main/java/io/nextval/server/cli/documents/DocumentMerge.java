@@ -2,15 +2,12 @@ package io.nextval.server.cli.documents;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nextval.numbering.KeyedDraws;
 import io.nextval.server.cli.backup.CounterPositions;
-import io.nextval.server.cli.backup.CounterSettings;
 import io.nextval.server.cli.backup.PackedKey;
-import io.nextval.server.cli.spill.Codec;
-import io.nextval.server.cli.spill.SpillFile;
+import io.nextval.server.cli.backup.PositionRule;
+import io.nextval.server.cli.backup.RecordSink;
 import io.nextval.server.command.AccountBatch;
 import io.nextval.server.command.AccountEntry;
-import io.nextval.server.command.AdvanceCountersCommand;
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.monitoring.instruments.LogText;
@@ -21,76 +18,57 @@ import io.nextval.sql.Days;
 import io.nextval.sql.Numbering;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.statement.AddAccounts;
+import io.nextval.sql.statement.AddKeys;
+import io.nextval.sql.statement.AdvanceCounters;
 import io.nextval.sql.statement.AdvanceCounters.Position;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.util.ArrayList;
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 
 /**
- * Continues a sequence of a lost cluster directly after its documents. The caller passes what
- * survives of the sequence, calls {@link #merge}, and applies the positions, the accounts and the
- * keys in this order. A sequence without counters is treated as one counter. One thread.
+ * Adds documents to the records of a sequence, for a restore, a recovery or a reconciliation. The
+ * caller passes the records, calls {@link #merge}, and loads what {@link #writeTo} gives. A
+ * sequence without counters is treated as one counter. One thread.
  *
  * <p>No number is issued twice if every number that anyone has seen is on a document, or among the
- * surviving accounts and keys: each counter moves past all of these, and never back.
+ * records: each counter moves past all of these, and never back. {@link Evidence} decides whether
+ * the documents can be trusted that far. A reconciliation moves no counter, since clients may draw
+ * meanwhile; it refuses a number that lies ahead.
  */
-public final class DocumentMerge implements Closeable {
-    private static final int CONFLICTS_KEPT_MAX = 100;
-    private static final int BATCH_ITEMS = 6_000;
-
-    /**
-     * A mistyped scrambled code is that of a random number, which is almost always further away.
-     */
-    private static final long SCRAMBLED_GAP_MAX = 10_000;
+public final class DocumentMerge implements RecordSink, Closeable {
 
     private final QualifiedName name;
     private final SequenceDefinition definition;
     private final Numbering numbering;
+    private final Purpose purpose;
+    private final boolean moves;
     private final String reason;
     private final long nowMillis = System.currentTimeMillis();
     private final DocumentJoin join;
     private final KeyMerge keys;
-    private final Map<CounterChoice, Counter> counters = new LinkedHashMap<>();
-    private final SpillFile<String> accountBatches = new SpillFile<>(Codec.TEXT);
-    private final SpillFile<String> keyBatches = new SpillFile<>(Codec.TEXT);
-    private final List<String> conflicts = new ArrayList<>();
-    private final List<String> warnings = new ArrayList<>();
-    private long conflictCount;
-    private long documentCount;
-    private long newCounters;
-    private long laterDocuments;
-    private long laterWithoutKey;
-    private boolean hasKeys;
-    private long stillOpen;
-    private long settledWithoutDocument;
-
-    private static final class Counter {
-        Position position;
-        int latestDay;
-        boolean hasAccounts;
-        boolean hasDocuments;
-        @Nullable Long forgotten;
-
-        /** The last settled number, unless a document has it or a later one. */
-        @Nullable Long settledAfterDocuments;
-
-        Counter(Position position) {
-            this.position = position;
-        }
-    }
+    private final Objections objections;
+    private final KnownNames known = new KnownNames();
+    private final Map<CounterChoice, CounterFacts> counters = new LinkedHashMap<>();
+    private final NewRecords added = new NewRecords();
+    private final MergeSummary summary = new MergeSummary();
 
     /**
      * @param reason what the accounts record for numbers that are on no document
      */
-    public DocumentMerge(QualifiedName name, SequenceDefinition definition, String reason) {
-        if (definition.cycle()) {
+    public DocumentMerge(
+            QualifiedName name, SequenceDefinition definition, Purpose purpose, String reason) {
+        this.moves = purpose == Purpose.RESTORE;
+        if (definition.cycle() && moves) {
             throw new StartupException(
                     StartupException.EXIT_USAGE,
                     "sequence "
@@ -100,37 +78,48 @@ public final class DocumentMerge implements Closeable {
         this.name = name;
         this.definition = definition;
         this.numbering = definition.numbering();
+        this.purpose = purpose;
         this.reason = reason;
         this.join = new DocumentJoin(definition);
-        this.keys = new KeyMerge(numbering);
+        this.keys = new KeyMerge(name, definition, purpose);
+        this.objections = new Objections(name);
     }
 
-    /** Adds the exact position of a counter, before its accounts. */
-    public void add(Position position) {
-        Counter counter =
-                counters.computeIfAbsent(
-                        counterOf(AdvanceCountersCommand.choice(position)),
-                        first -> new Counter(position));
-        counter.position = position;
-        counter.latestDay = position.day();
+    /** Takes exact positions, without a margin. */
+    @Override
+    public void positions(AdvanceCounters positions) {
+        for (Position at : positions.positions()) {
+            CounterFacts counter =
+                    counters.computeIfAbsent(
+                            choice(at.series(), at.day()), first -> new CounterFacts(at));
+            counter.recorded = at;
+            counter.position = at;
+            counter.latestDay = at.day();
+            known.add(at.series(), "");
+        }
     }
 
-    /** A dump names a counter whose dates are in order by its latest date. */
-    private CounterChoice counterOf(CounterChoice named) {
-        return new CounterChoice(
-                named.series(), CounterPositions.dayOfCounter(numbering, named.day()));
+    private CounterChoice choice(String series, int day) {
+        return CounterPositions.counter(numbering, series, day);
     }
 
-    public void add(CounterChoice choice, AccountEntry entry) {
-        Counter counter = requireNonNull(counters.get(counterOf(choice)));
-        counter.hasAccounts = true;
+    @Override
+    public void accounts(AddAccounts accounts) {
+        AccountBatch batch = AccountBatch.unpack(accounts.packed());
+        batch.entries().forEach(entry -> account(batch.counter(), entry));
+    }
+
+    /** Takes one entry of a batch. */
+    public void account(CounterChoice of, AccountEntry entry) {
+        CounterFacts counter = requireNonNull(counters.get(choice(of.series(), of.day())));
+        counter.hasAccounts |= entry.kind() != AccountEntry.Kind.MARGIN;
         if (entry.kind() == AccountEntry.Kind.FORGOTTEN) {
             counter.forgotten = entry.number();
-        } else {
+        } else if (entry.kind() != AccountEntry.Kind.MARGIN) {
             join.add(
                     new ReportedAccount(
-                            choice.series(),
-                            numbering.periodStart(choice.day()),
+                            of.series(),
+                            numbering.periodStart(of.day()),
                             entry.number(),
                             entry.last(),
                             1,
@@ -146,332 +135,326 @@ public final class DocumentMerge implements Closeable {
         }
     }
 
-    public void add(PackedKey key) {
-        hasKeys = true;
-        keys.add(key);
+    @Override
+    public void keys(AddKeys some) {
+        summary.hasKeys = true;
+        for (PackedKey key : PackedKey.unpack(some.packed())) {
+            keys.add(key);
+            known.add(key.hash());
+        }
     }
 
     /**
-     * Reads the documents, and compares them with the sequence.
+     * Reads the documents, and compares them with the records.
      *
-     * @param partial whether the documents may lack the last settled number of a counter
-     * @throws StartupException if they contradict the sequence or each other
+     * @param rule has the margin for counters whose documents are archived
+     * @throws StartupException if there is a conflict, or a doubt that the user has not accepted
      */
-    public void merge(List<DocumentSource> sources, CounterSettings settings, boolean partial)
-            throws IOException {
-        for (DocumentSource source : sources) {
-            try (DocumentTable table =
-                    new DocumentTable(source.name(), DocumentColumns.USUAL, false)) {
-                source.readInto(table);
-                warnings.addAll(table.warnings(numbering));
-                if (numbering.needsDate() && !table.hasDates()) {
-                    warnings.add(
-                            "warning: "
-                                    + source.name()
-                                    + " has no column on_date, so a later document is dated by the first day that fits its text");
-                }
-                table.resolve(numbering, join::add);
-            }
+    public MergeSummary merge(DocumentSources.Given given, PositionRule rule) throws IOException {
+        try (Documents documents = new Documents()) {
+            documents.read(given, definition, purpose, () -> {});
+            documents.resolve(known, join::add);
+            summary.remarks.addAll(documents.remarks());
+            summary.withoutNumber = documents.withoutNumber();
+            documents
+                    .emptySources()
+                    .forEach(
+                            source ->
+                                    objections.add(
+                                            new Doubt(
+                                                    Doubt.Kind.MISSING,
+                                                    source + " has no documents")));
         }
-        Merger merger = new Merger(settings);
+        Merger merger = new Merger(rule);
         join.visit(merger);
-        merger.flush();
-        mergeKeys();
-        counters.forEach(
-                (choice, counter) -> {
-                    if (counter.settledAfterDocuments != null
-                            && !partial
-                            && !settings.isPeriodClosed(numbering, choice.day())) {
-                        conflict(
-                                "number "
-                                        + counter.settledAfterDocuments
-                                        + shown(choice)
-                                        + " is settled, but the documents end before it, so later ones may be missing too; check the source, or add --partial-documents if such documents were deleted");
-                    }
-                });
-        if (conflictCount > 0) {
-            throw new StartupException(
-                    StartupException.EXIT_FAILURE,
-                    "nothing was written; conflicts in the documents of sequence "
-                            + name.toSql()
-                            + ": "
-                            + conflictCount
-                            + "\n"
-                            + String.join("\n", conflicts));
+        merger.unreached.values().forEach(document -> merger.conflict(document, advice(document)));
+        summary.newKeys = keys.merge(added::add, objections);
+        if (summary.newCounters > 0) {
+            Evidence.similar(counters.keySet(), known::hasSeries).forEach(objections::add);
         }
-    }
-
-    private void mergeKeys() {
-        List<PackedKey> unknown = new ArrayList<>();
-        Runnable flush =
-                () -> {
-                    PackedKey.pack(unknown).forEach(keyBatches::add);
-                    unknown.clear();
-                };
-        keys.merge(
-                key -> {
-                    if (!definition.accounts()
-                            && unknown.add(key)
-                            && unknown.size() == BATCH_ITEMS) {
-                        flush.run();
-                    } // accounts bring their keys
-                },
-                this::conflict);
-        flush.run();
-    }
-
-    private void conflict(String text) {
-        if (conflictCount++ < CONFLICTS_KEPT_MAX) {
-            conflicts.add(text);
+        if (moves) {
+            counters.forEach((choice, counter) -> merger.judge(choice, counter, given.accepted()));
         }
+        objections.requireNone(given.accepted(), purpose);
+        summary.remarks.addAll(join.remarks());
+        summary.remarks.addAll(objections.lines());
+        summary.acceptedDoubts = objections.summary();
+        summary.counters = numbering.hasCounters() ? counters.size() : 0;
+        summary.margin = rule.margin();
+        return summary;
     }
 
-    private String shown(CounterChoice choice) {
-        return (choice.series().isEmpty() ? "" : " of series " + LogText.quoted(choice.series()))
-                + (numbering.per() == Numbering.Per.NONE
+    private String advice(Document ahead) {
+        return "lies ahead, so the sequence would issue this number again; if it is right, first run SELECT advance("
+                + literal(name.toSql())
+                + ", "
+                + ahead.number()
+                + (ahead.series().isEmpty() ? "" : ", series => " + literal(ahead.series()))
+                + (ahead.day() == Days.NONE
                         ? ""
-                        : " in the period from " + Days.text(choice.day()));
+                        : ", on_date => " + literal(Days.text(ahead.day())))
+                + ")";
+    }
+
+    private static String literal(String text) {
+        return "'" + text.replace("'", "''").replaceAll("\\p{Cntrl}", " ") + "'";
     }
 
     private final class Merger implements DocumentJoin.Visitor {
-        private final CounterSettings settings;
-        private final boolean dated = numbering.needsDate();
-        private final List<AccountEntry> entries = new ArrayList<>();
-        private CounterChoice ofEntries = CounterChoice.NONE;
+        private final PositionRule rule;
+        private final Evidence evidence;
 
-        Merger(CounterSettings settings) {
-            this.settings = settings;
-        }
+        /** The furthest document of each counter that a reconciliation would have to move. */
+        private final Map<CounterChoice, Document> unreached = new LinkedHashMap<>();
 
-        private CounterChoice choice(String series, int period) {
-            return new CounterChoice(series, dated ? Math.max(period, Days.MIN) : Days.NONE);
+        private int firstDay = Integer.MAX_VALUE;
+
+        Merger(PositionRule rule) {
+            this.rule = rule;
+            this.evidence = new Evidence(rule, Days.of(LocalDate.now(ZoneOffset.UTC)));
         }
 
         @Override
         public void account(ReportedAccount account, boolean hasDocument) {
-            if (!hasDocument && account.state() == Account.State.OPEN) {
-                stillOpen++;
-            } else if (!hasDocument && account.state() == Account.State.SETTLED) {
-                settledWithoutDocument++;
-                requireNonNull(counters.get(choice(account.series(), account.period())))
-                                .settledAfterDocuments =
-                        account.number();
+            CounterFacts counter =
+                    requireNonNull(counters.get(choice(account.series(), account.period())));
+            counter.firstAccount =
+                    Objects.requireNonNullElse(counter.firstAccount, account.number());
+            counter.hasVoid |= account.state() == Account.State.VOID;
+            if (account.state() == Account.State.OPEN) {
+                counter.lastInUse = account.number();
+                summary.stillOpen += hasDocument ? 0 : 1;
+            } else if (account.state() == Account.State.SETTLED) {
+                counter.lastInUse = account.number();
+                summary.settledWithoutDocument += hasDocument ? 0 : 1;
+                if (!hasDocument && counter.lastDocument != null && counter.hole == null) {
+                    counter.hole = account.number();
+                }
             }
         }
 
         @Override
         public void duplicate(Document document, Document first) {
-            conflict(
+            objections.conflict(document.where() + ": " + document.duplicates(first));
+        }
+
+        void conflict(Document document, String problem) {
+            objections.conflict(
                     document.where()
-                            + ": "
-                            + first.where()
-                            + " has number "
+                            + ": number "
                             + document.number()
-                            + shown(choice(document.series(), join.period(document)))
-                            + " too");
+                            + (numbering.hasCounters()
+                                    ? " of "
+                                            + evidence.shown(
+                                                    choice(document.series(), document.day()))
+                                    : "")
+                            + " "
+                            + problem);
         }
 
         @Override
         public void document(Document document, @Nullable ReportedAccount account) {
-            documentCount++;
-            CounterChoice choice = choice(document.series(), join.period(document));
-            boolean closed = settings.isPeriodClosed(numbering, choice.day());
-            Counter counter = counters.get(choice);
-            if (counter == null && closed) {
-                return;
-            } // CLOSE BEFORE has freed it
-            else if (counter == null) {
-                counter =
-                        new Counter(
-                                new Position(
-                                        choice.series(), choice.day(), definition.start(), false));
-                counters.put(choice, counter);
-                newCounters++;
+            CounterChoice choice = choice(document.series(), document.day());
+            summary.documents++;
+            firstDay = Math.min(firstDay, choice.day());
+            if (summary.later == 0) {
+                summary.offer(document);
             }
-            counter.settledAfterDocuments = null;
-            if (counter.forgotten != null && !isAfter(document.number(), counter.forgotten)) {
-                return;
+            CounterFacts counter = counter(choice);
+            if (counter == null
+                    || (counter.forgotten != null
+                            && !evidence.isAfter(document.number(), counter.forgotten))) {
+                summary.unchecked++;
+                if (!moves) {
+                    keys.add(document, false);
+                }
+            } else if (account == null || account.state() == Account.State.SKIPPED) {
+                summary.misdated += document.dateContradictsText() ? 1 : 0;
+                addNumber(choice, counter, document);
+            } else {
+                summary.misdated += document.hasOtherDateThan(account) ? 1 : 0;
+                counter.misdated =
+                        counter.misdated != null
+                                ? counter.misdated
+                                : evidence.misdated(document, account);
+                complete(choice, document, account);
             }
-            String problem =
-                    account == null || account.state() == Account.State.SKIPPED
-                            ? addNumber(choice, counter, document, closed)
-                            : complete(choice, document, account);
-            if (problem != null) {
-                conflict(
-                        document.where()
-                                + ": number "
-                                + document.number()
-                                + shown(choice)
-                                + " "
-                                + problem);
-            } else if (!document.key().isEmpty() && !hasLaterKey(document, account)) {
-                keys.add(document);
+            if (counter != null) {
+                counter.lastDocument = document.number();
             }
         }
 
-        /** Then the document's own key has a void number, which it keeps. */
-        private static boolean hasLaterKey(Document document, @Nullable ReportedAccount account) {
-            return account != null
-                    && !account.key().isEmpty()
-                    && !account.key().equals(document.key());
+        /** Null if CLOSE BEFORE has freed the counter. */
+        private @Nullable CounterFacts counter(CounterChoice choice) {
+            if (!counters.containsKey(choice) && !rule.isClosed(choice.day())) {
+                summary.newCounters++;
+                counters.put(
+                        choice,
+                        new CounterFacts(
+                                moves
+                                        ? new Position(
+                                                choice.series(),
+                                                choice.day(),
+                                                definition.start(),
+                                                false)
+                                        : rule.unlisted(choice.series(), choice.day())));
+            }
+            return counters.get(choice);
         }
 
-        /** Moves the counter past a document without an account, and gives it one. */
-        private @Nullable String addNumber(
-                CounterChoice choice, Counter counter, Document document, boolean closed) {
+        /** Gives a document an account, and moves the counter past it. */
+        private void addNumber(CounterChoice choice, CounterFacts counter, Document document) {
             long number = document.number();
             Long next = CounterPositions.next(definition, counter.position);
-            boolean ahead = next != null && !isAfter(next, number);
-            if (number < definition.minValue()
-                    || number > definition.maxValue()
-                    || (ahead
-                            && !new Grid(requireNonNull(next), definition.increment())
-                                    .has(number))) {
-                return "is not a value that the sequence can issue";
-            } else if (ahead && closed) {
-                return "was not issued before its period was closed";
-            } else if (ahead
-                    && !document.code().isEmpty()
-                    && numbering.scrambles()
-                    && (number - requireNonNull(next)) / definition.increment()
-                            > SCRAMBLED_GAP_MAX) {
-                return "is far beyond all others, so its code "
-                        + LogText.quoted(document.code())
-                        + " is probably mistyped; correct the row, or give the column number instead of code";
-            }
-            if (!counter.hasDocuments && definition.accounts() && next != null && !closed) {
-                // Becomes a skipped range up to the final position, out of which the documents are
-                // cut.
+            boolean ahead =
+                    !definition.cycle()
+                            && !CounterPositions.hasPassed(
+                                    counter.position, number, definition.increment());
+            if (ahead && rule.isClosed(choice.day())) {
+                conflict(document, "was not issued before its period was closed");
+            } else if (ahead && !moves) {
+                unreached.put(choice, document);
+            } else if (moves
+                    && (number < definition.minValue()
+                            || number > definition.maxValue()
+                            || (ahead
+                                    && (next == null
+                                            || !new Grid(next, definition.increment())
+                                                    .has(number))))) {
+                conflict(document, "is not a value that the sequence can issue");
+            } else if (moves && next != null && !rule.isClosed(choice.day())) {
                 boolean fromDocument =
                         !counter.hasAccounts
                                 && !ahead
                                 && new Grid(number, definition.increment()).has(next);
-                append(choice, AccountEntry.margin(fromDocument ? number : next, reason));
-                flush();
-            }
-            counter.hasDocuments = true;
-            if (ahead) {
-                laterDocuments++;
-                counter.latestDay = Math.max(counter.latestDay, document.day());
-                laterWithoutKey += document.key().isEmpty() ? 1 : 0;
-                counter.position = new Position(choice.series(), choice.day(), number, true);
+                skipFrom(choice, counter, fromDocument ? number : next);
+                if (ahead) {
+                    move(choice, counter, document, next);
+                }
             }
             if (definition.accounts()) {
-                append(choice, document.entry(nowMillis));
+                added.add(choice, document.entry(document.key(), 0, nowMillis));
             }
-            return null;
+            if (!document.key().isEmpty()) {
+                keys.add(document, definition.accounts());
+            }
         }
 
-        /** Ends the open account of a document. */
-        private @Nullable String complete(
-                CounterChoice choice, Document document, ReportedAccount account) {
-            if (!account.key().isEmpty()
-                    && !document.key().isEmpty()
-                    && !KeyedDraws.Call.isAttemptOf(document.key(), account.key())) {
-                return "was drawn with the key "
-                        + LogText.quoted(account.key())
-                        + ", not "
-                        + LogText.quoted(document.key());
-            } else if (account.state() != Account.State.OPEN
-                    && document.state() != Account.State.OPEN
+        /** Records a skipped range up to the final position, out of which the documents are cut. */
+        private void skipFrom(CounterChoice choice, CounterFacts counter, long first) {
+            if (definition.accounts() && !counter.hasRange) {
+                counter.hasRange = true;
+                added.add(choice, AccountEntry.margin(first, reason));
+            }
+        }
+
+        private void move(
+                CounterChoice choice, CounterFacts counter, Document document, long next) {
+            counter.jump =
+                    counter.jump != null
+                            ? counter.jump
+                            : evidence.jump(choice, counter, document, next);
+            counter.latestDay = Math.max(counter.latestDay, document.day());
+            counter.position =
+                    new Position(
+                            choice.series(),
+                            numbering.datesInOrder() ? counter.latestDay : choice.day(),
+                            document.number(),
+                            true);
+            summary.newest = summary.later++ == 0 ? null : summary.newest;
+            summary.offer(document);
+            summary.laterWithoutKey += document.key().isEmpty() ? 1 : 0;
+            summary.skipped += (document.number() - next) / definition.increment();
+        }
+
+        /** Ends the open account of a document, and gives it the key that it lacks. */
+        private void complete(CounterChoice choice, Document document, ReportedAccount account) {
+            boolean ended = document.state() != Account.State.OPEN;
+            if (document.hasOtherKeyThan(account)) {
+                conflict(
+                        document,
+                        "was drawn with the key "
+                                + LogText.quoted(account.key())
+                                + ", not "
+                                + LogText.quoted(document.key()));
+                return;
+            } else if (ended
+                    && account.state() != Account.State.OPEN
                     && account.state() != document.state()) {
-                return "is "
-                        + account.state().word()
-                        + " in the sequence, and "
-                        + document.state().word()
-                        + " here";
-            } else if (account.state() == Account.State.OPEN
-                    && document.state() != Account.State.OPEN) {
-                append(choice, document.entry(account.key(), account.drawnMillis(), nowMillis));
+                conflict(
+                        document,
+                        "is "
+                                + account.state().word()
+                                + " in the sequence, and "
+                                + document.state().word()
+                                + " here");
+                return;
             }
-            return null;
-        }
-
-        private boolean isAfter(long number, long other) {
-            return definition.increment() > 0 ? number > other : number < other;
-        }
-
-        private void append(CounterChoice choice, AccountEntry entry) {
-            if (!choice.equals(ofEntries) || entries.size() == BATCH_ITEMS) {
-                flush();
+            boolean addsKey =
+                    account.key().isEmpty()
+                            && !document.key().isEmpty()
+                            && document.state() == Account.State.SETTLED;
+            if (addsKey || (ended && account.state() == Account.State.OPEN)) {
+                added.add(
+                        choice,
+                        document.entry(
+                                addsKey ? document.key() : account.key(),
+                                account.drawnMillis(),
+                                nowMillis));
             }
-            ofEntries = choice;
-            entries.add(entry);
+            // If the account has the key of a later attempt, the document's own keeps its void
+            // number.
+            if (!document.key().isEmpty()
+                    && (account.key().isEmpty() || account.key().equals(document.key()))) {
+                keys.add(document, addsKey);
+            }
         }
 
-        void flush() {
-            new AccountBatch(false, ofEntries, entries).pack().forEach(accountBatches::add);
-            entries.clear();
+        void judge(CounterChoice choice, CounterFacts counter, Set<Doubt.Kind> accepted) {
+            Doubt missing = evidence.missing(choice, counter);
+            Long next = CounterPositions.next(definition, counter.position);
+            if (missing == null
+                    || accepted.contains(missing.kind())
+                    || !evidence.isArchived(choice, counter, firstDay)) {
+                objections.add(missing);
+            } else if (next != null) {
+                skipFrom(choice, counter, next);
+                counter.position = rule.continued(counter.position);
+                summary.archivedCounters++;
+            }
+            objections.add(counter.jump);
+            objections.add(counter.misdated);
         }
     }
 
-    /** Where each counter continues. */
-    public List<Position> positions() {
-        return counters.values().stream().map(this::position).toList();
+    /** Where a sequence without counters continues. */
+    public Position ownPosition() {
+        return requireNonNull(counters.get(CounterChoice.NONE)).position;
     }
 
-    private Position position(Counter counter) {
-        Position at = counter.position;
-        return numbering.datesInOrder()
-                ? new Position(
-                        at.series(), Math.max(at.day(), counter.latestDay), at.value(), at.called())
-                : at;
-    }
-
-    /** The new accounts, as texts of {@link AccountBatch}. */
-    public Iterable<String> accountBatches() {
-        return accountBatches;
-    }
-
-    /** The new keys that no account brings, as texts of {@link PackedKey#pack}. */
-    public Iterable<String> keyBatches() {
-        return keyBatches;
-    }
-
-    /** What the operator should know, line by line. */
-    public List<String> report() {
-        List<String> lines = new ArrayList<>();
-        lines.add(
-                String.format(
-                                Locale.ROOT,
-                                "%s continues directly after its documents. Documents: %,d; beyond the last known position: %,d",
-                                name.toSql(),
-                                documentCount,
-                                laterDocuments)
-                        + (numbering.hasCounters()
-                                ? String.format(
-                                        Locale.ROOT,
-                                        "; counters: %,d, of which new: %,d",
-                                        counters.size(),
-                                        newCounters)
-                                : ""));
-        if (hasKeys && laterWithoutKey > 0) {
-            lines.add(
-                    "  warning: the sequence is used with idempotency keys, but later documents have none: "
-                            + laterWithoutKey
-                            + ". A retry of their requests would get a second number; add the column key, unless they were numbered after their commit");
-        }
-        if (stillOpen > 0) {
-            lines.add(
-                    "  numbers that stay open, because no document has them: "
-                            + stillOpen
-                            + ". nextval audit lists them");
-        }
-        if (settledWithoutDocument > 0) {
-            lines.add(
-                    "  warning: settled numbers without a document: "
-                            + settledWithoutDocument
-                            + ". Check that the source has all documents");
-        }
-        warnings.forEach(warning -> lines.add("  " + warning));
-        return lines;
+    /**
+     * Gives the positions, then the new accounts, then the new keys. A reconciliation gets only the
+     * positions of new counters, unless their accounts create them.
+     */
+    public void writeTo(RecordSink to) throws SQLException, IOException {
+        to.positions(
+                new AdvanceCounters(
+                        name,
+                        counters.values().stream()
+                                .filter(
+                                        counter ->
+                                                moves
+                                                        || (counter.recorded == null
+                                                                && !definition.accounts()))
+                                .map(counter -> counter.position)
+                                .toList()));
+        added.writeTo(name, to);
     }
 
     @Override
     public void close() {
         join.close();
         keys.close();
-        accountBatches.close();
-        keyBatches.close();
+        added.close();
     }
 }

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,9 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 
 /** Where an application's documents are. */
 public interface DocumentSource {
@@ -40,7 +44,7 @@ public interface DocumentSource {
                                 + "; give a CSV file, or a JDBC URL and --query");
             }
             try (BufferedReader in = TextFile.open(path, encoding)) {
-                table.read(in);
+                new CsvExport(table).read(in);
             }
         }
     }
@@ -54,7 +58,7 @@ public interface DocumentSource {
 
         @Override
         public void readInto(DocumentTable table) throws IOException {
-            table.read(in);
+            new CsvExport(table).read(in);
         }
     }
 
@@ -79,10 +83,13 @@ public interface DocumentSource {
                                     ? Integer.MIN_VALUE
                                     : FETCH_ROWS);
                     try (ResultSet rows = query.executeQuery(sql)) {
-                        table.read(rows);
+                        read(rows, table);
                     }
+                } finally {
+                    connection
+                            .rollback(); // some drivers ignore setReadOnly, and commit when they
+                                         // close
                 }
-                connection.rollback();
             } catch (SQLException e) {
                 throw new StartupException(
                         StartupException.EXIT_USAGE,
@@ -94,6 +101,44 @@ public interface DocumentSource {
                                 + e.getSQLState()
                                 + ")",
                         e);
+            }
+        }
+
+        /** The values of a query are exact, so none is taken for a spreadsheet's. */
+        private static void read(ResultSet rows, DocumentTable table) throws SQLException {
+            List<String> labels = new ArrayList<>();
+            for (int i = 1; i <= rows.getMetaData().getColumnCount(); i++) {
+                labels.add(rows.getMetaData().getColumnLabel(i).strip());
+            }
+            long line = 0;
+            try {
+                Header header = table.begin(labels, false);
+                for (line = 1; rows.next(); line++) {
+                    List<String> cells = new ArrayList<>();
+                    for (int i = 0; i < labels.size(); i++) {
+                        boolean binary =
+                                (i == header.key || i == header.series)
+                                        && rows.getObject(i + 1) instanceof byte[];
+                        cells.add(Objects.requireNonNullElse(rows.getString(i + 1), ""));
+                        if (binary && !cells.get(i).matches("\\\\x\\p{XDigit}*")) {
+                            throw new BadCell(
+                                    "the column "
+                                            + labels.get(i)
+                                            + " has bytes, which may be a UUID; convert them to the text that the application passes, see docs/key-types.md");
+                        }
+                    }
+                    table.add(cells, line, Query::number);
+                }
+            } catch (BadCell e) {
+                throw table.wrong(line, e);
+            }
+        }
+
+        private static long number(String cell) throws BadCell {
+            try {
+                return new BigDecimal(cell.strip()).longValueExact();
+            } catch (ArithmeticException | NumberFormatException e) {
+                throw BadCell.noInteger(cell);
             }
         }
     }

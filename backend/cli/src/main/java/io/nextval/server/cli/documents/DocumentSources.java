@@ -5,24 +5,28 @@ import io.nextval.sql.QualifiedName;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * The documents that a restore or a recovery was given.
+ * The documents that a command was given.
  *
  * @param bySequence by names that have their schema
- * @param partial whether the documents may lack the last settled number of a counter
  */
-public record DocumentSources(
-        Map<QualifiedName, List<DocumentSource>> bySequence, boolean partial) {
-    public static final DocumentSources NONE = new DocumentSources(Map.of(), false);
+public record DocumentSources(Map<QualifiedName, Given> bySequence) {
+
+    public static final DocumentSources NONE = new DocumentSources(Map.of());
+
+    /** The documents of one sequence, and the doubts about them that the user accepts. */
+    public record Given(
+            List<DocumentSource> sources, DocumentColumns columns, Set<Doubt.Kind> accepted) {}
 
     public boolean has(QualifiedName name) {
         return bySequence.containsKey(name);
     }
 
-    public List<DocumentSource> of(QualifiedName name) {
-        return bySequence.getOrDefault(name, List.of());
+    public Given of(QualifiedName name) {
+        return bySequence.getOrDefault(name, new Given(List.of(), DocumentColumns.USUAL, Set.of()));
     }
 
     /**

@@ -3,15 +3,22 @@ package io.nextval.server.cli.documents;
 import io.nextval.server.cli.backup.PackedKey;
 import io.nextval.server.cli.spill.Codec;
 import io.nextval.server.cli.spill.SortedSpill;
+import io.nextval.server.monitoring.instruments.LogText;
 import io.nextval.server.state.CounterKeys;
 import io.nextval.server.state.KeyId;
+import io.nextval.sql.Days;
 import io.nextval.sql.Numbering;
+import io.nextval.sql.QualifiedName;
+import io.nextval.sql.SequenceDefinition;
+
+import org.jspecify.annotations.Nullable;
 
 import java.io.Closeable;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 import java.util.Comparator;
+import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
@@ -29,6 +36,9 @@ final class KeyMerge implements Closeable {
                     out.writeLong(key.packed.tag());
                     out.writeLong(key.counter);
                     Codec.writeText(out, key.where);
+                    Codec.writeText(out, key.series);
+                    Codec.writeText(out, key.text);
+                    out.writeBoolean(key.inAccount);
                 }
 
                 @Override
@@ -39,19 +49,32 @@ final class KeyMerge implements Closeable {
                                     in.readLong(),
                                     in.readLong()),
                             in.readLong(),
-                            Codec.readText(in));
+                            Codec.readText(in),
+                            Codec.readText(in),
+                            Codec.readText(in),
+                            in.readBoolean());
                 }
             };
 
     /**
      * @param where the row of a document; empty for a key of the sequence
+     * @param inAccount whether the document's new account brings the key
      */
-    private record Key(PackedKey packed, long counter, String where) {
+    private record Key(
+            PackedKey packed,
+            long counter,
+            String where,
+            String series,
+            String text,
+            boolean inAccount) {
         boolean isSameNumber(Key other) {
             return counter == other.counter && packed.number() == other.packed.number();
         }
     }
 
+    private final QualifiedName name;
+    private final SequenceDefinition definition;
+    private final boolean reconciles;
     private final Numbering numbering;
     private final boolean tagged;
     private final SortedSpill<Key> byHash =
@@ -67,67 +90,115 @@ final class KeyMerge implements Closeable {
                             .thenComparingLong(key -> key.packed.number())
                             .thenComparing(key -> !key.where.isEmpty()));
 
-    KeyMerge(Numbering numbering) {
-        this.numbering = numbering;
+    KeyMerge(QualifiedName name, SequenceDefinition definition, Purpose purpose) {
+        this.name = name;
+        this.definition = definition;
+        this.reconciles = purpose == Purpose.RECONCILE;
+        this.numbering = definition.numbering();
         this.tagged = numbering.hasCounters();
     }
 
     /** Adds a key of the sequence. */
     void add(PackedKey key) {
-        add(key, "");
+        byHash.add(new Key(key, counter(key), "", "", "", false));
     }
 
-    void add(Document document) {
-        add(
+    void add(Document document, boolean inAccount) {
+        PackedKey key =
                 PackedKey.of(
                         tagged,
                         document.series(),
                         document.key(),
                         document.day(),
-                        document.number()),
-                document.where());
+                        document.number());
+        byHash.add(
+                new Key(
+                        key,
+                        counter(key),
+                        document.where(),
+                        document.series(),
+                        document.key(),
+                        inAccount));
     }
 
-    private void add(PackedKey key, String where) {
-        byHash.add(new Key(key, tagged ? CounterKeys.keyOfTag(key.tag(), numbering) : 0, where));
+    private long counter(PackedKey key) {
+        return tagged ? CounterKeys.keyOfTag(key.tag(), numbering) : 0;
     }
 
-    /** Passes on the new keys, and the conflicts in words. */
-    void merge(Consumer<PackedKey> unknown, Consumer<String> conflicts) {
+    /** Passes on the new keys that no account brings, and returns the count of all new keys. */
+    long merge(Consumer<PackedKey> unknown, Objections objections) {
         Key first = null;
         for (Key key : byHash) {
             if (first == null || !first.packed.hash().equals(key.packed.hash())) {
                 first = key;
                 byNumber.add(key);
-            } else if (!key.isSameNumber(first) && !key.where.isEmpty()) {
-                conflicts.accept(
-                        key.where
-                                + ": the key has number "
-                                + key.packed.number()
-                                + " here, and "
+            } else if (!key.where.isEmpty()
+                    && (!key.isSameNumber(first) || (reconciles && !isSameText(key, first)))) {
+                conflict(
+                        objections,
+                        key,
+                        "the key already has "
                                 + (key.packed.number() == first.packed.number()
-                                        ? "that of another period"
+                                        ? "the date " + Days.text(first.packed.day())
                                         : "number " + first.packed.number())
-                                + (first.where.isEmpty()
-                                        ? " in the sequence"
-                                        : " in " + first.where));
+                                + " in "
+                                + (first.where.isEmpty() ? "the sequence" : first.where));
             }
         }
+        long count = 0;
         first = null;
         for (Key key : byNumber) {
-            if (first == null || !key.isSameNumber(first)) {
-                first = key;
-                if (!key.where.isEmpty()) {
-                    unknown.accept(key.packed);
-                }
-            } else if (first.where.isEmpty() && !key.where.isEmpty()) {
-                conflicts.accept(
-                        key.where
-                                + ": number "
-                                + key.packed.number()
-                                + " has another key in the sequence; the key must be exactly the text that the application passes");
+            boolean taken = first != null && key.isSameNumber(first) && !definition.cycle();
+            first = key;
+            long number = key.packed.number();
+            if (key.where.isEmpty()) {
+                continue;
+            } else if (taken) {
+                conflict(
+                        objections,
+                        key,
+                        "the number already has another key in the sequence; the key must be exactly the text that the application passes");
+            } else if (reconciles
+                    && !definition.cycle()
+                    && Long.compare(definition.start(), number)
+                            == Long.signum(definition.increment())) {
+                conflict(
+                        objections,
+                        key,
+                        "the sequence starts at "
+                                + definition.start()
+                                + "; if the number is right, first run ALTER SEQUENCE "
+                                + name.toSql()
+                                + " START WITH "
+                                + number);
+            } else if (!key.inAccount) {
+                unknown.accept(key.packed);
             }
+            count++;
         }
+        return count;
+    }
+
+    private boolean isSameText(Key key, Key other) {
+        return key.packed.day() == other.packed.day()
+                || Objects.equals(code(key, key.packed.day()), code(key, other.packed.day()));
+    }
+
+    private @Nullable String code(Key key, int day) {
+        return numbering.codeIfKnown(
+                key.series, numbering.periodStart(day), day, key.packed.number());
+    }
+
+    private void conflict(Objections objections, Key key, String why) {
+        objections.conflict(
+                key.where
+                        + ": key "
+                        + LogText.quoted(key.text)
+                        + ", number "
+                        + key.packed.number()
+                        + (numbering.needsDate() ? " of " + Days.text(key.packed.day()) : "")
+                        + ": "
+                        + why);
     }
 
     @Override

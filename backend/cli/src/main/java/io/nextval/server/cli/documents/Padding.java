@@ -5,8 +5,9 @@ import java.util.List;
 
 /**
  * The spaces around the cells of a file. A column whose header has them is padded, as in {@code
- * number, key}, and loses them. In other columns they are part of the value. Either way the user is
- * told, because a key or series that differs by a space gets another number.
+ * number, key}, and loses them. In other columns a leading space is part of the value, and {@link
+ * Spelling} decides about trailing ones. The user is told, because a key or series that differs by
+ * a space gets another number.
  */
 final class Padding {
     /** The cells of one column that have spaces around them. */
@@ -25,8 +26,8 @@ final class Padding {
         return columns.get(at);
     }
 
-    private static String strip(String cell) {
-        return cell.replaceAll("^\\h+|\\h+$", "");
+    static String strip(String cell) {
+        return hasSpace(cell) ? cell.replaceAll("^\\h+|\\h+$", "") : cell;
     }
 
     private static boolean hasSpace(String cell) {
@@ -34,7 +35,7 @@ final class Padding {
                 && (isSpace(cell.charAt(0)) || isSpace(cell.charAt(cell.length() - 1)));
     }
 
-    private static boolean isSpace(char c) {
+    static boolean isSpace(char c) {
         return c == '\t' || Character.getType(c) == Character.SPACE_SEPARATOR;
     }
 
@@ -56,7 +57,7 @@ final class Padding {
     List<String> values(List<String> cells, long line) {
         List<String> values = new ArrayList<>(cells);
         for (int i = 0; i < cells.size(); i++) {
-            if (hasSpace(cells.get(i))) {
+            if (hasSpace(cells.get(i)) && (column(i).padded || isSpace(cells.get(i).charAt(0)))) {
                 Column column = column(i);
                 column.firstLine = column.count++ == 0 ? line : column.firstLine;
                 values.set(i, column.padded ? unpadded(cells.get(i)) : cells.get(i));

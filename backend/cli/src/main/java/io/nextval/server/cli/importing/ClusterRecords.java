@@ -5,6 +5,7 @@ import io.nextval.server.cli.backup.CounterDump;
 import io.nextval.server.cli.backup.Definitions;
 import io.nextval.server.cli.backup.KeyPages;
 import io.nextval.server.cli.backup.Position;
+import io.nextval.server.cli.backup.RecordSink;
 import io.nextval.server.cli.backup.RenamedException;
 import io.nextval.server.cli.backup.TransferMark;
 import io.nextval.sql.QualifiedName;
@@ -196,7 +197,8 @@ final class ClusterRecords implements Records, AutoCloseable {
     }
 
     @Override
-    public void read(Predicate<QualifiedName> wanted, Sink to) throws SQLException, IOException {
+    public void read(Predicate<QualifiedName> wanted, RecordSink to)
+            throws SQLException, IOException {
         try {
             KeyPages.read(
                     source,

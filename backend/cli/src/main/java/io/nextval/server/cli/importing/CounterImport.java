@@ -3,6 +3,7 @@ package io.nextval.server.cli.importing;
 import io.nextval.server.cli.backup.CounterPages;
 import io.nextval.server.cli.backup.CounterPositions;
 import io.nextval.server.cli.backup.CounterSettings;
+import io.nextval.server.cli.backup.PositionRule;
 import io.nextval.server.command.AdvanceCountersCommand;
 import io.nextval.server.command.CounterChoice;
 import io.nextval.sql.QualifiedName;
@@ -37,6 +38,7 @@ final class CounterImport {
     private final SequenceDefinition definition;
     private final DumpedCounters dumped;
     private final ImportOptions options;
+    private final PositionRule rule;
 
     /** The settings in the cluster before the import. */
     private CounterSettings before = CounterSettings.NONE;
@@ -59,6 +61,7 @@ final class CounterImport {
         this.definition = definition;
         this.dumped = dumped;
         this.options = options;
+        this.rule = new PositionRule(definition, dumped.settings(), options.margin());
     }
 
     /** Why the counters cannot be imported; null if they can. */
@@ -73,11 +76,11 @@ final class CounterImport {
     /** Moves the counters of the sequence, and returns whether the import changes anything. */
     boolean advance(Connection cluster, SequenceDefinition here) throws SQLException {
         // First, so that no counter that a client creates from now on can be missed.
-        if (skip() > before.skip()) {
-            alter(cluster, AlterCounters.Setting.NEW_COUNTERS_SKIP, skip());
+        if (rule.newCountersSkip() > before.skip()) {
+            alter(cluster, AlterCounters.Setting.NEW_COUNTERS_SKIP, rule.newCountersSkip());
         }
         advanceDumped(cluster, advanceOwn(cluster, here));
-        return moved > 0 || skip() > before.skip() || closesMore();
+        return moved > 0 || rule.newCountersSkip() > before.skip() || closesMore();
     }
 
     /** Why the cluster has refused some of the positions. */
@@ -109,10 +112,6 @@ final class CounterImport {
         return dumped.settings().closedBefore() > before.closedBefore();
     }
 
-    private long skip() {
-        return dumped.settings().skipWith(options.margin());
-    }
-
     /** Why the counters cannot be added to the existing sequence; null if they can. */
     private @Nullable String problem(SequenceDefinition here) {
         String conflict = NumberingConflict.between(here, definition);
@@ -132,7 +131,7 @@ final class CounterImport {
                     + " in the source; make them equal";
         }
         for (AdvanceCounters.Position position : dumped.positions()) {
-            long value = target(position).value();
+            long value = rule.continued(position).value();
             if (value < here.minValue() || value > here.maxValue()) {
                 return "one of its counters would be at "
                         + value
@@ -161,12 +160,6 @@ final class CounterImport {
         return true;
     }
 
-    private AdvanceCounters.Position target(AdvanceCounters.Position position) {
-        return isClosed(dumped.settings(), position)
-                ? position
-                : CounterPositions.skip(definition, position, options.margin());
-    }
-
     private boolean isClosed(CounterSettings settings, AdvanceCounters.Position position) {
         return settings.isPeriodClosed(definition.numbering(), position.day());
     }
@@ -183,15 +176,16 @@ final class CounterImport {
                 int index = dumped.indexOf(now);
                 AdvanceCounters.Position target =
                         index >= 0
-                                ? target(dumped.positions().get(index))
-                                : CounterPositions.ofNew(here, now.series(), now.day(), skip());
+                                ? rule.continued(dumped.positions().get(index))
+                                : CounterPositions.ofNew(
+                                        here, now.series(), now.day(), rule.newCountersSkip());
                 boolean behind = CounterPositions.isBehind(now, target, here.increment());
                 if (index >= 0) {
                     done.set(index, !behind);
                 } else if (behind
-                        && skip() > 0
+                        && rule.newCountersSkip() > 0
                         && !isClosed(before, now)
-                        && !isClosed(dumped.settings(), now)) {
+                        && !rule.isClosed(now.day())) {
                     targets.add(target);
                 }
             }
@@ -206,8 +200,8 @@ final class CounterImport {
         for (int i = done.nextClearBit(0); i < all.size(); i = done.nextClearBit(i + 1)) {
             AdvanceCounters.Position counter = all.get(i);
             if (!isClosed(before, counter)) {
-                targets.add(target(counter));
-            } else if (!isClosed(dumped.settings(), counter)) {
+                targets.add(rule.continued(counter));
+            } else if (!rule.isClosed(counter.day())) {
                 leftOut.add(AdvanceCountersCommand.choice(counter));
             }
             if (targets.size() == AdvanceCounters.POSITIONS_MAX) {
@@ -243,7 +237,7 @@ final class CounterImport {
 
     String remark() {
         int count = dumped.positions().size();
-        long skip = Math.max(skip(), before.skip());
+        long skip = Math.max(rule.newCountersSkip(), before.skip());
         return count
                 + (count == 1 ? " counter" : " counters")
                 + (leftOut.isEmpty()

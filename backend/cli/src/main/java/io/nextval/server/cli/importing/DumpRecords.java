@@ -1,5 +1,6 @@
 package io.nextval.server.cli.importing;
 
+import io.nextval.server.cli.backup.RecordSink;
 import io.nextval.server.cli.console.StatementReader;
 import io.nextval.server.text.TextFile;
 import io.nextval.sql.QualifiedName;
@@ -69,7 +70,8 @@ record DumpRecords(Path dump, @Nullable Charset encoding) implements Records {
     }
 
     @Override
-    public void read(Predicate<QualifiedName> wanted, Sink to) throws SQLException, IOException {
+    public void read(Predicate<QualifiedName> wanted, RecordSink to)
+            throws SQLException, IOException {
         try (BufferedReader text = TextFile.open(dump, encoding)) {
             StatementReader statements = new StatementReader(text);
             for (String sql = statements.next(); sql != null; sql = statements.next()) {

@@ -30,7 +30,7 @@ final class NumberingConflict {
                 && !here.numbering().numbersLike(source.numbering())) {
             return here.numbering().lacksSecret() || source.numbering().lacksSecret()
                     ? "only its owner or a superuser can compare the secrets of its FORMAT"
-                    : "it has another SECRET in the cluster than in the source. Leave it out with --exclude, or drop it in the cluster";
+                    : "it has another SECRET in the cluster than in the source. Drop it in the cluster; an import can also leave it out with --exclude";
         }
         return here.numbering().numbersLike(source.numbering())
                 ? null
@@ -38,7 +38,7 @@ final class NumberingConflict {
                         + shown(here.numbering())
                         + " in the cluster and "
                         + shown(source.numbering())
-                        + " in the source. Leave it out with --exclude, or drop it in the cluster";
+                        + " in the source. Drop it in the cluster; an import can also leave it out with --exclude";
     }
 
     private static String shown(Numbering numbering) {

@@ -1,10 +1,14 @@
 package io.nextval.server.cli.importing;
 
 import io.nextval.jdbc.SqlErrorDetail;
+import io.nextval.server.cli.backup.CounterPositions;
 import io.nextval.server.cli.backup.Definitions;
 import io.nextval.server.cli.backup.KeyIndex;
+import io.nextval.server.cli.backup.LiveSequence;
 import io.nextval.server.cli.backup.PackedKey;
+import io.nextval.server.cli.backup.RecordSink;
 import io.nextval.server.command.AccountBatch;
+import io.nextval.server.command.AccountEntry;
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.monitoring.instruments.LogText;
 import io.nextval.sql.QualifiedName;
@@ -12,6 +16,7 @@ import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AddKeys;
+import io.nextval.sql.statement.AdvanceCounters;
 
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +26,9 @@ import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -31,7 +38,7 @@ import java.util.function.Predicate;
  * changes nothing. The cluster itself compares accounts. It cannot find a key by its number, so the
  * keys are compared here.
  */
-final class RecordCheck implements Records.Sink {
+final class RecordCheck implements RecordSink {
     private static final int NAMED_MAX = 8;
 
     private final Connection cluster;
@@ -39,6 +46,8 @@ final class RecordCheck implements Records.Sink {
     private final Map<QualifiedName, Optional<SequenceDefinition>> definitions = new HashMap<>();
     private final Map<QualifiedName, Set<String>> problems = new HashMap<>();
     private final Set<QualifiedName> withMore = new HashSet<>();
+    private final Map<QualifiedName, Map<CounterChoice, AdvanceCounters.Position>> positions =
+            new HashMap<>();
     private @Nullable Map<QualifiedName, KeyIndex> known;
 
     private RecordCheck(Connection cluster, Predicate<QualifiedName> wanted) {
@@ -59,8 +68,7 @@ final class RecordCheck implements Records.Sink {
                                 name,
                                 String.join("; ", named)
                                         + (check.withMore.contains(name) ? "; and more" : "")
-                                        + ". Leave it out with --exclude, or rename the sequence"
-                                        + " in the cluster first"));
+                                        + ". Rename the sequence in the cluster first; an import can also leave it out with --exclude"));
         return refusals;
     }
 
@@ -128,6 +136,27 @@ final class RecordCheck implements Records.Sink {
         }
     }
 
+    /**
+     * The cluster refuses a stored number that it has not reached yet, but the load moves it first.
+     */
+    private List<AccountEntry> comparable(
+            QualifiedName name, SequenceDefinition here, AccountBatch batch) throws SQLException {
+        if (batch.entries().stream().noneMatch(entry -> entry.kind() == AccountEntry.Kind.STORED)) {
+            return batch.entries();
+        } else if (!positions.containsKey(name)) {
+            positions.put(name, new LiveSequence(cluster, name, here).positions());
+        }
+        AdvanceCounters.Position at =
+                Objects.requireNonNull(positions.get(name)).get(batch.counter());
+        return batch.entries().stream()
+                .filter(
+                        entry ->
+                                at != null
+                                        && CounterPositions.hasPassed(
+                                                at, entry.number(), here.increment()))
+                .toList();
+    }
+
     @Override
     public void accounts(AddAccounts accounts) throws SQLException {
         QualifiedName name = accounts.name();
@@ -144,7 +173,8 @@ final class RecordCheck implements Records.Sink {
         }
         try (java.sql.Statement statement = cluster.createStatement()) {
             AccountBatch batch = AccountBatch.unpack(accounts.packed());
-            for (String packed : new AccountBatch(true, batch.counter(), batch.entries()).pack()) {
+            for (String packed :
+                    new AccountBatch(true, batch.counter(), comparable(name, here, batch)).pack()) {
                 statement.execute(new AddAccounts(name, packed).toSql());
             }
         } catch (SQLException e) {

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.importing;
 
+import io.nextval.server.cli.backup.RecordSink;
 import io.nextval.server.command.AccountBatch;
 import io.nextval.server.state.Answer;
 import io.nextval.sql.QualifiedName;
@@ -24,7 +25,7 @@ import java.util.function.Predicate;
  * loads. A batch that the cluster refuses is reported; all others are still sent, and the source's
  * closed periods are closed in any case.
  */
-final class RecordCopy implements Records.Sink {
+final class RecordCopy implements RecordSink {
 
     private final Connection cluster;
     private final Map<QualifiedName, SequenceLoad> loads = new LinkedHashMap<>();

@@ -3,19 +3,17 @@ package io.nextval.server.cli.recovery;
 import io.nextval.server.cli.backup.CounterPositions;
 import io.nextval.server.cli.backup.CounterSettings;
 import io.nextval.server.cli.backup.Position;
+import io.nextval.server.cli.backup.PositionRule;
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.view.CounterInfo;
 import io.nextval.server.state.view.CounterList;
-import io.nextval.server.state.view.CounterSummary;
-import io.nextval.sql.Days;
 import io.nextval.sql.Numbering;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.statement.AdvanceCounters;
 
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -46,7 +44,7 @@ final class CounterMargin {
         this.current = current;
         this.definition = current.sequence().definition();
         this.earlier = earlier.stream().filter(this::hasSameCounters).toList();
-        this.settings = settings(current);
+        this.settings = CounterSettings.of(current.sequence());
     }
 
     /** A sequence keeps its counters when it gets a FORMAT for later periods. */
@@ -56,18 +54,12 @@ final class CounterMargin {
                 && numbering.format().equals(definition.numbering().format());
     }
 
-    private static CounterSettings settings(CounterList list) {
-        CounterSummary summary = Objects.requireNonNull(list.sequence().counters());
-        return new CounterSettings(
-                summary.closedBefore(), summary.newCountersSkip(), summary.quota());
-    }
-
     /** Moves all counters of open periods, and makes new counters skip the margin too. */
     void apply(OfflineGroup group, long margin, String reason) {
         Set<CounterChoice> missing = new LinkedHashSet<>();
         long furthestSkip = settings.skip();
         for (CounterList list : earlier) {
-            furthestSkip = Math.max(furthestSkip, settings(list).skip());
+            furthestSkip = Math.max(furthestSkip, CounterSettings.of(list.sequence()).skip());
             if (list.sequence().id() != current.sequence().id()) { // dropped, and created again
                 list.from(0)
                         .forEachRemaining(
@@ -79,20 +71,20 @@ final class CounterMargin {
                                 });
             }
         }
-        current.from(0).forEachRemaining(counter -> move(group, choice(counter), margin, reason));
-        missing.forEach(counter -> move(group, counter, margin, reason));
-        skip = furthestSkip + Math.min(margin, Long.MAX_VALUE - furthestSkip);
+        PositionRule rule = new PositionRule(definition, settings.withSkip(furthestSkip), margin);
+        current.from(0).forEachRemaining(counter -> move(group, choice(counter), rule, reason));
+        missing.forEach(counter -> move(group, counter, rule, reason));
+        skip = rule.newCountersSkip();
         group.state().skipInNewCounters(current.sequence().fullName(), skip - settings.skip());
     }
 
     private CounterChoice choice(CounterInfo counter) {
-        boolean dated = definition.numbering().needsDate();
-        return new CounterChoice(
-                counter.series(), dated ? Math.max(counter.periodStart(), Days.MIN) : Days.NONE);
+        return CounterPositions.counter(
+                definition.numbering(), counter.series(), counter.periodStart());
     }
 
-    private void move(OfflineGroup group, CounterChoice counter, long margin, String reason) {
-        if (settings.isPeriodClosed(definition.numbering(), counter.day())) {
+    private void move(OfflineGroup group, CounterChoice counter, PositionRule rule, String reason) {
+        if (rule.isClosed(counter.day())) {
             return;
         }
         AdvanceCounters.Position now = position(current, counter);
@@ -104,7 +96,7 @@ final class CounterMargin {
                             ? before
                             : furthest;
         }
-        AdvanceCounters.Position to = CounterPositions.skip(definition, furthest, margin);
+        AdvanceCounters.Position to = rule.continued(furthest);
         Answer answer =
                 group.state()
                         .moveOn(
@@ -128,7 +120,10 @@ final class CounterMargin {
                 list.find(choice.series(), definition.numbering().periodStart(choice.day()));
         return counter == null
                 ? CounterPositions.ofNew(
-                        definition, choice.series(), choice.day(), settings(list).skip())
+                        definition,
+                        choice.series(),
+                        choice.day(),
+                        CounterSettings.of(list.sequence()).skip())
                 : new AdvanceCounters.Position(
                         choice.series(), choice.day(), counter.lastValue(), counter.isCalled());
     }

@@ -1,10 +1,14 @@
 package io.nextval.server.cli.recovery;
 
+import io.nextval.server.cli.backup.CounterPositions;
 import io.nextval.server.cli.backup.CounterSettings;
-import io.nextval.server.cli.backup.PackedKey;
 import io.nextval.server.cli.backup.Position;
+import io.nextval.server.cli.backup.PositionRule;
+import io.nextval.server.cli.backup.RecordSink;
 import io.nextval.server.cli.documents.DocumentMerge;
 import io.nextval.server.cli.documents.DocumentSources;
+import io.nextval.server.cli.documents.MergeSummary;
+import io.nextval.server.cli.documents.Purpose;
 import io.nextval.server.command.AccountEntry;
 import io.nextval.server.command.AddKeysCommand;
 import io.nextval.server.command.AdvanceCountersCommand;
@@ -18,20 +22,21 @@ import io.nextval.server.state.GroupState;
 import io.nextval.server.state.view.Account;
 import io.nextval.server.state.view.AccountList;
 import io.nextval.server.state.view.CounterInfo;
-import io.nextval.server.state.view.CounterSummary;
 import io.nextval.server.state.view.DumpedKeys;
 import io.nextval.server.state.view.SequenceInfo;
-import io.nextval.sql.Days;
 import io.nextval.sql.QualifiedName;
+import io.nextval.sql.statement.AddAccounts;
+import io.nextval.sql.statement.AddKeys;
 import io.nextval.sql.statement.AdvanceCounters;
 import io.nextval.sql.statement.AlterCounters;
 
 import java.io.IOException;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
 
 /** Continues a recovered sequence directly after its documents, in place of a margin. */
-final class RecoveredDocuments {
+final class RecoveredDocuments implements RecordSink {
     static final String REASON = "on no document at nextval recover";
 
     private final OfflineGroup group;
@@ -48,18 +53,17 @@ final class RecoveredDocuments {
         return new QualifiedName(sequence.schema(), sequence.name());
     }
 
-    /** Moves the sequence, adds its accounts and keys, and returns the lines of the report. */
-    List<String> apply(DocumentSources documents) throws IOException {
-        try (DocumentMerge merge = new DocumentMerge(name, sequence.definition(), REASON)) {
+    /** Moves the sequence, and adds its accounts and keys. */
+    MergeSummary apply(DocumentSources documents, long margin) {
+        try (DocumentMerge merge =
+                new DocumentMerge(name, sequence.definition(), Purpose.RESTORE, REASON)) {
             collect(merge);
-            CounterSummary summary = sequence.counters();
-            merge.merge(
-                    documents.of(name),
-                    summary == null
-                            ? CounterSettings.NONE
-                            : new CounterSettings(summary.closedBefore(), 0, summary.quota()),
-                    documents.partial());
-            if (summary != null) {
+            MergeSummary summary =
+                    merge.merge(
+                            documents.of(name),
+                            new PositionRule(
+                                    sequence.definition(), CounterSettings.of(sequence), margin));
+            if (sequence.counters() != null) {
                 check(
                         group.apply(
                                 new AlterCountersCommand(
@@ -69,85 +73,92 @@ final class RecoveredDocuments {
                                         AlterCounters.Setting.NEW_COUNTERS_SKIP,
                                         0)));
             }
-            for (AdvanceCounters.Position position : merge.positions()) {
-                check(
-                        summary == null
-                                ? group.moveOn(
-                                        sequence.fullName(),
-                                        Position.of(
-                                                sequence.definition(),
-                                                position.value(),
-                                                position.called(),
-                                                0),
-                                        REASON)
-                                : group.state()
-                                        .moveOn(
-                                                sequence.fullName(),
-                                                AdvanceCountersCommand.choice(position),
-                                                position.value(),
-                                                position.called(),
-                                                REASON));
-            }
-            merge.accountBatches()
-                    .forEach(
-                            packed ->
-                                    check(
-                                            group.apply(
-                                                    new RestoreAccountsCommand(
-                                                            group.ticket(),
-                                                            sequence.schema(),
-                                                            sequence.name(),
-                                                            packed))));
-            merge.keyBatches()
-                    .forEach(
-                            packed ->
-                                    check(
-                                            group.apply(
-                                                    new AddKeysCommand(
-                                                            group.ticket(),
-                                                            sequence.schema(),
-                                                            sequence.name(),
-                                                            packed))));
-            return merge.report();
+            merge.writeTo(this);
+            return summary;
+        } catch (IOException | SQLException e) {
+            throw new StartupException(
+                    StartupException.EXIT_USAGE, "nothing was changed: " + e.getMessage(), e);
         }
+    }
+
+    @Override
+    public void positions(AdvanceCounters positions) {
+        for (AdvanceCounters.Position at : positions.positions()) {
+            check(
+                    sequence.counters() == null
+                            ? group.moveOn(
+                                    sequence.fullName(),
+                                    Position.of(sequence.definition(), at.value(), at.called(), 0),
+                                    REASON)
+                            : group.state()
+                                    .moveOn(
+                                            sequence.fullName(),
+                                            AdvanceCountersCommand.choice(at),
+                                            at.value(),
+                                            at.called(),
+                                            REASON));
+        }
+    }
+
+    @Override
+    public void accounts(AddAccounts accounts) {
+        check(
+                group.apply(
+                        new RestoreAccountsCommand(
+                                group.ticket(),
+                                sequence.schema(),
+                                sequence.name(),
+                                accounts.packed())));
+    }
+
+    @Override
+    public void keys(AddKeys keys) {
+        check(
+                group.apply(
+                        new AddKeysCommand(
+                                group.ticket(),
+                                sequence.schema(),
+                                sequence.name(),
+                                keys.packed())));
     }
 
     private void collect(DocumentMerge merge) {
         GroupState state = group.state();
         if (sequence.counters() == null) {
-            merge.add(
-                    new AdvanceCounters.Position(
-                            "", Days.NONE, sequence.lastValue(), sequence.isCalled()));
+            merge.positions(at(CounterChoice.NONE, sequence.lastValue(), sequence.isCalled()));
         }
         SingleCounter.andOthers(state.sequenceList(), sequence.fullName()::equals)
                 .forEach(list -> list.from(0).forEachRemaining(counter -> collect(merge, counter)));
         for (int part = 0; part < DumpedKeys.PARTS; part++) {
             state.dumpedKeys(part).stream()
                     .filter(keys -> keys.sequence().equals(sequence.fullName()))
-                    .forEach(keys -> PackedKey.unpack(keys.packed()).forEach(merge::add));
+                    .forEach(keys -> merge.keys(new AddKeys(name, keys.packed())));
         }
+    }
+
+    private AdvanceCounters at(CounterChoice choice, long value, boolean called) {
+        return new AdvanceCounters(
+                name,
+                List.of(
+                        new AdvanceCounters.Position(
+                                choice.series(), choice.day(), value, called)));
     }
 
     private void collect(DocumentMerge merge, CounterInfo counter) {
         CounterChoice choice =
-                new CounterChoice(
-                        counter.series(),
-                        sequence.definition().numbering().needsDate()
-                                ? Math.max(counter.periodStart(), Days.MIN)
-                                : Days.NONE);
-        merge.add(
-                new AdvanceCounters.Position(
-                        choice.series(), choice.day(), counter.lastValue(), counter.isCalled()));
+                CounterPositions.counter(
+                        sequence.definition().numbering(), counter.series(), counter.periodStart());
+        merge.positions(at(choice, counter.lastValue(), counter.isCalled()));
         AccountList accounts = counter.accounts();
         if (accounts == null) {
             return;
         }
         Long forgotten = accounts.forgotten();
         if (forgotten != null) {
-            merge.add(choice, AccountEntry.forgotten(forgotten));
+            merge.account(choice, AccountEntry.forgotten(forgotten));
         }
         accounts.between(Long.MIN_VALUE, Long.MAX_VALUE, false, false)
-                .forEachRemaining(account -> merge.add(choice, entry(account)));
+                .forEachRemaining(account -> merge.account(choice, entry(account)));
     }
 
     private static AccountEntry entry(Account account) {

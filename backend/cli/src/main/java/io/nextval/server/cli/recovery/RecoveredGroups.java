@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.nextval.server.cli.backup.Position;
 import io.nextval.server.cli.documents.DocumentSources;
+import io.nextval.server.cli.documents.MergeSummary;
+import io.nextval.server.cli.documents.Verdict;
 import io.nextval.server.command.CheckSequencesCommand;
 import io.nextval.server.command.NodeRecord;
 import io.nextval.server.state.Answer;
@@ -14,8 +16,6 @@ import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.QualifiedName;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -40,6 +40,7 @@ final class RecoveredGroups {
     private final List<String> notes = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private final Set<String> schemas;
+    private final Verdict verdict = new Verdict();
     private final DocumentSources documents;
 
     /**
@@ -81,7 +82,7 @@ final class RecoveredGroups {
         reconciler.skipIds();
         this.schemas = reconciler.createSchemas();
         advance(margin);
-        followDocuments();
+        followDocuments(margin);
     }
 
     private void reconcileTransfers(
@@ -171,27 +172,27 @@ final class RecoveredGroups {
         return documents.has(RecoveredDocuments.nameOf(sequence)) ? 0 : margin;
     }
 
-    private void followDocuments() {
+    private void followDocuments(long margin) {
         Set<QualifiedName> found = new HashSet<>();
         for (OfflineGroup group : groups.subList(1, groups.size())) {
-            for (QualifiedName name : documents.bySequence().keySet()) {
-                SequenceInfo sequence =
-                        group.state().sequenceInfo(requireNonNull(name.schema()), name.name());
-                if (sequence != null) {
+            for (SequenceInfo sequence : group.state().sequenceInfos()) {
+                QualifiedName name = RecoveredDocuments.nameOf(sequence);
+                if (documents.has(name)) {
                     found.add(name);
-                    followDocuments(group, sequence);
+                    MergeSummary summary =
+                            new RecoveredDocuments(group, sequence).apply(documents, margin);
+                    notes.addAll(summary.lines(name));
+                    verdict.add(name, summary);
+                    reportPosition(group, sequence);
+                } else {
+                    verdict.add(name, sequence.definition(), margin);
                 }
             }
         }
         documents.requireKnown(found::contains, "the recovered state");
     }
 
-    private void followDocuments(OfflineGroup group, SequenceInfo sequence) {
-        try {
-            notes.addAll(new RecoveredDocuments(group, sequence).apply(documents));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    private void reportPosition(OfflineGroup group, SequenceInfo sequence) {
         SequenceInfo now = requireNonNull(group.state().sequenceInfo(sequence.id()));
         String name = sequence.fullName().qualified();
         moves.replaceAll(
@@ -227,6 +228,10 @@ final class RecoveredGroups {
                                 + " was damaged, and now continues after the furthest number that it had reached");
             }
         }
+    }
+
+    Verdict verdict() {
+        return verdict;
     }
 
     /** The state of each group, the catalog first. */

@@ -23,6 +23,7 @@ public final class RecoveryReport {
     /** How old the directory is, some sequences with their numbers, and all that are special. */
     public void print(PrintWriter out) {
         Instant now = Instant.now();
+        recovery.groups().verdict().headline().forEach(out::println);
         recovery.lastWritten()
                 .forEach(
                         (group, time) ->
@@ -77,6 +78,8 @@ public final class RecoveryReport {
         }
         groups.notes().forEach(note -> out.println("  " + note));
         groups.warnings().forEach(warning -> out.println("  warning: " + warning));
+        out.println();
+        groups.verdict().lines().forEach(out::println);
     }
 
     private static String name(int group) {

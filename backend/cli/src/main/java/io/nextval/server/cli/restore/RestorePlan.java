@@ -5,6 +5,7 @@ import io.nextval.server.cli.backup.DumpPositions;
 import io.nextval.server.cli.backup.MarginEstimate;
 import io.nextval.server.cli.console.StatementReader;
 import io.nextval.server.cli.documents.DocumentSources;
+import io.nextval.server.cli.documents.Verdict;
 import io.nextval.server.cli.importing.DumpLoader;
 import io.nextval.server.cli.spill.Codec;
 import io.nextval.server.cli.spill.SpillFile;
@@ -17,6 +18,7 @@ import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AddKeys;
 import io.nextval.sql.statement.AdvanceCounters;
 import io.nextval.sql.statement.AlterCounters;
+import io.nextval.sql.statement.AlterSequence;
 import io.nextval.sql.statement.CreateSequence;
 import io.nextval.sql.statement.Select;
 import io.nextval.sql.statement.Statement;
@@ -52,6 +54,7 @@ public final class RestorePlan implements Closeable {
     private final DocumentSources documents;
     private final @Nullable Long chosenMargin;
     private final Duration age;
+    private final Verdict verdict = new Verdict();
     private final Map<QualifiedName, RestoredSequence> sequences = new LinkedHashMap<>();
 
     /**
@@ -80,7 +83,7 @@ public final class RestorePlan implements Closeable {
     }
 
     /** Reads the dump and the documents, and writes the statements of the restore. */
-    public void write(Writer out) throws IOException {
+    public void write(Writer out) throws IOException, SQLException {
         // The settings of counters follow their positions, and decide how those are read.
         read(this::survey);
         documents.requireKnown(sequences::containsKey, "the dump");
@@ -95,6 +98,7 @@ public final class RestorePlan implements Closeable {
                 sequence.merge();
             }
         }
+        sequences.values().forEach(sequence -> sequence.addTo(verdict));
         String cluster = DumpMarks.clusterId(dump, encoding);
         out.write(cluster.isEmpty() ? "" : DumpMarks.CLUSTER + cluster + "\n");
         try (SpillFile<String> keys = new SpillFile<>(Codec.TEXT)) {
@@ -114,7 +118,7 @@ public final class RestorePlan implements Closeable {
                         }
                     });
             for (RestoredSequence sequence : sequences.values()) {
-                sequence.writeDocuments(out, keys::add);
+                sequence.writeDocuments(sql -> out.write(sql + ";\n"));
             }
             for (String sql : keys) {
                 out.write(sql + ";\n");
@@ -124,22 +128,25 @@ public final class RestorePlan implements Closeable {
 
     private void survey(Statement statement, @Nullable RestoredSequence sequence)
             throws IOException {
-        if (statement instanceof CreateSequence create) {
-            QualifiedName name = qualified(create.name());
-            try {
+        try {
+            if (statement instanceof CreateSequence create) {
+                QualifiedName name = qualified(create.name());
                 sequences.put(
                         name,
                         new RestoredSequence(name, create, positions, margin(name), documents));
-            } catch (SqlException e) {
-                throw new IOException(
-                        "the definition of sequence "
-                                + name.toSql()
-                                + " is invalid: "
-                                + e.getMessage(),
-                        e);
+            } else if (sequence != null) {
+                sequence.survey(statement);
             }
-        } else if (sequence != null) {
-            sequence.survey(statement);
+        } catch (SqlException e) {
+            throw new IOException(
+                    "the definition of sequence "
+                            + (statement instanceof CreateSequence create
+                                            ? create.name()
+                                            : ((AlterSequence) statement).name())
+                                    .toSql()
+                            + " is invalid: "
+                            + e.getMessage(),
+                    e);
         }
     }
 
@@ -160,6 +167,7 @@ public final class RestorePlan implements Closeable {
     private static @Nullable QualifiedName sequenceOf(
             Statement statement, @Nullable QualifiedName created) {
         if (statement instanceof CreateSequence
+                || (statement instanceof AlterSequence alter && alter.name().equals(created))
                 || statement instanceof Select
                 || statement instanceof AccountCall) {
             return created;
@@ -206,7 +214,7 @@ public final class RestorePlan implements Closeable {
 
     /** What the restore does and why, line by line; after {@link #write}. */
     public List<String> report() {
-        List<String> lines = new ArrayList<>();
+        List<String> lines = new ArrayList<>(verdict.headline());
         lines.add(
                 String.format(
                         Locale.ROOT,
@@ -265,6 +273,11 @@ public final class RestorePlan implements Closeable {
                             idle));
         }
         return lines;
+    }
+
+    /** What the operator must check; after {@link #write}. */
+    public Verdict verdict() {
+        return verdict;
     }
 
     /** Whether a sequence without documents has keys, so that later ones may be lost. */

@@ -2,13 +2,21 @@ package io.nextval.server.cli.restore;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nextval.server.cli.backup.CounterPages;
 import io.nextval.server.cli.backup.CounterPositions;
 import io.nextval.server.cli.backup.CounterSettings;
+import io.nextval.server.cli.backup.Definitions;
 import io.nextval.server.cli.backup.DumpPositions;
+import io.nextval.server.cli.backup.LiveSequence;
 import io.nextval.server.cli.backup.PackedKey;
 import io.nextval.server.cli.backup.Position;
+import io.nextval.server.cli.backup.PositionRule;
+import io.nextval.server.cli.backup.StatementWriter;
 import io.nextval.server.cli.documents.DocumentMerge;
 import io.nextval.server.cli.documents.DocumentSources;
+import io.nextval.server.cli.documents.MergeSummary;
+import io.nextval.server.cli.documents.Purpose;
+import io.nextval.server.cli.documents.Verdict;
 import io.nextval.server.command.AccountBatch;
 import io.nextval.server.command.AccountEntry;
 import io.nextval.server.state.Grid;
@@ -21,6 +29,7 @@ import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AddKeys;
 import io.nextval.sql.statement.AdvanceCounters;
 import io.nextval.sql.statement.AlterCounters;
+import io.nextval.sql.statement.AlterSequence;
 import io.nextval.sql.statement.CreateSequence;
 import io.nextval.sql.statement.Select;
 import io.nextval.sql.statement.Statement;
@@ -29,13 +38,9 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.Writer;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
  * One sequence of a {@link RestorePlan}. It sees its statements in three passes: {@link #survey},
@@ -48,7 +53,12 @@ final class RestoredSequence implements Closeable {
     private final DumpPositions positions;
     private final long margin;
     private final DocumentSources documents;
-    private final @Nullable DocumentMerge merge;
+    private @Nullable DocumentMerge merge;
+    private @Nullable MergeSummary summary;
+
+    /** With the START of the source; that of {@link #definition} may be the dump's position. */
+    private SequenceDefinition original;
+
     private CounterSettings settings = CounterSettings.NONE;
     private boolean exhaustedInDump;
     private boolean exhaustedByMargin;
@@ -72,24 +82,26 @@ final class RestoredSequence implements Closeable {
         this.definition = create.options().resolve();
         this.positions = positions;
         this.documents = documents;
-        this.margin = documents.has(name) ? 0 : margin;
-        this.merge =
-                documents.has(name)
-                        ? new DocumentMerge(
-                                name,
-                                definition,
-                                "on no document at the restore from the dump of "
-                                        + positions.taken())
-                        : null;
+        this.margin = margin;
+        this.original = definition;
     }
 
     private boolean hasCounters() {
         return definition.numbering().hasCounters();
     }
 
-    void survey(Statement statement) {
+    private PositionRule rule() {
+        return new PositionRule(
+                original,
+                settings.withSkip(Math.max(0, settings.skip() - positions.margin())),
+                margin);
+    }
+
+    void survey(Statement statement) throws SqlException {
         if (statement instanceof Select || statement instanceof AccountCall) {
             exhaustedInDump = true;
+        } else if (statement instanceof AlterSequence alter && alter.options().start() != null) {
+            original = create.options().withStart(alter.options().start()).resolve();
         } else if (statement instanceof AlterCounters alter) {
             settings = settings.with(alter);
         } else if (statement instanceof AddKeys keys) {
@@ -118,24 +130,40 @@ final class RestoredSequence implements Closeable {
 
     /** Gives the merge what the dump knows of the sequence. */
     void collect(Statement statement) {
-        if (merge == null) {
+        if (!documents.has(name)) {
             return;
+        } else if (merge == null) {
+            merge =
+                    new DocumentMerge(
+                            name,
+                            original,
+                            Purpose.RESTORE,
+                            "on no document at the restore from the dump of " + positions.taken());
         }
         if (statement instanceof CreateSequence && !hasCounters()) {
-            merge.add(ownPosition());
+            merge.positions(new AdvanceCounters(name, List.of(ownPosition())));
         } else if (statement instanceof AdvanceCounters advance) {
-            advance.positions().forEach(position -> merge.add(exact(position)));
+            merge.positions(
+                    new AdvanceCounters(
+                            name, advance.positions().stream().map(this::exact).toList()));
         } else if (statement instanceof AddKeys keys) {
-            PackedKey.unpack(keys.packed()).forEach(merge::add);
+            merge.keys(keys);
         } else if (statement instanceof AddAccounts accounts) {
-            AccountBatch batch = AccountBatch.unpack(accounts.packed());
-            withoutMargin(batch).forEach(entry -> merge.add(batch.counter(), entry));
+            merge.accounts(accounts);
         }
     }
 
     void merge() throws IOException {
         if (merge != null) {
-            merge.merge(documents.of(name), settings, documents.partial());
+            summary = merge.merge(documents.of(name), rule());
+        }
+    }
+
+    void addTo(Verdict verdict) {
+        if (summary == null) {
+            verdict.add(name, definition, margin);
+        } else {
+            verdict.add(name, summary);
         }
     }
 
@@ -158,19 +186,15 @@ final class RestoredSequence implements Closeable {
         return reached == null ? exact : new AdvanceCounters.Position("", Days.NONE, reached, true);
     }
 
-    /** A counter of a closed period has no margin in the dump, and gets none. */
-    private boolean isClosed(AdvanceCounters.Position position) {
-        return settings.isPeriodClosed(definition.numbering(), position.day());
-    }
-
+    /** A counter of a closed period has no margin in the dump. */
     private AdvanceCounters.Position exact(AdvanceCounters.Position dumped) {
-        return isClosed(dumped) ? dumped : positions.exact(name, definition, dumped);
+        return rule().isClosed(dumped.day()) ? dumped : positions.exact(name, definition, dumped);
     }
 
     /** The statements that replace one of the dump. */
     List<String> rewrite(Statement statement) {
         if (statement instanceof CreateSequence && !hasCounters()) {
-            return begin(merge == null ? ownPosition() : merge.positions().get(0));
+            return merge == null ? begin(ownPosition(), margin) : begin(merge.ownPosition(), 0);
         } else if (statement instanceof Select || statement instanceof AccountCall) {
             return List.of();
         } else if (statement instanceof AdvanceCounters advance) {
@@ -181,19 +205,20 @@ final class RestoredSequence implements Closeable {
         } else if (statement instanceof AlterCounters alter
                 && alter.setting() != AlterCounters.Setting.CLOSE_BEFORE) {
             // Each sequence with counters has the statement about its quota, but not always a skip.
+            // Documents show every counter that was used, so a new one then starts at START.
             return alter.setting() == AlterCounters.Setting.QUOTA
                     ? List.of(
                             alter.toSql(),
                             new AlterCounters(
                                             name,
                                             AlterCounters.Setting.NEW_COUNTERS_SKIP,
-                                            newCountersSkip())
+                                            merge == null ? rule().newCountersSkip() : 0)
                                     .toSql())
                     : List.of();
         } else if (statement instanceof AddAccounts accounts && merge != null) {
             // The merge records its own range, except in a period that was closed during the dump.
             AccountBatch batch = AccountBatch.unpack(accounts.packed());
-            boolean closed = settings.isPeriodClosed(definition.numbering(), batch.counter().day());
+            boolean closed = rule().isClosed(batch.counter().day());
             return new AccountBatch(
                             false, batch.counter(), closed ? batch.entries() : withoutMargin(batch))
                     .pack().stream().map(packed -> new AddAccounts(name, packed).toSql()).toList();
@@ -201,9 +226,9 @@ final class RestoredSequence implements Closeable {
         return List.of(statement.toSql());
     }
 
-    private List<String> begin(AdvanceCounters.Position from) {
-        Position position = Position.of(definition, from.value(), from.called(), margin);
-        exhaustedByMargin = position.cut() && margin > 0;
+    private List<String> begin(AdvanceCounters.Position from, long skip) {
+        Position position = Position.of(definition, from.value(), from.called(), skip);
+        exhaustedByMargin = position.cut() && skip > 0;
         String creation =
                 new CreateSequence(
                                 create.name(), false, create.options().withStart(position.value()))
@@ -222,38 +247,15 @@ final class RestoredSequence implements Closeable {
 
     private AdvanceCounters.Position skipped(AdvanceCounters.Position dumped) {
         AdvanceCounters.Position exact = exact(dumped);
-        AdvanceCounters.Position then =
-                CounterPositions.skip(definition, exact, isClosed(dumped) ? 0 : margin);
-        exhaustedByMargin |=
-                CounterPositions.next(definition, exact) != null
-                        && CounterPositions.next(definition, then) == null;
-        return then;
+        exhaustedByMargin |= rule().exhausts(exact);
+        return rule().continued(exact);
     }
 
-    /** The documents show every counter that was used, so a new one starts at START. */
-    private long newCountersSkip() {
-        return merge != null
-                ? 0
-                : new CounterSettings(
-                                Days.NONE, Math.max(0, settings.skip() - positions.margin()), 0)
-                        .skipWith(margin);
-    }
-
-    /** Writes what the documents add, after all statements of the dump. */
-    void writeDocuments(Writer out, Consumer<String> keys) throws IOException {
-        if (merge == null) {
-            return;
+    /** Writes what the documents add, after the accounts of the dump. */
+    void writeDocuments(StatementWriter out) throws IOException, SQLException {
+        if (merge != null) {
+            merge.writeTo(out);
         }
-        for (String sql :
-                hasCounters()
-                        ? CounterPositions.statements(name, merge.positions())
-                        : List.<String>of()) {
-            out.write(sql + ";\n");
-        }
-        for (String packed : merge.accountBatches()) {
-            out.write(new AddAccounts(name, packed).toSql() + ";\n");
-        }
-        merge.keyBatches().forEach(packed -> keys.accept(new AddKeys(name, packed).toSql()));
     }
 
     /**
@@ -261,41 +263,24 @@ final class RestoredSequence implements Closeable {
      * document.
      */
     boolean isPastDocuments(Connection cluster) throws SQLException {
-        if (merge == null) {
+        SequenceDefinition here = merge == null ? null : Definitions.of(cluster, name);
+        if (merge == null || here == null || here.numbering().hasCounters() != hasCounters()) {
             return false;
+        } else if (hasCounters()) {
+            CounterPages pages = new CounterPages(cluster, name, false);
+            pages.next();
+            return pages.settings().skip() > 0;
         }
-        try (PreparedStatement query =
-                cluster.prepareStatement(
-                        "SELECT new_counters_skip FROM nextval.sequences WHERE schema = ? AND name = ?")) {
-            query.setString(1, requireNonNull(name.schema()));
-            query.setString(2, name.name());
-            try (ResultSet row = query.executeQuery()) {
-                if (!row.next()) {
-                    return false;
-                } else if (hasCounters()) {
-                    return row.getLong(1) > 0;
-                }
-            }
-        }
-        try (PreparedStatement query =
-                        cluster.prepareStatement(
-                                "SELECT last_value, is_called FROM " + name.toSql());
-                ResultSet row = query.executeQuery()) {
-            row.next();
-            Long next =
-                    CounterPositions.next(
-                            definition,
-                            new AdvanceCounters.Position(
-                                    "", Days.NONE, row.getLong(1), row.getBoolean(2)));
-            Long wanted = CounterPositions.next(definition, merge.positions().get(0));
-            return wanted != null
-                    && (next == null
-                            || Long.compare(next, wanted) == Long.signum(definition.increment()));
-        }
+        Long wanted = CounterPositions.next(definition, merge.ownPosition());
+        return wanted != null
+                && CounterPositions.hasPassed(
+                        new LiveSequence(cluster, name, here).ownPosition(),
+                        wanted,
+                        definition.increment());
     }
 
     List<String> report() {
-        return requireNonNull(merge).report();
+        return requireNonNull(summary).lines(name);
     }
 
     boolean isExhaustedByMargin() {

@@ -2,10 +2,13 @@ package io.nextval.server.cli.documents;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.nextval.server.config.StartupException;
 import io.nextval.sql.Days;
-import io.nextval.sql.Numbering;
+import io.nextval.sql.Parser;
+import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.statement.CreateSequence;
 import io.nextval.testkit.Seed;
 
 import org.junit.jupiter.api.Test;
@@ -19,21 +22,35 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Random;
+import java.util.stream.Stream;
 
 @Timeout(60)
 final class DocumentTableTest {
-    private static List<String> read(String csv) throws IOException {
-        return documents(csv, Numbering.NONE).stream()
+    private static List<String> read(String csv, String... knownKeys) throws IOException {
+        return documents(csv, "", knownKeys).stream()
                 .map(row -> row.key() + "=" + row.number())
                 .toList();
     }
 
-    private static List<Document> documents(String csv, Numbering numbering) throws IOException {
+    private static List<Document> documents(String csv, String options, String... knownKeys)
+            throws IOException {
         List<Document> documents = new ArrayList<>();
-        try (DocumentTable table = new DocumentTable("f.csv", DocumentColumns.USUAL, true)) {
-            table.read(new BufferedReader(new StringReader(csv)));
-            table.resolve(numbering, documents::add);
+        SequenceDefinition definition =
+                assertDoesNotThrow(
+                        () ->
+                                ((CreateSequence)
+                                                Parser.parseStored("CREATE SEQUENCE s " + options))
+                                        .options()
+                                        .resolve());
+        try (DocumentTable table =
+                new DocumentTable(
+                        "f.csv", DocumentColumns.USUAL, definition, Purpose.RECONCILE, () -> {})) {
+            new CsvExport(table).read(new BufferedReader(new StringReader(csv)));
+            KnownNames known = new KnownNames();
+            Stream.of(knownKeys).forEach(key -> known.add("", key));
+            table.resolve(0, known, documents::add);
         }
         return documents;
     }
@@ -42,6 +59,12 @@ final class DocumentTableTest {
     @ValueSource(
             strings = {
                 "a b,1001\nc,1002",
+                "Report,\na b,1001\nc,1002",
+                "Invoices, all\nMarch 1, 2026\n\nkey;number;sum\na b;1001;1,5\nc;1002;2,5\nTotal;;4,0\n\nPrinted by Ann\n",
+                "name,key,number\nTotal,a b,1001\nB,c,1002\nTotal,,2003\n",
+                "name,key,number\nA,a b,1001\nname,key,number\nB,c,1002\n,,2003\n",
+                " key | number\n-----+-------\n a b |   1001\n c   |   1002\n(2 rows)\n",
+                "key,number\na b     ,1001\nc       ,1002\n",
                 "key,number\r\na b,1001\r\nc,1002\r\n\r\n",
                 "Number;Key;Note\r1001;a b;x,y\r1002;c;\r;;\r",
                 "sep=;\n\"a b\";\"1.001\"\nc;1.002,00\n",
@@ -67,7 +90,10 @@ final class DocumentTableTest {
                 "a,1~b,c,2 # :2: the row has 3 cells",
                 "number, key~2, \"b, c\" # remove the space before the opening quote",
                 "a,1~b,2~Total,3 # :3: \"Total\" looks like a row of totals",
-                "Report,~a,1 # :1: the first row has one cell",
+                "a,1~key,number~b,2 # :1: the row is above the table",
+                "key,number,Number~a,1,2 # several columns are named number",
+                "key,number~a,1~b # export the file again if it is truncated",
+                "name,key,number~A,a,1001~B,b,1002~Total,,1003 # may be a document's",
                 "a,1~,2 # :2: the key is empty",
                 "a,1~\"b,2 # :2: a quoted cell is not closed",
                 "a,9223372036854775808 # :1:",
@@ -86,8 +112,7 @@ final class DocumentTableTest {
         for (String cell : cells.split("~", -1)) {
             csv.append("k;1;").append(cell).append('\n');
         }
-        return documents(csv.toString(), new Numbering(false, Numbering.Per.YEAR, 1, "", ""))
-                .stream()
+        return documents(csv.toString(), "PER YEAR TIME ZONE 'Europe/Berlin'").stream()
                 .map(pair -> Days.text(pair.day()))
                 .toList();
     }
@@ -115,6 +140,10 @@ final class DocumentTableTest {
                 "30. März 2026",
                 "30 de marzo de 2026",
                 "2026-03-30 00:00:00",
+                "2026-03-30 23:59:59.123",
+                "3/30/2026 4:05 PM",
+                "2026-03-29T22:30:00Z",
+                "2026-03-31 01:00:00+09",
                 "2026-03-30T00:00:00.000Z",
                 "3/30/2026 12:00:00\u202fAM",
                 " 30.03.2026 0:00 "
@@ -138,7 +167,7 @@ final class DocumentTableTest {
                 "01/02/2026~30/03/2026~03/30/2026 # it may mean",
                 "01/02/2026~30.03.2026 # it may mean",
                 "30-MAR-26 # a year of four digits",
-                "2026-12-31 23:30:00 # without a time",
+                "2026-12-31 25:30:00 # as in 2026-03-31",
                 "2026/02/30 # a day of the calendar",
                 "30032026 # as in 2026-03-31",
                 "46111 # as in 2026-03-31"
@@ -148,18 +177,22 @@ final class DocumentTableTest {
     }
 
     @Test
+    void theKnownKeysDecideAboutPaddingAndCapitals() throws IOException {
+        String upper = "A0EEBC99-9C0B-4EF8-BB6D-6BB9BD380A11";
+        String lower = upper.toLowerCase(Locale.ROOT);
+        String csv = "key,number\na ,1\nb ,2\n" + upper + ",3\n";
+
+        assertThat(read(csv, "a")).containsExactly("a=1", "b=2", lower + "=3");
+        assertThat(read(csv, "a ")).containsExactly("a =1", "b =2", upper + "=3");
+        assertThatThrownBy(() -> read(csv, "a ", "b"))
+                .hasMessageContainingAll("f.csv:4: ", "--verbatim");
+    }
+
+    @Test
     void namesTheCauseForACellThatIsTooLong() {
-        assertThatThrownBy(
-                        () ->
-                                documents(
-                                        "key,number,note\na,1," + "x".repeat(17_000_000),
-                                        Numbering.NONE))
+        assertThatThrownBy(() -> documents("key,number,note\na,1," + "x".repeat(17_000_000), ""))
                 .hasMessageContaining("a cell is longer than");
-        assertThatThrownBy(
-                        () ->
-                                documents(
-                                        "key,code\na," + "1".repeat(5_000),
-                                        new Numbering(false, Numbering.Per.NONE, 1, "", "A{N}")))
+        assertThatThrownBy(() -> documents("key,code\na," + "1".repeat(5_000), "FORMAT 'A{N}'"))
                 .hasMessageContaining("f.csv:2: the number or code has more than");
     }
 
@@ -169,7 +202,7 @@ final class DocumentTableTest {
         List<String> parts =
                 List.of(
                         "a", "1", "000", ",", ";", "\t", "\"", "\n", "\r", "=", ".", " ", "key",
-                        "number", "sep=", "E+1");
+                        "number", "sep=", "E+1", "Total", "code", "|", "$", "\\", "---");
         int accepted = 0;
         for (int i = 0; i < 5000; i++) {
             StringBuilder csv = new StringBuilder(random.nextBoolean() ? "a,1\n" : "");

@@ -78,6 +78,12 @@ final class MariaDbImportIT {
     }
 
     @Test
+    void readsDocuments() throws SQLException {
+        Sql.run(source, "CREATE DATABASE books");
+        DatabaseDocuments.assertReads(server + "books" + PLAIN + ADMIN, "CHAR(36)", directory);
+    }
+
+    @Test
     void bringsSequencesAndAutoIncrementColumnsOnceOnly() throws Exception {
         Sql.run(
                 source,

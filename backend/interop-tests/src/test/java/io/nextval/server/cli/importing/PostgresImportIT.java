@@ -9,7 +9,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -58,6 +60,12 @@ final class PostgresImportIT {
         args[1] = schema;
         System.arraycopy(more, 0, args, 2, more.length);
         return ImportRun.of(from, TO, args);
+    }
+
+    @Test
+    void readsDocuments(@TempDir Path directory) throws SQLException {
+        Sql.run(source, "CREATE SCHEMA books");
+        DatabaseDocuments.assertReads(from + "&currentSchema=books", "UUID", directory);
     }
 
     @Test

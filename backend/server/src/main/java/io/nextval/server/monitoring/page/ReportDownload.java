@@ -85,7 +85,8 @@ final class ReportDownload {
         counters.sort(
                 Comparator.comparing(CounterInfo::series)
                         .thenComparingInt(CounterInfo::periodStart));
-        AuditReport report = new AuditReport(scope, CountedRows::new);
+        AuditReport report =
+                new AuditReport(scope, list.sequence().definition().increment(), CountedRows::new);
         for (CounterInfo counter : counters) {
             for (Iterator<Account> each =
                             requireNonNull(counter.accounts())

@@ -15,7 +15,11 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Collects a report from accounts that arrive counter by counter, in the order of the sequence. It
@@ -29,15 +33,34 @@ public final class AuditReport {
     private final ReportTable summary;
     private final ReportTable numbers;
     private final ReportTable discrepancies;
+    private final ReportTable unchecked;
+    private final long increment;
+    private final Map<Account.State, BigInteger> overall = new EnumMap<>(Account.State.class);
     private final List<String> notes = new ArrayList<>();
     private @Nullable Totals totals;
     private boolean compared;
+    private @Nullable ReportedAccount previous;
+    private long unrecorded;
+
+    /**
+     * Something that is wrong with a document or an account.
+     *
+     * @param number null if a document's text has none
+     */
+    public record Finding(
+            String problem,
+            String series,
+            int period,
+            @Nullable Long number,
+            String code,
+            String key,
+            String detail) {}
 
     /** The sums of one counter. */
     private static final class Totals {
         final ReportedAccount first;
         final Map<Account.State, BigInteger> counts = new EnumMap<>(Account.State.class);
-        long last;
+        ReportedAccount last;
 
         /** Numbers outside the range of dates: those before {@link #last}, and those after it. */
         BigInteger between = BigInteger.ZERO;
@@ -46,14 +69,16 @@ public final class AuditReport {
 
         Totals(ReportedAccount first) {
             this.first = first;
+            this.last = first;
         }
     }
 
     /**
      * @param stores is called once for each table
      */
-    public AuditReport(ReportScope scope, Supplier<RowStore> stores) {
+    public AuditReport(ReportScope scope, long increment, Supplier<RowStore> stores) {
         this.scope = scope;
+        this.increment = increment;
         summary = new ReportTable("summary", "Summary", stores.get());
         numbers =
                 new ReportTable(
@@ -61,16 +86,23 @@ public final class AuditReport {
                         scope.listsAll() ? "All numbers" : "Open, void and skipped numbers",
                         stores.get());
         discrepancies = new ReportTable("discrepancy", "Discrepancies", stores.get());
+        unchecked =
+                new ReportTable("unchecked", "Documents that could not be checked", stores.get());
     }
 
     public void add(ReportedAccount account) {
-        Totals sums = totals;
-        if (sums != null
-                && (sums.first.period() != account.period()
-                        || !sums.first.series().equals(account.series()))) {
+        ReportedAccount before = previous;
+        previous = account;
+        if (before == null
+                || before.period() != account.period()
+                || !before.series().equals(account.series())) {
             endCounter();
-            sums = null;
+        } else if (scope.includes(account)
+                && Long.compare(account.number(), before.last() + increment)
+                        == Long.signum(increment)) {
+            listJump(before, account);
         }
+        Totals sums = totals;
         if (!scope.includes(account)) {
             if (sums != null) {
                 sums.after = sums.after.add(BigInteger.valueOf(account.count()));
@@ -80,13 +112,22 @@ public final class AuditReport {
             sums = new Totals(account);
             totals = sums;
         }
-        sums.last = account.last();
+        sums.last = account;
         sums.between = sums.between.add(sums.after);
         sums.after = BigInteger.ZERO;
         sums.counts.merge(account.state(), BigInteger.valueOf(account.count()), BigInteger::add);
         if (scope.listsAll() || account.state() != Account.State.SETTLED) {
             list(account);
         }
+    }
+
+    private void listJump(ReportedAccount before, ReportedAccount after) {
+        unrecorded++;
+        Map<Column, String> row = counter(after.series(), after.period());
+        row.put(Column.NUMBER, Long.toString(before.last() + increment));
+        row.put(Column.STATE, "unrecorded");
+        row.put(Column.REASON, "no account between " + before.last() + " and " + after.number());
+        numbers.add(row);
     }
 
     private void list(ReportedAccount account) {
@@ -117,14 +158,38 @@ public final class AuditReport {
         }
         Map<Column, String> row = counter(sums.first.series(), sums.first.period());
         row.put(Column.NUMBER, Long.toString(sums.first.number()));
-        row.put(Column.LAST_NUMBER, Long.toString(sums.last));
+        row.put(Column.FIRST_NUMBER, Long.toString(sums.first.number()));
+        row.put(Column.LAST_NUMBER, Long.toString(sums.last.last()));
+        row.put(Column.FIRST_TEXT, code(sums.first.code()));
+        row.put(Column.LAST_TEXT, code(lastText(sums.last)));
+        putCounts(sums.counts, row);
+        sums.counts.forEach((state, count) -> overall.merge(state, count, BigInteger::add));
+        row.put(Column.OTHER_DATES, sums.between.signum() == 0 ? "" : sums.between.toString());
+        summary.add(row);
+    }
+
+    private String lastText(ReportedAccount account) {
+        if (account.last() == account.number()) {
+            return account.code();
+        }
+        return scope.numbering().lacksSecret()
+                ? ""
+                : Objects.requireNonNullElse(
+                        scope.numbering()
+                                .codeIfKnown(
+                                        account.series(),
+                                        account.period(),
+                                        account.day(),
+                                        account.last()),
+                        "");
+    }
+
+    private static void putCounts(Map<Account.State, BigInteger> counts, Map<Column, String> row) {
         for (Account.State state : Account.State.values()) {
             row.put(
                     Column.valueOf(state.name()),
-                    sums.counts.getOrDefault(state, BigInteger.ZERO).toString());
+                    counts.getOrDefault(state, BigInteger.ZERO).toString());
         }
-        row.put(Column.OTHER_DATES, sums.between.signum() == 0 ? "" : sums.between.toString());
-        summary.add(row);
     }
 
     /**
@@ -141,30 +206,80 @@ public final class AuditReport {
         notes.add(sentence);
     }
 
-    /**
-     * Adds a row to the table of discrepancies.
-     *
-     * @param number null if a document's text has none
-     */
-    public void addDiscrepancy(
-            String problem,
-            String series,
-            int period,
-            @Nullable Long number,
-            String code,
-            String key,
-            String detail) {
-        Map<Column, String> row = counter(series, period);
-        row.put(Column.PROBLEM, problem);
-        row.put(Column.CODE, number == null ? code : code(code));
-        row.put(Column.NUMBER, number == null ? "" : number.toString());
-        row.put(Column.KEY, key);
-        row.put(Column.DETAIL, detail);
-        discrepancies.add(row);
+    public List<String> notes() {
+        return notes;
     }
 
-    public long discrepancyCount() {
-        return discrepancies.size();
+    public void addDiscrepancy(Finding finding) {
+        discrepancies.add(row(finding));
+    }
+
+    /** Adds a document whose account no longer exists. */
+    public void addUnchecked(Finding finding) {
+        unchecked.add(row(finding));
+    }
+
+    private Map<Column, String> row(Finding finding) {
+        Map<Column, String> row = counter(finding.series(), finding.period());
+        Long number = finding.number();
+        row.put(Column.PROBLEM, finding.problem());
+        row.put(Column.CODE, number == null ? finding.code() : code(finding.code()));
+        row.put(Column.NUMBER, number == null ? "" : number.toString());
+        row.put(Column.KEY, finding.key());
+        row.put(Column.DETAIL, finding.detail());
+        return row;
+    }
+
+    /** Whether every document was checked, and there is no discrepancy. */
+    public boolean passed() {
+        return discrepancies.size() + unchecked.size() == 0;
+    }
+
+    /** The counts of what is wrong, as in "discrepancies: 2". */
+    public String findings() {
+        return "discrepancies: "
+                + discrepancies.size()
+                + (unchecked.size() == 0
+                        ? ""
+                        : "; documents that could not be checked: " + unchecked.size());
+    }
+
+    private boolean isPending() {
+        return overall.isEmpty() || unrecorded > 0 || overall.containsKey(Account.State.OPEN);
+    }
+
+    private String verdict() {
+        if (!passed()) {
+            return "The audit has failed; " + findings() + ".";
+        } else if (overall.isEmpty()) {
+            return "There are no numbers in the scope.";
+        }
+        String counts =
+                Stream.of(
+                                Account.State.SETTLED,
+                                Account.State.VOID,
+                                Account.State.SKIPPED,
+                                Account.State.OPEN)
+                        .filter(overall::containsKey)
+                        .map(
+                                state ->
+                                        String.format(
+                                                Locale.ROOT,
+                                                "%,d %s",
+                                                overall.get(state),
+                                                state.word()))
+                        .collect(Collectors.joining(", "));
+        return (isPending()
+                        ? "Not every number is accounted for"
+                        : overall.keySet().equals(Set.of(Account.State.SETTLED))
+                                ? "No gaps"
+                                : "Every gap is explained")
+                + ": "
+                + counts
+                + (unrecorded == 0 ? "" : "; unrecorded jumps: " + unrecorded)
+                + (compared
+                        ? ". The documents agree with the accounts."
+                        : ". No documents were compared.");
     }
 
     /** Writes the report, after the last account. */
@@ -176,15 +291,35 @@ public final class AuditReport {
                                 "Scope: " + scope.describe() + ".",
                                 "States as of " + time(now.toEpochMilli()) + "."));
         lines.addAll(notes);
+        if (summary.size() > 1) {
+            Map<Column, String> total =
+                    new EnumMap<>(Map.of(summary.usedColumns().get(0), "total"));
+            putCounts(overall, total);
+            summary.total(total);
+        }
+        List<ReportTable> tables =
+                new ArrayList<>(compared ? List.of(summary, discrepancies) : List.of(summary));
+        tables.addAll(unchecked.size() > 0 ? List.of(unchecked, numbers) : List.of(numbers));
+        ReportText.Grade grade =
+                !passed()
+                        ? ReportText.Grade.FAILED
+                        : isPending() ? ReportText.Grade.PENDING : ReportText.Grade.PASSED;
         format.write(
-                "Audit of sequence " + scope.sequence().toSql(),
-                lines,
-                compared ? List.of(summary, discrepancies, numbers) : List.of(summary, numbers),
+                new ReportText(
+                        "Audit of sequence " + scope.sequence().toSql(), grade, verdict(), lines),
+                tables,
                 out);
     }
 
-    private static Map<Column, String> counter(String series, int period) {
-        return new EnumMap<>(Map.of(Column.SERIES, series, Column.PERIOD_START, date(period)));
+    private Map<Column, String> counter(String series, int period) {
+        return new EnumMap<>(
+                Map.of(
+                        Column.SERIES,
+                        series,
+                        Column.PERIOD_START,
+                        date(period),
+                        Column.PERIOD,
+                        Periods.name(scope.numbering(), period)));
     }
 
     /** Without a FORMAT, the code would repeat the number. */

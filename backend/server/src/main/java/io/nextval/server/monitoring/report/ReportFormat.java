@@ -5,10 +5,10 @@ import io.nextval.server.text.CsvText;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Writes a report. In each format, the texts of users stay text. */
 public enum ReportFormat {
@@ -37,25 +37,28 @@ public enum ReportFormat {
         table { border-collapse: collapse; } tr { break-inside: avoid; }
         th, td { border: 1px solid #bbb; padding: .15em .6em; text-align: left; vertical-align: top; unicode-bidi: isolate; }
         td { max-width: 32em; overflow-wrap: break-word; } th { background: #eee; } .n { text-align: right; }
-            .w { white-space: nowrap; }
+            .w { white-space: nowrap; } .total td { font-weight: bold; border-top: 2px solid #555; }
+            .verdict { font-size: 13pt; font-weight: bold; padding: .5em .8em; border-left: .4em solid; }
+            .PASSED { color: #14532d; background: #e7f5ea; } .PENDING { color: #713f12; background: #fdf4d7; }
+            .FAILED { color: #7f1d1d; background: #fde8e8; }
+            dl { display: grid; grid-template-columns: max-content auto; gap: .15em 1em; } dt { font-weight: bold; } dd { margin: 0; }
         @media print { body { margin: 0; font-size: 8pt; } }
         </style>
         """;
 
-    void write(String title, List<String> lines, List<ReportTable> tables, Writer out)
-            throws IOException {
+    void write(ReportText text, List<ReportTable> tables, Writer out) throws IOException {
         switch (this) {
-            case TEXT -> text(title, lines, tables, out);
+            case TEXT -> text(text, tables, out);
             case CSV -> csv(tables, out);
-            case HTML -> html(title, lines, tables, out);
+            case HTML -> html(text, tables, out);
         }
         out.flush();
     }
 
-    private static void text(String title, List<String> lines, List<ReportTable> tables, Writer out)
+    private static void text(ReportText text, List<ReportTable> tables, Writer out)
             throws IOException {
-        out.write(oneLine(title) + "\n");
-        for (String line : lines) {
+        out.write(oneLine(text.title()) + "\n" + text.verdict() + "\n\n");
+        for (String line : text.notes()) {
             out.write(oneLine(line) + "\n");
         }
         for (ReportTable table : tables) {
@@ -67,6 +70,10 @@ public enum ReportFormat {
             for (List<String> row : table.rows()) {
                 out.write(
                         textRow(table, columns, column -> oneLine(ReportTable.cell(row, column))));
+            }
+            if (!table.total().isEmpty()) {
+                out.write(
+                        textRow(table, columns, column -> ReportTable.cell(table.total(), column)));
             }
         }
     }
@@ -93,13 +100,13 @@ public enum ReportFormat {
 
     private static void csv(List<ReportTable> tables, Writer out) throws IOException {
         out.write(
-                Stream.of(Column.values())
+                Column.OF_CSV.stream()
                         .map(Column::label)
                         .collect(Collectors.joining(",", "record,", "\n")));
         for (ReportTable table : tables) {
             for (List<String> row : table.rows()) {
                 out.write(table.label());
-                for (Column column : Column.values()) {
+                for (Column column : Column.OF_CSV) {
                     String cell =
                             column.isNumber()
                                     ? ReportTable.cell(row, column)
@@ -112,11 +119,22 @@ public enum ReportFormat {
         }
     }
 
-    private static void html(String title, List<String> lines, List<ReportTable> tables, Writer out)
+    private static void html(ReportText text, List<ReportTable> tables, Writer out)
             throws IOException {
         out.write(
-                HEAD + "<title>" + escaped(title) + "</title>\n<h1>" + escaped(title) + "</h1>\n");
-        for (String line : lines) {
+                HEAD
+                        + "<title>"
+                        + escaped(text.title())
+                        + "</title>\n<h1>"
+                        + escaped(text.title())
+                        + "</h1>\n");
+        out.write(
+                "<p class=\"verdict "
+                        + text.grade()
+                        + "\">"
+                        + text.verdict()
+                        + "</p>\n<h2>What was checked</h2>\n");
+        for (String line : text.notes()) {
             out.write("<p>" + escaped(line) + "</p>\n");
         }
         for (ReportTable table : tables) {
@@ -130,10 +148,22 @@ public enum ReportFormat {
                 for (List<String> row : table.rows()) {
                     out.write(htmlRow("td", columns, column -> ReportTable.cell(row, column)));
                 }
+                if (!table.total().isEmpty()) {
+                    out.write(
+                            "</tbody>\n<tbody class=total>"
+                                    + htmlRow(
+                                            "td",
+                                            columns,
+                                            column -> ReportTable.cell(table.total(), column)));
+                }
                 out.write("</tbody>\n</table>\n");
             }
         }
-        out.write("</html>\n");
+        out.write("<h2>Legend</h2>\n<dl>\n");
+        for (Map.Entry<String, String> term : ReportText.LEGEND) {
+            out.write("<dt>" + term.getKey() + "</dt><dd>" + term.getValue() + "</dd>\n");
+        }
+        out.write("</dl>\n</html>\n");
     }
 
     private static String htmlRow(

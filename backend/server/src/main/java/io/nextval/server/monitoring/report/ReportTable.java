@@ -13,6 +13,7 @@ final class ReportTable {
     private final RowStore rows;
     private final Map<Column, Integer> widths = new EnumMap<>(Column.class);
     private long size;
+    private List<String> total = List.of();
 
     /**
      * @param label names the table in each row of CSV
@@ -24,14 +25,28 @@ final class ReportTable {
     }
 
     void add(Map<Column, String> cells) {
+        rows.add(measured(cells));
+        size++;
+    }
+
+    /** Sets the last row, which CSV does not have. */
+    void total(Map<Column, String> cells) {
+        total = measured(cells);
+    }
+
+    /** Empty if the table has none. */
+    List<String> total() {
+        return total;
+    }
+
+    private List<String> measured(Map<Column, String> cells) {
         cells.forEach(
                 (column, text) -> {
                     if (!text.isEmpty()) {
                         widths.merge(column, width(text), Math::max);
                     }
                 });
-        rows.add(COLUMNS.stream().map(column -> cells.getOrDefault(column, "")).toList());
-        size++;
+        return COLUMNS.stream().map(column -> cells.getOrDefault(column, "")).toList();
     }
 
     String label() {
@@ -56,8 +71,15 @@ final class ReportTable {
         return row.get(column.ordinal());
     }
 
+    /** Without the columns of CSV that another one replaces for a reader. */
     List<Column> usedColumns() {
-        return List.copyOf(widths.keySet());
+        return widths.keySet().stream()
+                .filter(
+                        column ->
+                                column != Column.PERIOD_START
+                                        && !(column == Column.NUMBER
+                                                && widths.containsKey(Column.FIRST_NUMBER)))
+                .toList();
     }
 
     /** The width of a column's longest cell, in characters. */

@@ -1,0 +1,87 @@
+package io.nextval.server.cli.backup;
+
+import io.nextval.server.command.AccountBatch;
+import io.nextval.server.command.AdvanceCountersCommand;
+import io.nextval.server.command.CounterChoice;
+import io.nextval.sql.Days;
+import io.nextval.sql.QualifiedName;
+import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.statement.AddAccounts;
+import io.nextval.sql.statement.AdvanceCounters;
+
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Reads the records of one sequence from a running cluster. Requires a superuser. */
+public record LiveSequence(Connection cluster, QualifiedName name, SequenceDefinition definition) {
+
+    /** Gives the keys, the exact positions and the accounts, and returns the settings. */
+    public CounterSettings read(RecordSink to) throws SQLException, IOException {
+        KeyPages.read(
+                cluster,
+                keys -> {
+                    if (keys.name().equals(name)) {
+                        to.keys(keys);
+                    }
+                });
+        if (!definition.numbering().hasCounters()) {
+            to.positions(new AdvanceCounters(name, List.of(ownPosition())));
+            if (definition.accounts()) {
+                new AccountPages(cluster)
+                        .read(
+                                new AccountPages.Source(name, definition.increment(), null, null),
+                                "",
+                                packed -> to.accounts(new AddAccounts(name, packed)));
+            }
+            return CounterSettings.NONE;
+        }
+        CounterPages pages = new CounterPages(cluster, name, definition.accounts());
+        while (pages.hasNext()) {
+            for (CounterPages.Counter counter : pages.next()) {
+                to.positions(new AdvanceCounters(name, List.of(counter.position())));
+                for (String packed :
+                        new AccountBatch(
+                                        false,
+                                        AdvanceCountersCommand.choice(counter.position()),
+                                        counter.accounts())
+                                .pack()) {
+                    to.accounts(new AddAccounts(name, packed));
+                }
+            }
+        }
+        return pages.settings();
+    }
+
+    /** The position of each counter, by {@link CounterPositions#counter}. */
+    public Map<CounterChoice, AdvanceCounters.Position> positions() throws SQLException {
+        if (!definition.numbering().hasCounters()) {
+            return Map.of(CounterChoice.NONE, ownPosition());
+        }
+        Map<CounterChoice, AdvanceCounters.Position> all = new HashMap<>();
+        for (CounterPages pages = new CounterPages(cluster, name, false); pages.hasNext(); ) {
+            for (CounterPages.Counter counter : pages.next()) {
+                AdvanceCounters.Position at = counter.position();
+                all.put(
+                        CounterPositions.counter(definition.numbering(), at.series(), at.day()),
+                        at);
+            }
+        }
+        return all;
+    }
+
+    /** The position of a sequence without counters. */
+    public AdvanceCounters.Position ownPosition() throws SQLException {
+        try (Statement query = cluster.createStatement();
+                ResultSet row =
+                        query.executeQuery("SELECT last_value, is_called FROM " + name.toSql())) {
+            row.next();
+            return new AdvanceCounters.Position("", Days.NONE, row.getLong(1), row.getBoolean(2));
+        }
+    }
+}

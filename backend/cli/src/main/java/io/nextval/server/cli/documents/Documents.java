@@ -1,0 +1,74 @@
+package io.nextval.server.cli.documents;
+
+import io.nextval.sql.SequenceDefinition;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The one reader of a sequence's documents, for all commands. One thread. */
+public final class Documents implements Closeable {
+
+    private final List<DocumentTable> tables = new ArrayList<>();
+
+    /** Takes the documents. */
+    public interface Sink {
+        void document(Document document);
+
+        /**
+         * Takes a row whose text the sequence gives to no number.
+         *
+         * @return false to refuse the source
+         */
+        default boolean foreignCode(String where, String series, int day, String code, String key) {
+            return false;
+        }
+    }
+
+    /**
+     * Reads all sources to their end.
+     *
+     * @param progress is called for each row
+     * @throws StartupException naming the line, if a row cannot be understood
+     */
+    public void read(
+            DocumentSources.Given given,
+            SequenceDefinition definition,
+            Purpose purpose,
+            Runnable progress)
+            throws IOException {
+        for (DocumentSource source : given.sources()) {
+            DocumentTable table =
+                    new DocumentTable(
+                            source.name(), given.columns(), definition, purpose, progress);
+            tables.add(table);
+            source.readInto(table);
+        }
+    }
+
+    /** Passes on the documents, spelled as the sequence knows them. */
+    public void resolve(KnownNames known, Sink to) {
+        for (int i = 0; i < tables.size(); i++) {
+            tables.get(i).resolve(i, known, to);
+        }
+    }
+
+    /** The rows that were left out, and warnings; complete after {@link #resolve}. */
+    public List<String> remarks() {
+        return tables.stream().flatMap(DocumentTable::remarks).toList();
+    }
+
+    long withoutNumber() {
+        return tables.stream().mapToLong(DocumentTable::withoutNumber).sum();
+    }
+
+    List<String> emptySources() {
+        return tables.stream().filter(DocumentTable::isEmpty).map(DocumentTable::name).toList();
+    }
+
+    @Override
+    public void close() {
+        tables.forEach(DocumentTable::close);
+    }
+}

@@ -1,0 +1,45 @@
+package io.nextval.server.cli.documents;
+
+import java.util.Locale;
+
+/**
+ * A reason to distrust the documents of a counter. Unlike a conflict, the user can accept it.
+ *
+ * @param text names the counter, and what was found
+ */
+public record Doubt(Kind kind, String text) {
+
+    /** The values of {@code --accept}. */
+    public enum Kind {
+        SIMILAR(
+                "A new series looks like another one",
+                "a spreadsheet or the database has changed its zeros, capitals or spaces",
+                "they are different series"),
+        MISSING(
+                "Documents are missing, so newer ones may be missing too",
+                "the export is old, truncated or filtered, a database was left out, or a series is spelled differently",
+                "these numbers were never stored (rolled back, or cached and unused), or their documents were deleted"),
+        AHEAD(
+                "A document lies far ahead of the others",
+                "the row is a total, its number, series or date is wrong, or the documents before it are missing",
+                "the counter did jump"),
+        DATES(
+                "Documents have other dates than their numbers, so a newer one may be counted in the wrong period",
+                "the column has another date, such as the due date, or another time zone",
+                "each date lies in the period of its number");
+
+        final String heading;
+        final String likelyCause;
+        final String acceptableIf;
+
+        Kind(String heading, String likelyCause, String acceptableIf) {
+            this.heading = heading;
+            this.likelyCause = likelyCause;
+            this.acceptableIf = acceptableIf;
+        }
+
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+}

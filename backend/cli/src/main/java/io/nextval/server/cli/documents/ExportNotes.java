@@ -1,0 +1,107 @@
+package io.nextval.server.cli.documents;
+
+import io.nextval.server.monitoring.instruments.LogText;
+
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/**
+ * Recognizes the rows below a file's header that are no documents: totals, footers, rules and
+ * repeated headers. A row that could be either is refused. One thread.
+ */
+final class ExportNotes {
+
+    private static final Pattern TOTAL =
+            Pattern.compile(
+                    "(?iu)(.+ |sub-?|gesamt|zwischen|sous-)?(totals?|totale|totaal|sum|summe|somme|suma|gesamt|ergebnis)( (for|für|général) ?.*)?\\s*:?");
+    private static final Pattern FOOTER =
+            Pattern.compile(
+                    "(?isu)\\(?\\d+ (rows?|records?|zeilen?)\\b.*|[-=+_* ]{3,}|# .*|(page|seite|generated|printed|exported|source|notes?|end of)[ :].*");
+    private static final Pattern SENTENCE = Pattern.compile("\\p{L}{2}[,:.]? \\p{L}{2}");
+    private static final Pattern AMOUNT =
+            Pattern.compile("[-+(\\p{Sc}\\h]*[\\d.,'\\h]*[)%\\p{Sc}\\h]*");
+
+    private final Header header;
+    private final Predicate<String> isCode;
+    private List<String> previous = List.of();
+    private long count;
+    private long sum;
+    private long sumAtSubtotal;
+    private long greatest;
+
+    /**
+     * @param isCode whether the sequence's format can give a text
+     */
+    ExportNotes(Header header, Predicate<String> isCode) {
+        this.header = header;
+        this.isCode = isCode;
+    }
+
+    /** Takes each row that is not blank, in order. */
+    boolean isNote(List<String> cells) throws BadCell {
+        String cell = Cells.text(Padding.unpadded(Header.cell(cells, header.number)));
+        List<String> filled =
+                cells.stream().filter(each -> !each.isBlank()).map(Padding::unpadded).toList();
+        Long number = Cells.number(cell);
+        if (number == null) {
+            return isText(cells, filled, cell) && !(header.isCode && isCode.test(cell));
+        } else if (isTotal(cells, filled, cell, number)) {
+            sumAtSubtotal = sum;
+            return true;
+        }
+        previous = cells;
+        count++;
+        sum += number;
+        greatest = Math.max(greatest, number);
+        return false;
+    }
+
+    private boolean isText(List<String> cells, List<String> filled, String cell) {
+        String first = filled.get(0);
+        if (header.isNamed && cell.equals(header.names.get(header.number))) {
+            return true;
+        } else if (!cell.isEmpty()
+                && !cell.equals(first)
+                && cell.chars().anyMatch(Character::isLetterOrDigit)) {
+            return false;
+        }
+        return TOTAL.matcher(first).matches()
+                || filled.stream().allMatch(FOOTER.asMatchPredicate())
+                || (filled.size() == 1
+                        && header.names.size() > 1
+                        && !cells.get(0).isBlank()
+                        && SENTENCE.matcher(first).find());
+    }
+
+    /** A customer or a tenant may be named Total, so the label alone does not decide. */
+    private boolean isTotal(List<String> cells, List<String> filled, String cell, long number)
+            throws BadCell {
+        List<String> texts =
+                filled.stream().filter(AMOUNT.asMatchPredicate().negate()).limit(2).toList();
+        boolean isSum = number == sum || number == sum - sumAtSubtotal;
+        boolean couldBeNext = number <= greatest + 1;
+        boolean lacksCell =
+                lacks(cells, header.key)
+                        || lacks(cells, header.date)
+                        || lacks(cells, header.series);
+        if (texts.isEmpty()) {
+            return isSum && !couldBeNext && lacksCell;
+        } else if (texts.size() > 1 || !TOTAL.matcher(texts.get(0)).matches()) {
+            return false;
+        } else if ((header.isCode && !isCode.test(cell))
+                || (isSum && !couldBeNext)
+                || (lacksCell && (isSum || number == count))) {
+            return true;
+        }
+        throw new BadCell(
+                LogText.quoted(texts.get(0))
+                        + " looks like a row of totals, but its number may be a document's; delete the row, or write ="
+                        + LogText.quoted(texts.get(0))
+                        + " if it is a document");
+    }
+
+    private boolean lacks(List<String> cells, int at) {
+        return Header.cell(cells, at).isBlank() && !Header.cell(previous, at).isBlank();
+    }
+}

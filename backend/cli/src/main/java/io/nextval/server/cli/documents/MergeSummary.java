@@ -1,0 +1,148 @@
+package io.nextval.server.cli.documents;
+
+import io.nextval.server.monitoring.instruments.LogText;
+import io.nextval.sql.Days;
+import io.nextval.sql.QualifiedName;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** What a {@link DocumentMerge} has found, for the operator. */
+public final class MergeSummary {
+
+    final List<String> remarks = new ArrayList<>();
+    long documents;
+    long withoutNumber;
+    long counters;
+    long newCounters;
+    long archivedCounters;
+    long margin;
+    long later;
+    long laterWithoutKey;
+    long skipped;
+    long newKeys;
+    long stillOpen;
+    long settledWithoutDocument;
+    long misdated;
+    long unchecked;
+    boolean hasKeys;
+    String acceptedDoubts = "";
+
+    /** The last document of the counter that was used latest. */
+    @Nullable Document newest;
+
+    /** Takes documents counter by counter, in the order of the sequence. */
+    void offer(Document document) {
+        if (newest == null
+                || document.day() >= newest.day()
+                || document.series().equals(newest.series())) {
+            newest = document;
+        }
+    }
+
+    /** The details of the plan, line by line. */
+    public List<String> lines(QualifiedName name) {
+        List<String> lines = new ArrayList<>();
+        lines.add(
+                String.format(
+                                Locale.ROOT,
+                                "%s continues directly after its documents. Documents: %,d; beyond the last known position: %,d",
+                                name.toSql(),
+                                documents,
+                                later)
+                        + (counters == 0
+                                ? ""
+                                : String.format(
+                                        Locale.ROOT,
+                                        "; counters: %,d, of which new: %,d",
+                                        counters,
+                                        newCounters)));
+        add(
+                lines,
+                stillOpen,
+                "numbers that stay open, because no document has them: %,d. nextval audit lists them");
+        add(
+                lines,
+                settledWithoutDocument,
+                "warning: settled numbers without a document: %,d. Check that their documents are archived");
+        add(
+                lines,
+                misdated,
+                "warning: documents with another date than their number: %,d. nextval audit lists them");
+        add(
+                lines,
+                unchecked,
+                "documents of closed periods or forgotten accounts, which change nothing: %,d");
+        remarks.forEach(remark -> lines.add("  " + remark));
+        return lines;
+    }
+
+    /** What the operator must check, line by line. */
+    List<String> verdict(QualifiedName name) {
+        List<String> lines = new ArrayList<>();
+        lines.add(
+                name.toSql()
+                        + " continues without a margin"
+                        + (newest == null
+                                ? ". It has no documents."
+                                : (counters > 1 ? ", for example after " : ", after ")
+                                        + (newest.code().isEmpty()
+                                                ? "number " + newest.number()
+                                                : LogText.quoted(newest.code()))
+                                        + (newest.series().isEmpty()
+                                                ? ""
+                                                : " of series " + LogText.quoted(newest.series()))
+                                        + (newest.statedDay() == Days.NONE
+                                                ? ""
+                                                : ", dated " + Days.text(newest.statedDay()))
+                                        + "."));
+        if (later == 0) {
+            lines.add(
+                    "  warning: no document lies beyond the last known position. Is the export current?");
+        }
+        add(
+                lines,
+                skipped,
+                "numbers between the newer documents that are on none, and are skipped: %,d");
+        add(
+                lines,
+                archivedCounters,
+                "counters of old periods that have no documents, and skip "
+                        + String.format(Locale.ROOT, "%,d", margin)
+                        + " values: %,d");
+        add(
+                lines,
+                hasKeys ? laterWithoutKey : 0,
+                "warning: newer documents without an idempotency key: %,d. A retry would get a second number; add the column key, unless they were numbered after their commit");
+        if (!acceptedDoubts.isEmpty()) {
+            lines.add("  warning: accepted without evidence: " + acceptedDoubts);
+        }
+        return lines;
+    }
+
+    private static void add(List<String> lines, long count, String format) {
+        if (count > 0) {
+            lines.add("  " + String.format(Locale.ROOT, format, count));
+        }
+    }
+
+    /** The rows that were left out, and warnings. */
+    public List<String> remarks() {
+        return remarks;
+    }
+
+    /** The result of a reconciliation, in one line. */
+    public String keys(QualifiedName name, boolean dryRun) {
+        return String.format(
+                Locale.ROOT,
+                "%s: new keys %s: %d; already known: %d; rows without a number: %d",
+                name.toSql(),
+                dryRun ? "to load" : "loaded",
+                newKeys,
+                documents - newKeys,
+                withoutNumber);
+    }
+}

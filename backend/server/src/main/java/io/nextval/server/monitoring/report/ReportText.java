@@ -1,0 +1,50 @@
+package io.nextval.server.monitoring.report;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What a report says around its tables. CSV has none of it.
+ *
+ * @param verdict one or two sentences
+ * @param notes the scope, and what was compared
+ */
+record ReportText(String title, Grade grade, String verdict, List<String> notes) {
+
+    /** The terms of the tables, with their meanings. */
+    static final List<Map.Entry<String, String>> LEGEND =
+            List.of(
+                    Map.entry(
+                            "settled",
+                            "The application has stored a document with this number. This is final."),
+                    Map.entry(
+                            "void",
+                            "The number was issued, and then withdrawn for the stated reason. It is never used again."),
+                    Map.entry(
+                            "skipped",
+                            "The sequence passed over the number for the stated reason, such as a restore."),
+                    Map.entry(
+                            "open", "The number was issued, and is neither settled nor void yet."),
+                    Map.entry(
+                            "unrecorded",
+                            "The numbers jump without a record, for example because their step was changed."),
+                    Map.entry(
+                            "account",
+                            "The record of one number: its state, who drew and who settled or voided (ended) it, and when."),
+                    Map.entry(
+                            "counter",
+                            "The numbers of one series and period. Gaps are sought between its first and its last number."),
+                    Map.entry(
+                            "key",
+                            "The application's reference for a document, such as that of its order."),
+                    Map.entry(
+                            "discrepancy",
+                            "A document that disagrees with its account, or one that is missing or repeated."));
+
+    /** Decides the colour of the verdict. */
+    enum Grade {
+        PASSED,
+        PENDING,
+        FAILED
+    }
+}

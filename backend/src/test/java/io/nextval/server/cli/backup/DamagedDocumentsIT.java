@@ -1,0 +1,204 @@
+package io.nextval.server.cli.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nextval.server.cli.backup.GeneratedBooks.Row;
+import io.nextval.testkit.Sql;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Restores and audits generated histories with damaged documents. Whatever the dump can reveal must
+ * end in the right result or a refusal. {@code -Dnextval.seed} and {@code -Dnextval.histories}
+ * choose the histories.
+ */
+@Timeout(1_200)
+@Tag("thorough")
+final class DamagedDocumentsIT {
+
+    private static final String SOURCE = "jdbc:nextval:mem:DamagedDocumentsIT";
+    private static final String TARGET = SOURCE + "-target";
+
+    private final long seed = Long.getLong("nextval.seed", 1);
+    private final Map<String, Integer> outcomes = new TreeMap<>();
+
+    @TempDir private Path directory = Path.of("");
+
+    @Test
+    void damageEndsInTheRightResultOrARefusal() throws Exception {
+
+        for (long history = seed;
+                history < seed + Integer.getInteger("nextval.histories", 8);
+                history++) {
+            Random random = new Random(new SplittableRandom(history).nextLong());
+            GeneratedBooks books =
+                    new GeneratedBooks(
+                            SOURCE,
+                            random,
+                            (int) history,
+                            () -> Run.of("dump", SOURCE, "-o", path("dump.sql")).done());
+            checkUndamaged(books, "seed " + history);
+            for (ExportDamage damage : ExportDamage.values()) {
+                if (damage.appliesTo(books)) {
+                    check(books, damage, random, "seed " + history + ", " + damage);
+                }
+            }
+            Sql.execute(SOURCE, "DROP SEQUENCE s");
+        }
+        outcomes.forEach(
+                (outcome, count) ->
+                        System.out.println("seed " + seed + ": " + outcome + ": " + count));
+        assertThat(outcomes)
+                .containsKeys(
+                        "harmless damage: exact",
+                        "other damage: refused",
+                        "audit of other damage: exit 1");
+    }
+
+    private void checkUndamaged(GeneratedBooks books, String what) throws Exception {
+        write(books.table(books.rows));
+        String outcome = restore(books, false);
+        count("undamaged: " + outcome);
+        // A year without any document counts as archived.
+        assertThat(outcome)
+                .as(what)
+                .isIn(books.endInAGap.isEmpty() ? List.of("exact") : List.of("refused", "margin"));
+        if (books.accounts) {
+            audit().done();
+        }
+    }
+
+    private void check(GeneratedBooks books, ExportDamage damage, Random random, String what)
+            throws Exception {
+        List<Row> kept = damage.keep(books.rows, random);
+        List<List<String>> table = books.table(kept);
+        damage.apply(table, random);
+        String file = what + "\n" + write(table);
+        String outcome = restore(books, damage.isHarmless() && !books.endInAGap.isEmpty());
+        if (damage.isHarmless()) {
+            count("harmless damage: " + outcome);
+            assertThat(outcome).as(file).isEqualTo("exact");
+        } else if (kept.size() < books.rows.size() && !books.dumpReveals(kept)) {
+            count("lost rows that the dump cannot reveal: " + outcome);
+        } else {
+            count("other damage: " + outcome);
+            assertThat(outcome).as(file).isIn("exact", "refused", "margin");
+        }
+        if (books.accounts) {
+            Run run = audit();
+            count(
+                    "audit of "
+                            + (damage.isHarmless() ? "harmless" : "other")
+                            + " damage: exit "
+                            + run.exitCode());
+            assertThat(run.exitCode())
+                    .as(file + run.out() + run.err())
+                    .isIn(exitCodes(books, damage, table));
+        }
+    }
+
+    /** Cells in the wrong column may be unreadable, or not be read at all. */
+    private static List<Integer> exitCodes(
+            GeneratedBooks books, ExportDamage damage, List<List<String>> table) {
+        if (damage.isHarmless()
+                || audited(table, books).equals(audited(books.table(books.rows), books))) {
+            return List.of(0);
+        }
+        return switch (damage) {
+            case SWAPPED_COLUMNS, SHIFTED_COLUMNS, TEXT_AS_NUMBER -> List.of(1, 2);
+            default -> List.of(1);
+        };
+    }
+
+    private static List<List<String>> audited(List<List<String>> table, GeneratedBooks books) {
+        return Stream.of("series", "code", "number", "key", books.yearly ? "date" : "")
+                .map(table.get(0)::indexOf)
+                .filter(at -> at >= 0)
+                .map(at -> table.stream().map(row -> row.get(at)).toList())
+                .toList();
+    }
+
+    private Run audit() {
+        return Run.of("audit", SOURCE, "--sequence=s", "--documents", path("s.csv"));
+    }
+
+    private String restore(GeneratedBooks books, boolean acceptMissing) throws SQLException {
+        List<String> command =
+                new ArrayList<>(
+                        List.of(
+                                "restore",
+                                TARGET,
+                                "--from",
+                                path("dump.sql"),
+                                "--documents=s=" + path("s.csv")));
+        command.addAll(acceptMissing ? List.of("--partial-documents") : List.of());
+        Run run = Run.of(command.toArray(String[]::new));
+        if (run.exitCode() != 0) {
+            assertThat(run.err()).containsAnyOf("nothing was written", "Nothing was changed");
+            assertThat(Sql.rows(TARGET, "SELECT name FROM nextval.sequences")).isEmpty();
+            return "refused";
+        }
+        String outcome = compare(books, run.out().contains("counters of old periods"));
+        Sql.execute(TARGET, "DROP SEQUENCE s");
+        return outcome;
+    }
+
+    /** Draws with each stored key, and looks at the next number of each counter. */
+    private static String compare(GeneratedBooks books, boolean marginAnnounced)
+            throws SQLException {
+        String outcome = marginAnnounced ? "margin" : "exact";
+        for (Map.Entry<String, Long> counter : books.next.entrySet()) {
+            long next =
+                    GeneratedBooks.digits(
+                            Sql.rows(TARGET, "SELECT peekcode('s'" + counter.getKey() + ")")
+                                    .get(0));
+            if (next < counter.getValue()) {
+                return "duplicate";
+            } else if (next > counter.getValue() && !marginAnnounced) {
+                outcome = "jump";
+            }
+        }
+        for (Row row : books.keys && outcome.equals("exact") ? books.rows : List.<Row>of()) {
+            if (!Sql.rows(
+                            TARGET,
+                            "SELECT nextcode('s', key => '" + row.key() + "'" + row.counter() + ")")
+                    .equals(List.of(row.text()))) {
+                return "lost key";
+            }
+        }
+        return outcome;
+    }
+
+    private String write(List<List<String>> table) throws IOException {
+        String csv =
+                table.stream()
+                        .map(row -> String.join(";", row) + "\r\n")
+                        .collect(Collectors.joining());
+        Files.writeString(directory.resolve("s.csv"), csv);
+        return csv;
+    }
+
+    private String path(String file) {
+        return directory.resolve(file).toString();
+    }
+
+    private void count(String outcome) {
+        outcomes.merge(outcome, 1, Integer::sum);
+    }
+}
