@@ -95,7 +95,7 @@ enum ExportDamage {
                             row ->
                                     table.add(
                                             table.indexOf(row),
-                                            Stream.concat(Stream.of("Elm"), row.stream().skip(1))
+                                            Stream.concat(Stream.of("Glue"), row.stream().skip(1))
                                                     .toList()));
             case REPEATED_ROWS ->
                     table.addAll(rows.subList(random.nextInt(rows.size()), rows.size()));

@@ -150,6 +150,15 @@ final class ExportedDocumentsIT {
                 "has issued number 101, but its documents end at 100");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"Elm Ltd", "Elm Ltd,k2,", "Elm Ltd,k2,10"})
+    void refusesAFileThatEndsWithinARow(String rest) throws Exception {
+        create("WITH ACCOUNTS START 1001");
+        backUpAndLose();
+
+        assertRefused(restore("customer,key,number\nAsh,k1,1001\n" + rest, ""), "rows.csv:3");
+    }
+
     @Test
     void refusesATextInTheColumnOfNumbers() throws Exception {
         create("WITH ACCOUNTS PER YEAR FORMAT '{YYYY}{N:4}'");
@@ -304,6 +313,7 @@ final class ExportedDocumentsIT {
         Sql.execute(URL, "SELECT void('s', key => 'k2', reason => 'cancelled')");
 
         audit(LINE_ITEMS, " --code-column=Invoice").done();
+        assertFails(1, audit("code,customer\nR2026-1,Ash\nR2026-1,Elm\n", ""), "duplicate");
         assertFails(
                 1,
                 audit(LINE_ITEMS + "Ash,R2026-1,k9,2/03/2026,Wax,Paid\n", COLUMNS),

@@ -153,7 +153,7 @@ final class GeneratedBooks {
         table.add(
                 new ArrayList<>(
                         List.of(
-                                "customer",
+                                "item",
                                 series ? "series" : "shop",
                                 codes ? "code" : "number",
                                 "date",
@@ -163,7 +163,7 @@ final class GeneratedBooks {
                         table.add(
                                 new ArrayList<>(
                                         List.of(
-                                                "Ash",
+                                                "Nails",
                                                 row.tenant,
                                                 row.text,
                                                 row.date.toString(),

@@ -274,8 +274,9 @@ final class AccountReader {
     }
 
     private static int day(ResultSet row, int column) throws SQLException {
-        LocalDate date = row.getObject(column, LocalDate.class);
-        return date == null ? Days.NONE : Days.of(date);
+        // The driver's conversion to LocalDate would take a third of the audit's time.
+        String date = row.getString(column);
+        return date == null ? Days.NONE : Days.of(LocalDate.parse(date));
     }
 
     static long millis(ResultSet row, int column) throws SQLException {

@@ -8,6 +8,7 @@ import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
 import org.jspecify.annotations.Nullable;
 
 import java.io.BufferedReader;
+import java.io.FilterReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -44,6 +45,10 @@ final class CsvExport {
     private final Set<String> thousands = new HashSet<>();
     private final Map<String, Long> ambiguousLines = new HashMap<>();
     private long linesBefore;
+    private char lastChar;
+
+    /** The last row, if it is no document. */
+    private @Nullable Row leftOut;
 
     /** Where the row begins that is being read. */
     private long line;
@@ -88,7 +93,16 @@ final class CsvExport {
                         .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
                         .missingFieldStrategy(FieldMismatchStrategy.IGNORE)
                         .allowUnclosedQuote(false)
-                        .ofCsvRecord(in);
+                        .ofCsvRecord(
+                                new FilterReader(in) {
+                                    @Override
+                                    public int read(char[] chars, int offset, int length)
+                                            throws IOException {
+                                        int count = super.read(chars, offset, length);
+                                        lastChar = count > 0 ? chars[offset + count - 1] : lastChar;
+                                        return count;
+                                    }
+                                });
         try {
             read(records.iterator());
         } catch (BadCell e) {
@@ -139,6 +153,14 @@ final class CsvExport {
             throw new BadCell(
                     "the number may have a thousands separator or three decimals; save the column as plain digits");
         }
+        if (leftOut != null
+                && lastChar != '\n'
+                && lastChar != '\r'
+                && (leftOut.cells().size() < header.names.size()
+                        || leftOut.cells().size() == header.number + 1)
+                && !ExportNotes.isLabelled(leftOut.cells())) {
+            table.endsAbruptly(leftOut.line());
+        }
         table.warnAbout(padding);
     }
 
@@ -180,7 +202,8 @@ final class CsvExport {
                         .toList();
         char best = ',';
         int bestScore = 0;
-        for (char separator : SEPARATORS.toCharArray()) {
+        for (int i = 0; i < SEPARATORS.length(); i++) {
+            char separator = SEPARATORS.charAt(i);
             int score = 0;
             for (String text : lines) {
                 List<String> cells =
@@ -237,7 +260,9 @@ final class CsvExport {
     private void take(Row row, Header header, ExportNotes notes) throws BadCell {
         line = row.line();
         List<String> cells = row.cells();
-        if (notes.isNote(cells)) {
+        boolean note = notes.isNote(cells);
+        leftOut = note || Header.cell(cells, header.number).isBlank() ? row : null;
+        if (note) {
             table.skipNote(line);
             return;
         } else if (cells.size() <= Math.max(header.key, header.number)
@@ -245,7 +270,8 @@ final class CsvExport {
             throw new BadCell(
                     "the row has "
                             + cells.size()
-                            + " cells, and the table has "
+                            + (cells.size() == 1 ? " cell" : " cells")
+                            + ", and the table has "
                             + header.names.size()
                             + " columns; "
                             + (cells.size() < header.names.size()

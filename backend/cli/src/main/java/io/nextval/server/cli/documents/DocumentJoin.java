@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 
 /**
  * Sorts the accounts and the documents of one sequence, and visits them side by side in constant
@@ -63,13 +64,16 @@ public final class DocumentJoin implements Closeable {
                 }
             };
 
+    private static final int LINE_ITEMS_SHOWN_MAX = 5;
+
     private final int direction;
     private final SortedSpill<ReportedAccount> accounts;
     private final SortedSpill<Document> documents;
     private final Numbering numbering;
     private long lineItems;
+    private final StringJoiner firstLineItems = new StringJoiner(", ");
 
-    /** The period of each date; the sort needs it for every comparison. */
+    /** The period of each date; the sort needs it for many comparisons. */
     private final Map<Integer, Integer> periods = new HashMap<>();
 
     /**
@@ -106,7 +110,17 @@ public final class DocumentJoin implements Closeable {
                                         b.number()));
         documents =
                 new SortedSpill<>(
-                        Document.CODEC, (a, b) -> compare(a, b.series(), period(b), b.number()));
+                        Document.CODEC,
+                        (a, b) ->
+                                a.day() == b.day() || !a.series().equals(b.series())
+                                        ? compare(
+                                                a.series(),
+                                                0,
+                                                a.number(),
+                                                b.series(),
+                                                0,
+                                                b.number())
+                                        : compare(a, b.series(), period(b), b.number()));
     }
 
     public void add(ReportedAccount account) {
@@ -157,7 +171,9 @@ public final class DocumentJoin implements Closeable {
             if (first != null
                     && compare(document, first.series(), period(first), first.number()) == 0) {
                 if (first.includes(document)) {
-                    lineItems++;
+                    if (lineItems++ < LINE_ITEMS_SHOWN_MAX) {
+                        firstLineItems.add(document.where());
+                    }
                 } else {
                     visitor.duplicate(document, first);
                 }
@@ -186,7 +202,10 @@ public final class DocumentJoin implements Closeable {
                 ? List.of()
                 : List.of(
                         "Rows that repeat a number, and count as line items of its document: "
-                                + lineItems);
+                                + lineItems
+                                + " ("
+                                + firstLineItems
+                                + (lineItems > LINE_ITEMS_SHOWN_MAX ? ", ...)" : ")"));
     }
 
     @Override

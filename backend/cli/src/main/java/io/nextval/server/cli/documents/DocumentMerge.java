@@ -157,19 +157,20 @@ public final class DocumentMerge implements RecordSink, Closeable {
             summary.remarks.addAll(documents.remarks());
             summary.withoutNumber = documents.withoutNumber();
             documents
-                    .emptySources()
-                    .forEach(
-                            source ->
-                                    objections.add(
-                                            new Doubt(
-                                                    Doubt.Kind.MISSING,
-                                                    source + " has no documents")));
+                    .signsOfLoss()
+                    .forEach(sign -> objections.add(new Doubt(Doubt.Kind.MISSING, sign)));
         }
         Merger merger = new Merger(rule);
         join.visit(merger);
         merger.unreached.values().forEach(document -> merger.conflict(document, advice(document)));
         summary.newKeys = keys.merge(added::add, objections);
         if (summary.newCounters > 0) {
+            summary.newSeries =
+                    counters.keySet().stream()
+                            .map(CounterChoice::series)
+                            .filter(series -> !series.isEmpty() && !known.hasSeries(series))
+                            .distinct()
+                            .toList();
             Evidence.similar(counters.keySet(), known::hasSeries).forEach(objections::add);
         }
         if (moves) {
@@ -330,6 +331,8 @@ public final class DocumentMerge implements RecordSink, Closeable {
                 skipFrom(choice, counter, fromDocument ? number : next);
                 if (ahead) {
                     move(choice, counter, document, next);
+                } else if (counter.jump == null) {
+                    counter.jump = evidence.early(document);
                 }
             }
             if (definition.accounts()) {

@@ -86,9 +86,8 @@ public interface DocumentSource {
                         read(rows, table);
                     }
                 } finally {
-                    connection
-                            .rollback(); // some drivers ignore setReadOnly, and commit when they
-                                         // close
+                    connection.rollback(); // some drivers ignore setReadOnly, and commit when they
+                    // close
                 }
             } catch (SQLException e) {
                 throw new StartupException(

@@ -16,6 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
@@ -49,6 +50,7 @@ public final class DocumentTable implements Closeable {
     private boolean hasOddSpelling;
     private String previousNumber = "";
     private long firstLineOfNumber;
+    private long abruptLine;
 
     /** Reads the cell of a bare number. */
     interface NumberReader {
@@ -160,14 +162,15 @@ public final class DocumentTable implements Closeable {
                         state(cells, line).name(),
                         Header.cell(cells, at.reason),
                         Long.toString(line),
-                        Long.toString(group(key, number, date, line))));
+                        group(key, number, date, line)
+                                + (key.isBlank() ? " " + Header.cell(cells, at.customer) : "")));
         progress.run();
     }
 
     /**
      * Rows of one number can be line items only within a group. A key puts all rows into one. So
      * does a date, if there are columns in which line items differ; without it they must be
-     * adjacent.
+     * adjacent. Without a key, the customer is part of the group too.
      */
     private long group(String key, String number, String date, long line) {
         firstLineOfNumber =
@@ -274,10 +277,6 @@ public final class DocumentTable implements Closeable {
                 .flatMap(lines -> lines);
     }
 
-    String name() {
-        return name;
-    }
-
     DocumentColumns columns() {
         return columns;
     }
@@ -286,8 +285,21 @@ public final class DocumentTable implements Closeable {
         return Objects.requireNonNull(header);
     }
 
-    boolean isEmpty() {
-        return rows.size() == 0;
+    /** Notes a last row that has neither a number nor a line ending. */
+    void endsAbruptly(long line) {
+        abruptLine = line;
+    }
+
+    Optional<String> signOfLoss() {
+        return rows.size() == 0
+                ? Optional.of(name + " has no documents")
+                : abruptLine == 0 || purpose != Purpose.RESTORE
+                        ? Optional.empty()
+                        : Optional.of(
+                                name
+                                        + ":"
+                                        + abruptLine
+                                        + " has neither a number nor a line ending, so the file may be truncated");
     }
 
     long withoutNumber() {

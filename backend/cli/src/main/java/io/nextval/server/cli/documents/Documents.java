@@ -63,8 +63,9 @@ public final class Documents implements Closeable {
         return tables.stream().mapToLong(DocumentTable::withoutNumber).sum();
     }
 
-    List<String> emptySources() {
-        return tables.stream().filter(DocumentTable::isEmpty).map(DocumentTable::name).toList();
+    /** What suggests that a source is incomplete, whatever the sequence knows. */
+    List<String> signsOfLoss() {
+        return tables.stream().flatMap(table -> table.signOfLoss().stream()).toList();
     }
 
     @Override

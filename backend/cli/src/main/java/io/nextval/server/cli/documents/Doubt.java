@@ -20,9 +20,9 @@ public record Doubt(Kind kind, String text) {
                 "the export is old, truncated or filtered, a database was left out, or a series is spelled differently",
                 "these numbers were never stored (rolled back, or cached and unused), or their documents were deleted"),
         AHEAD(
-                "A document lies far ahead of the others",
+                "A document lies far ahead of the others, or before START",
                 "the row is a total, its number, series or date is wrong, or the documents before it are missing",
-                "the counter did jump"),
+                "the counter did jump, or an earlier system issued that number"),
         DATES(
                 "Documents have other dates than their numbers, so a newer one may be counted in the wrong period",
                 "the column has another date, such as the due date, or another time zone",

@@ -147,6 +147,20 @@ record Evidence(PositionRule rule, int today) {
                                 + causeOfJump(document));
     }
 
+    /** Null unless a document without an account precedes START, as a truncated number does. */
+    @Nullable Doubt early(Document document) {
+        long start = rule.definition().start();
+        return isAfter(start, document.number())
+                ? new Doubt(
+                        Doubt.Kind.AHEAD,
+                        document.where()
+                                + " has number "
+                                + document.number()
+                                + ", but the sequence starts at "
+                                + start)
+                : null;
+    }
+
     private String causeOfJump(Document document) {
         if (!document.code().isEmpty()) {
             return numbering().scrambles()

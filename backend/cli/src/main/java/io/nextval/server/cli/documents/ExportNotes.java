@@ -57,6 +57,13 @@ final class ExportNotes {
         return false;
     }
 
+    /** Whether a row is labelled as a total or a footer, and so is no truncated document. */
+    static boolean isLabelled(List<String> cells) {
+        return cells.stream()
+                .map(String::strip)
+                .anyMatch(TOTAL.asMatchPredicate().or(FOOTER.asMatchPredicate()));
+    }
+
     private boolean isText(List<String> cells, List<String> filled, String cell) {
         String first = filled.get(0);
         if (header.isNamed && cell.equals(header.names.get(header.number))) {

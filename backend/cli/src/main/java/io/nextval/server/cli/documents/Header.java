@@ -21,6 +21,9 @@ final class Header {
     final int state;
     final int reason;
 
+    /** Only tells two documents from the line items of one. */
+    final int customer;
+
     /** Whether the column {@link #number} has formatted texts. */
     final boolean isCode;
 
@@ -44,6 +47,15 @@ final class Header {
         series = find(given.series(), "series");
         date = find(given.date(), "on_date", "date");
         reason = find(given.reason(), "reason");
+        customer =
+                IntStream.range(0, names.size())
+                        .filter(
+                                i ->
+                                        names.get(i)
+                                                .matches(
+                                                        "(?i)(customer|client|contact|kunde)([ _]?(name|id))?"))
+                        .findFirst()
+                        .orElse(-1);
         state =
                 !given.states().mapped().isEmpty()
                         ? find(given.state(), "state", "status")
@@ -124,7 +136,14 @@ final class Header {
             }
         }
         if (said != null) {
-            throw new BadCell("there is no column " + said + " among " + shown());
+            throw new BadCell(
+                    "there is no column "
+                            + said
+                            + " among "
+                            + shown()
+                            + (said.contains("=")
+                                    ? "; SEQUENCE= must name a sequence that has --documents"
+                                    : ""));
         }
         return -1;
     }

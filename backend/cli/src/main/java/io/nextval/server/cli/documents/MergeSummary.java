@@ -9,9 +9,12 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
 /** What a {@link DocumentMerge} has found, for the operator. */
 public final class MergeSummary {
+
+    private static final int SERIES_NAMED_MAX = 10;
 
     final List<String> remarks = new ArrayList<>();
     long documents;
@@ -29,6 +32,7 @@ public final class MergeSummary {
     long misdated;
     long unchecked;
     boolean hasKeys;
+    List<String> newSeries = List.of();
     String acceptedDoubts = "";
 
     /** The last document of the counter that was used latest. */
@@ -68,10 +72,7 @@ public final class MergeSummary {
                 lines,
                 settledWithoutDocument,
                 "warning: settled numbers without a document: %,d. Check that their documents are archived");
-        add(
-                lines,
-                misdated,
-                "warning: documents with another date than their number: %,d. nextval audit lists them");
+
         add(
                 lines,
                 unchecked,
@@ -103,10 +104,7 @@ public final class MergeSummary {
             lines.add(
                     "  warning: no document lies beyond the last known position. Is the export current?");
         }
-        add(
-                lines,
-                skipped,
-                "numbers between the newer documents that are on none, and are skipped: %,d");
+        add(lines, skipped, "numbers that are skipped, because the newer documents have gaps: %,d");
         add(
                 lines,
                 archivedCounters,
@@ -116,7 +114,22 @@ public final class MergeSummary {
         add(
                 lines,
                 hasKeys ? laterWithoutKey : 0,
-                "warning: newer documents without an idempotency key: %,d. A retry would get a second number; add the column key, unless they were numbered after their commit");
+                "warning: newer documents without an idempotency key: %,d. A retry would get a second number; give their keys, unless they were numbered after their commit");
+        add(
+                lines,
+                misdated,
+                "warning: documents with another date than their number: %,d. Is the column that of the date of issue?");
+        if (!newSeries.isEmpty()) {
+            lines.add(
+                    "  new series, which must not be other spellings of known ones: "
+                            + newSeries.stream()
+                                    .limit(SERIES_NAMED_MAX)
+                                    .map(LogText::quoted)
+                                    .collect(Collectors.joining(", "))
+                            + (newSeries.size() > SERIES_NAMED_MAX
+                                    ? " and " + (newSeries.size() - SERIES_NAMED_MAX) + " more"
+                                    : ""));
+        }
         if (!acceptedDoubts.isEmpty()) {
             lines.add("  warning: accepted without evidence: " + acceptedDoubts);
         }
