@@ -24,15 +24,13 @@ final class Block {
                             new BlockServer(new Peer("", Welcome.UNKNOWN, ""), Assurance.NONE)),
                     null);
 
-    private static final VarHandle TAKEN;
+    private static final VarHandle TAKEN = MethodHandles.arrayElementVarHandle(long[].class);
 
-    static {
-        try {
-            TAKEN = MethodHandles.lookup().findVarHandle(Block.class, "taken", long.class);
-        } catch (ReflectiveOperationException e) {
-            throw new ExceptionInInitializerError(e);
-        }
-    }
+    /**
+     * The index of the counter in {@link #taken}. The other elements give it a cache line of its
+     * own.
+     */
+    private static final int AT = 8;
 
     private final long sequenceId;
     private final long first;
@@ -56,7 +54,7 @@ final class Block {
     /** Whether the next reservation was requested. A race is harmless: it is requested twice. */
     private boolean asked;
 
-    private volatile long taken;
+    private final long[] taken = new long[2 * AT];
 
     /**
      * @param reservedBy the taker of the client that reserved the block
@@ -78,10 +76,10 @@ final class Block {
 
     /** Claims one value for the caller and returns its index; negative if none is left. */
     long claim() {
-        if (taken >= count) {
+        if (count == 0) {
             return -1;
         }
-        long index = (long) TAKEN.getAndAdd(this, 1L);
+        long index = (long) TAKEN.getAndAdd(taken, AT, 1L);
         return index < count ? index : -1;
     }
 
@@ -91,11 +89,11 @@ final class Block {
      */
     long claim(long wanted) {
         while (true) {
-            long index = taken;
+            long index = taken();
             if (count - index < wanted) {
                 return -1;
             }
-            if (TAKEN.compareAndSet(this, index, index + wanted)) {
+            if (TAKEN.compareAndSet(taken, AT, index, index + wanted)) {
                 return index;
             }
         }
@@ -174,11 +172,15 @@ final class Block {
         return count;
     }
 
+    private long taken() {
+        return (long) TAKEN.getVolatile(taken, AT);
+    }
+
     long used() {
-        return Math.min(taken, count);
+        return Math.min(taken(), count);
     }
 
     boolean has(long wanted) {
-        return count - taken >= wanted && leftNanos() > 0;
+        return count - taken() >= wanted && leftNanos() > 0;
     }
 }

@@ -16,6 +16,7 @@ import io.nextval.server.execution.statements.Today;
 import io.nextval.server.monitoring.instruments.EntryTimes;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.NoticeText;
+import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.text.ReplicatedTexts;
 import io.nextval.wire.Execute;
 import io.nextval.wire.Failure;
@@ -161,9 +162,7 @@ final class WireProposal implements Proposal {
 
     private Frame frame(Answer answer) {
         if (answer instanceof Answer.Granted g) {
-            return messages.besides().isEmpty()
-                    ? granted(g, List.of())
-                    : warned(g, notices(g, null));
+            return messages.besides().isEmpty() ? withCache(g) : warned(g, notices(g, null));
         } else if (answer instanceof Answer.Warned w) {
             return warned(w.value(), notices(w.value(), w.warning()));
         } else if (answer instanceof Answer.Coded c) {
@@ -192,6 +191,33 @@ final class WireProposal implements Proposal {
             return new Redirect(RedirectReason.EXPIRED, replica.group(), "");
         }
         return FailureFrames.of(new IllegalStateException("no frame for " + answer));
+    }
+
+    /**
+     * Tells the driver that it may reserve blocks. For an atomic draw of several values, the stored
+     * answer cannot say so, because replicas of released versions must store the same one. A wrong
+     * hint is harmless: the state machine decides about each reservation.
+     */
+    private Frame withCache(Answer.Granted g) {
+        Command asked = command.withoutUser();
+        boolean several =
+                g.count() > 1
+                        && g.wrap() == null
+                        && ((asked instanceof NextCommand byId && byId.atomic())
+                                || (asked instanceof NextByNameCommand byName && byName.atomic()));
+        SequenceInfo sequence =
+                several ? replica.lastKnown(state -> state.sequenceInfo(g.sequenceId())) : null;
+        return sequence != null
+                        && !sequence.definition().ordered()
+                        && g.count() <= sequence.definition().cache()
+                ? new Reserved(
+                        g.sequenceId(),
+                        g.first(),
+                        g.count(),
+                        g.increment(),
+                        0,
+                        sequence.definition().cache())
+                : granted(g, List.of());
     }
 
     private static Granted granted(Answer.Granted g, List<Notice> notices) {

@@ -25,6 +25,11 @@ final class CacheLoad implements Load {
                 bed,
                 history,
                 seeds,
-                session -> session.next("cached", session.random().nextBoolean() ? 1 : 100));
+                session ->
+                        session.next(
+                                "cached",
+                                session.random().nextBoolean()
+                                        ? 1 + session.random().nextInt(2)
+                                        : 100));
     }
 }
