@@ -2,6 +2,7 @@ package io.nextval.server.consensus.raft;
 
 import io.nextval.server.monitoring.instruments.EntryTimes;
 import io.nextval.server.state.Answer;
+import io.nextval.server.threads.DeferredWakeUps;
 
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.statemachine.TransactionContext;
@@ -47,10 +48,17 @@ final class PendingBatch {
     void applied(List<Answer> answers) {
         if (settle()) {
             proposer.settled();
-            for (int i = 0; i < proposals.size(); i++) {
-                Proposal proposal = proposals.get(i);
-                proposal.inEntry(times);
-                proposal.applied(answers.get(i));
+            boolean began = DeferredWakeUps.begin();
+            try {
+                for (int i = 0; i < proposals.size(); i++) {
+                    Proposal proposal = proposals.get(i);
+                    proposal.inEntry(times);
+                    proposal.applied(answers.get(i));
+                }
+            } finally {
+                if (began) {
+                    DeferredWakeUps.end();
+                }
             }
         }
     }

@@ -4,6 +4,7 @@ import io.nextval.server.command.Batch;
 import io.nextval.server.command.BatchCodec;
 import io.nextval.server.command.Command;
 import io.nextval.server.config.ServerLimits;
+import io.nextval.server.threads.DeferredWakeUps;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -23,9 +24,10 @@ import java.util.concurrent.atomic.AtomicInteger;
  * #IN_FLIGHT_MAX}.
  *
  * <p><b>Batching without a timer.</b> While fewer than {@link #IN_FLIGHT_MAX} entries are in
- * flight, queued requests are sent at once, so a single request never waits for others. At that
- * limit, new requests accumulate, and the next completion sends them as one entry. So the batch
- * size adapts to the load: the slower the log, the larger the entries.
+ * flight, queued requests are sent as soon as their event loop has read what has arrived, so a
+ * single request never waits for others. At that limit, new requests accumulate, and the next
+ * completion sends them as one entry. So the batch size adapts to the load: the slower the log, the
+ * larger the entries.
  *
  * <p><b>Order.</b> The queue is first in, first out, one thread drains it and one thread applies
  * the log, so the requests of one connection are applied in order of arrival. That is enough for
@@ -67,6 +69,7 @@ final class Proposer implements AutoCloseable {
     private final AtomicInteger inFlight = new AtomicInteger();
     private final LogClock clock = new LogClock();
     private final AtomicBoolean scheduled = new AtomicBoolean();
+    private final Runnable wakeUp = this::wake;
     private final Executor turns;
     private final Log log;
     private volatile boolean leading;
@@ -125,7 +128,7 @@ final class Proposer implements AutoCloseable {
             proposal.overloaded();
         } else {
             waiting.add(proposal);
-            wake();
+            DeferredWakeUps.run(wakeUp);
         }
     }
 

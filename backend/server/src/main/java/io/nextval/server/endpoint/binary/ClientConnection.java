@@ -8,6 +8,7 @@ import io.netty.handler.codec.DecoderException;
 import io.nextval.server.config.ServerLimits;
 import io.nextval.server.endpoint.listener.Admission;
 import io.nextval.server.monitoring.instruments.ClientActivity;
+import io.nextval.server.threads.DeferredWakeUps;
 import io.nextval.sql.SqlState;
 import io.nextval.wire.Envelope;
 import io.nextval.wire.Failure;
@@ -191,6 +192,10 @@ final class ClientConnection extends SimpleChannelInboundHandler<Envelope>
             call.reply(envelope.requestId(), new Pong());
         } else {
             Objects.requireNonNull(activity).call();
+            if (DeferredWakeUps.begin()) {
+                // An event loop runs its tasks after it has read all sockets that are ready.
+                context().executor().execute(DeferredWakeUps::end);
+            }
             handler.handle(frame, envelope.requestId(), call);
         }
         return true;

@@ -1,5 +1,6 @@
 package io.nextval.server.endpoint.binary;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.nextval.server.config.ServerLimits;
@@ -7,6 +8,7 @@ import io.nextval.server.endpoint.listener.LargeFrames;
 import io.nextval.server.endpoint.listener.MemoryPool;
 import io.nextval.server.endpoint.listener.UnreadReplies;
 import io.nextval.server.monitoring.instruments.Meters;
+import io.nextval.server.threads.DeferredWakeUps;
 import io.nextval.sql.SqlState;
 import io.nextval.wire.Failure;
 import io.nextval.wire.Frame;
@@ -15,6 +17,7 @@ import io.nextval.wire.WireException;
 import io.nextval.wire.codec.FrameCodec;
 
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -27,6 +30,9 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class Outbox {
     private static final int REQUESTS_MAX = ServerLimits.REQUESTS_PER_CONNECTION.asInt();
+
+    /** Small replies share a buffer of this size, because each write to the channel is costly. */
+    private static final int SHARED_BYTES = 1_024;
 
     private final ConcurrentLinkedQueue<ClientCall> queue = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean scheduled = new AtomicBoolean();
@@ -85,7 +91,15 @@ final class Outbox {
         call.setReply(encoded);
         queue.add(call);
         if (scheduled.compareAndSet(false, true)) {
+            DeferredWakeUps.run(this::wake);
+        }
+    }
+
+    private void wake() {
+        try {
             channel.eventLoop().execute(this::drain);
+        } catch (RejectedExecutionException e) {
+            // The node is closing, and so is the channel.
         }
     }
 
@@ -108,19 +122,38 @@ final class Outbox {
                 0);
     }
 
+    private void write(ByteBuf bytes) {
+        var unused = channel.write(bytes, channel.voidPromise());
+    }
+
     private void drain() {
         scheduled.set(false);
         long now = System.nanoTime();
         boolean any = false;
         long largeBytes = 0;
+        ByteBuf small = null;
         for (ClientCall call = queue.poll(); call != null; call = queue.poll()) {
             byte[] frame = call.reply();
-            var unused = channel.write(Unpooled.wrappedBuffer(frame), channel.voidPromise());
+            if (small != null && frame.length > small.writableBytes()) {
+                write(small);
+                small = null;
+            }
+            if (small == null && frame.length < SHARED_BYTES && !queue.isEmpty()) {
+                small = channel.alloc().ioBuffer(SHARED_BYTES);
+            }
+            if (small == null) {
+                write(Unpooled.wrappedBuffer(frame));
+            } else {
+                small.writeBytes(frame);
+            }
             call.end(meters, now);
             any = true;
             if (frame.length >= LargeFrames.LARGE_BYTES) {
                 largeBytes += frame.length;
             }
+        }
+        if (small != null) {
+            write(small);
         }
         if (largeBytes != 0) {
             unread.take(-largeBytes);
