@@ -1,7 +1,6 @@
 package io.nextval.benchmarks;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Distribution;
@@ -15,6 +14,7 @@ import io.nextval.testkit.history.HistoryRecorder;
 import io.nextval.testkit.history.Report;
 import io.nextval.testkit.history.SequenceRule;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,8 +42,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
 /**
- * Gives each node the same small share of the processors, to show where a split pays, and that the
- * cluster splits there by itself. The history checker sees every call. Requires Linux and root.
+ * Gives each node the same small share of the processors, to show where a split pays. The history
+ * checker sees every call. Requires Linux and root.
  */
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 final class SpreadingBench {
@@ -63,8 +63,8 @@ final class SpreadingBench {
             Duration.ofSeconds(Integer.getInteger("bench.warmup", 20));
     private static final Duration TURN = Duration.ofSeconds(Integer.getInteger("bench.seconds", 6));
 
-    /** Longer than the planner waits before it splits. */
-    private static final Duration STEP = Duration.ofSeconds(Integer.getInteger("bench.step", 36));
+    private static final int WINDOWS = Integer.getInteger("bench.windows", 6);
+    private static final String COMPILERS = "C[12] Compiler.*";
 
     private static final List<String> SEQUENCES =
             IntStream.range(0, 1_000).mapToObj(i -> "s" + i).toList();
@@ -84,10 +84,9 @@ final class SpreadingBench {
         run(nodes, this::compareGroups);
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {3, 5})
-    void splitsByItself(int nodes) throws Exception {
-        run(nodes, this::raiseLoad);
+    @Test
+    void overMinutes() throws Exception {
+        run(Integer.getInteger("bench.nodes", 3), this::splitAndMerge);
     }
 
     private interface Experiment {
@@ -111,7 +110,7 @@ final class SpreadingBench {
             }
             warmUp(cluster, WARM_UP);
             System.out.println(
-                    "| nodes | callers | drivers | groups | numbers per second | calls per entry | clients' share | throttled, most | throttled, least |");
+                    "| nodes | callers | drivers | groups | numbers per second | calls per entry | clients' share | throttled, most | throttled, least | compilers' share |");
             experiment.run(cluster);
         } finally {
             for (Connection driver : drivers) {
@@ -167,39 +166,23 @@ final class SpreadingBench {
         }
     }
 
-    private void raiseLoad(TestCluster cluster) throws Exception {
-        try (Workload running = start(cluster, new Load(16, 16))) {
-            pass(STEP);
-            assertThat(measure(cluster, new Load(16, 16))).isOne();
-            running.stop();
-        }
+    /** Measures one group before and after a long time with two, so that a drift shows. */
+    private void splitAndMerge(TestCluster cluster) throws Exception {
         Load heavy = new Load(DRIVERS_MAX, DRIVERS_MAX);
-        try (Workload running = start(cluster, heavy)) {
-            long begin = System.nanoTime();
-            pass(TURN);
-            measure(cluster, heavy);
-            await().atMost(Duration.ofMinutes(2))
-                    .pollInterval(Duration.ofSeconds(2))
-                    .until(() -> Spread.at(cluster.nodes().get(0)).isEvenOver(2));
-            System.out.println(
-                    "split after "
-                            + Duration.ofNanos(System.nanoTime() - begin).toSeconds()
-                            + " s");
-            // The moves make the JVMs compile again, which takes minutes under the limit.
+        for (int groups : List.of(1, 2, 1)) {
             lift();
-            pass(TURN.multipliedBy(2));
-            limit();
-            pass(TURN);
-            measure(cluster, heavy);
-            pass(STEP.minus(TURN));
-            assertThat(measure(cluster, heavy)).isEqualTo(2);
-            running.stop();
-            assertThat(running.exceptions()).isEmpty();
+            Spread.setGroups(cluster, groups);
+            try (Workload running = start(cluster, heavy)) {
+                // The moves make the JVMs compile again, which takes minutes under the limit.
+                pass(TURN.multipliedBy(2));
+                limit();
+                for (int i = 0; i < (groups == 1 ? WINDOWS : 4 * WINDOWS); i++) {
+                    assertThat(measure(cluster, heavy)).isEqualTo(groups);
+                }
+                running.stop();
+                assertThat(running.exceptions()).isEmpty();
+            }
         }
-        Sql.rows(
-                        cluster.url(),
-                        "SELECT added_because FROM nextval.groups WHERE added_because IS NOT NULL")
-                .forEach(System.out::println);
     }
 
     private static void createSequences(TestCluster cluster) throws SQLException {
@@ -279,6 +262,7 @@ final class SpreadingBench {
         }
         long[] clients = threadNanos(cluster, CLIENT_THREADS);
         long[] all = threadNanos(cluster, JAVA_THREADS);
+        long[] compilers = threadNanos(cluster, COMPILERS);
         long answers = recorder.answers();
         long begin = System.nanoTime();
         pass(TURN);
@@ -290,6 +274,12 @@ final class SpreadingBench {
         Arrays.sort(throttled);
         long[] clientsAfter = threadNanos(cluster, CLIENT_THREADS);
         long[] allAfter = threadNanos(cluster, JAVA_THREADS);
+        long[] compilersAfter = threadNanos(cluster, COMPILERS);
+        long compiling =
+                IntStream.range(0, all.length)
+                        .mapToLong(i -> compilersAfter[i] - compilers[i])
+                        .max()
+                        .orElseThrow();
         double share =
                 IntStream.range(0, all.length)
                         .mapToDouble(
@@ -303,7 +293,7 @@ final class SpreadingBench {
         entries += metric(cluster, "nextval_batch_calls_count");
         System.out.printf(
                 Locale.ROOT,
-                "| %d | %,d | %d | %d | %,.0f | %.0f | %.0f %% | %.2f | %.2f |%n",
+                "| %d | %,d | %d | %d | %,.0f | %.0f | %.0f %% | %.2f | %.2f | %.0f %% |%n",
                 limits.size(),
                 load.callers(),
                 load.drivers(),
@@ -312,7 +302,8 @@ final class SpreadingBench {
                 calls / entries,
                 100 * share,
                 throttled[throttled.length - 1],
-                throttled[0]);
+                throttled[0],
+                100 * compiling / (PROCESSORS * seconds * 1e9));
         return groups;
     }
 

@@ -81,10 +81,11 @@ final class SlotRules {
             spreading =
                     new SpreadRules(settings, catalog, health)
                             .next(history.saturation())
+                            .filter(remedy -> !(planned && remedy.advisory()))
                             .map(
                                     remedy ->
                                             remedy.move() == null
-                                                    ? split(remedy.reason())
+                                                    ? split(remedy.reason(), remedy.advisory())
                                                     : move(remedy.move(), remedy.reason()));
         }
         spreading
@@ -102,7 +103,7 @@ final class SlotRules {
         return leaving == null ? "" : Flaw.LEAVING.of(leaving.record().id());
     }
 
-    private Action split(String reason) {
+    private Action split(String reason, boolean advisory) {
         int groups = catalog.wantedGroups() + 1;
         return BootstrapRules.propose(
                         CATALOG,
@@ -113,7 +114,13 @@ final class SlotRules {
                 .unless(
                         groups > catalog.groups()
                                 ? obstacleToAdding(groups)
-                                : Flaw.firstSilent(health));
+                                : Flaw.firstSilent(health))
+                .unless(
+                        advisory
+                                ? "this is only a recommendation: run ALTER CLUSTER SET GROUPS "
+                                        + groups
+                                        + ", and compare the throughput"
+                                : "");
     }
 
     private Action addGroup(int group) {

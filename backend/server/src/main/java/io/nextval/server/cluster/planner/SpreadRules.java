@@ -40,8 +40,10 @@ final class SpreadRules {
 
     /**
      * @param move null to add a group
+     * @param advisory whether the operator decides. A split cannot be undone by itself, and only a
+     *     second group has been shown to raise the throughput for good
      */
-    record Remedy(Task.@Nullable MoveSlots move, String reason) {}
+    record Remedy(Task.@Nullable MoveSlots move, String reason, boolean advisory) {}
 
     /**
      * A group that should give something away.
@@ -57,6 +59,7 @@ final class SpreadRules {
             double gainMin,
             Map<Integer, Double> receivers,
             boolean mayAdd,
+            boolean advisory,
             String reason) {}
 
     private final Settings settings;
@@ -81,7 +84,7 @@ final class SpreadRules {
                                                         group.number(), settings.patienceNanos()))
                                 .map(this::ofLoad))
                 .flatMap(pressure -> remedy(pressure).stream())
-                .findFirst();
+                .reduce((first, next) -> first.advisory() && !next.advisory() ? next : first);
     }
 
     /** More groups do not help if the memory budget runs out before the limit is reached. */
@@ -106,6 +109,7 @@ final class SpreadRules {
                 FILL_GAIN,
                 receivers,
                 true,
+                false,
                 String.format(
                         Locale.ROOT,
                         "group %d reached %.0f%% of its limit on %s",
@@ -144,6 +148,7 @@ final class SpreadRules {
                         && owners.size() < leaders.size()
                         && health.node(busy.leader()).responsive()
                         && Saturation.splitPays(health.node(busy.leader()), owners.size()),
+                owners.size() > 1,
                 String.format(
                         Locale.ROOT,
                         "group %d saturated node %s with %,.0f calls per second, while node %s had spare processor time",
@@ -176,7 +181,8 @@ final class SpreadRules {
                 return Optional.of(
                         new Remedy(
                                 new Task.MoveSlots(slot, slot, pressure.group(), lightest.getKey()),
-                                pressure.reason()));
+                                pressure.reason(),
+                                false));
             }
         }
         boolean splits =
@@ -187,7 +193,7 @@ final class SpreadRules {
         return splits
                         && (bestSlot(pressure, 0) >= 0
                                 || suffices(pressure, leavingInASplit(pressure), 0))
-                ? Optional.of(new Remedy(null, pressure.reason()))
+                ? Optional.of(new Remedy(null, pressure.reason(), pressure.advisory()))
                 : Optional.empty();
     }
 

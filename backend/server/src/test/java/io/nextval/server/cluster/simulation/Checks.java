@@ -171,7 +171,9 @@ final class Checks {
         } else if (!cluster.actions().stream()
                 .allMatch(
                         action ->
-                                action.obstacle().contains("no voter in zone") || !isUpgraded())) {
+                                action.obstacle().contains("no voter in zone")
+                                        || action.obstacle().contains("only a recommendation")
+                                        || !isUpgraded())) {
             return "actions are left";
         }
         for (SimulatedGroup group : cluster.groups) {

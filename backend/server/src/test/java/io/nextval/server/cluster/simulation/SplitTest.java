@@ -111,15 +111,18 @@ final class SplitTest {
     }
 
     @RepeatedTest(SEEDS)
-    void aThirdGroupNeedsMoreWorkForClientsThanTheSecond() {
+    void aThirdGroupNeedsMoreWorkForClientsAndIsOnlyRecommended() {
         SimulatedCluster cluster = SimulatedCluster.converged(seed, "aaaaa", 1);
         cluster.demand.clientsPercent = 50;
         cluster.demand.spread(cluster.demand.calls, 500, 1.6 * Demand.CAPACITY);
         cluster.run(300);
         assertThat(groups(cluster)).isEqualTo(2);
+        assertThat(cluster.actions()).noneMatch(action -> action.kind() == Action.Kind.GROUPS);
         cluster.demand.clientsPercent = 65;
         cluster.run(60);
-        assertThat(groups(cluster)).isEqualTo(3);
+        assertThat(groups(cluster)).isEqualTo(2);
+        assertThat(cluster.actions())
+                .anyMatch(action -> action.obstacle().contains("ALTER CLUSTER SET GROUPS 3"));
     }
 
     @RepeatedTest(SEEDS)
