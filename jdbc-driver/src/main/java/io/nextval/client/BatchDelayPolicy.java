@@ -1,9 +1,8 @@
 package io.nextval.client;
 
 /**
- * Decides whether a request combiner delays its next batch so that more callers can join it. The
- * driver and the server's gateway use one instance for each sequence. Not thread-safe: only the
- * thread that forms the next batch may call it.
+ * Decides whether the {@link Combiner} delays its next batch so that more callers can join it. Only
+ * its worker may call it.
  *
  * <p>Callers that have just received a value often request the next one immediately. If the callers
  * that queued in the meantime were sent first, the callers would split into two groups that wait
@@ -14,7 +13,7 @@ package io.nextval.client;
  * {@value #BATCHES_WITHOUT_DELAY} batches are not delayed. How to wait, and for how long, is up to
  * the combiner.
  */
-public final class BatchDelayPolicy {
+final class BatchDelayPolicy {
     static final int BATCHES_WITHOUT_DELAY = 8;
 
     private int suspendedBatches;
@@ -24,7 +23,7 @@ public final class BatchDelayPolicy {
      *
      * @param expected the callers of the last batch plus those that queued while it was in flight
      */
-    public boolean shouldDelay(int expected) {
+    boolean shouldDelay(int expected) {
         if (isSuspended()) {
             suspendedBatches--;
             return false;
@@ -39,7 +38,7 @@ public final class BatchDelayPolicy {
      * @param before the number of queued callers when the delay began
      * @param after the number of queued callers when it ended
      */
-    public void recordDelay(int expected, int before, int after) {
+    void recordDelay(int expected, int before, int after) {
         if (after == before && after < expected) {
             suspendedBatches = BATCHES_WITHOUT_DELAY;
         }
@@ -48,12 +47,5 @@ public final class BatchDelayPolicy {
     /** Returns whether delays are suspended because a recent one gained no callers. */
     boolean isSuspended() {
         return suspendedBatches > 0;
-    }
-
-    /** Counts a batch that is sent without a call of {@link #shouldDelay}. */
-    void recordUndelayedBatch() {
-        if (isSuspended()) {
-            suspendedBatches--;
-        }
     }
 }

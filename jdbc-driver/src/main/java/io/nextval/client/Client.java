@@ -115,7 +115,7 @@ public final class Client {
             Deadline deadline)
             throws ClientException {
         if (prepared.isNumberOfKey()) {
-            return keyCall(prepared, parameters, zone, deadline).await();
+            return keyCall(prepared, parameters, zone, deadline).awaitCombined();
         }
         checkTexts(parameters);
         String schema = prepared.schema();
@@ -130,6 +130,7 @@ public final class Client {
                         ? once(
                                 new CommandRequest(
                                         program.slot(), schema, sql, parameters, timeZone),
+                                prepared.givesRows(),
                                 deadline)
                         : askAnyNode(
                                 new Execute(-1, null, schema, sql, parameters, timeZone), deadline);
@@ -339,8 +340,14 @@ public final class Client {
     }
 
     private Frame once(WriteRequest request, Deadline deadline) throws ClientException {
+        return once(request, false, deadline);
+    }
+
+    /** Draws and settlements are {@code combined}; other commands may take long. */
+    private Frame once(WriteRequest request, boolean combined, Deadline deadline)
+            throws ClientException {
         ExactlyOnceCall call = new ExactlyOnceCall(cluster, request, System.currentTimeMillis());
-        Frame reply = call.run(deadline);
+        Frame reply = combined ? call.runCombined(deadline) : call.run(deadline);
         if (reply != null) {
             return reply;
         }
@@ -367,7 +374,7 @@ public final class Client {
     }
 
     private Frame askAnyNode(Frame request, Deadline deadline) throws ClientException {
-        return answer(new RetryingCall(cluster, null, request, null), deadline);
+        return answer(new RetryingCall(cluster, null, request), deadline);
     }
 
     /** Returns the definite response to a request that changes nothing. */

@@ -149,4 +149,8 @@ public final class ClientException extends Exception {
     public int position() {
         return position;
     }
+
+    static ClientException internal(Throwable bug) {
+        return new ClientException("XX000", Retry.UNKNOWN, "internal driver error: " + bug, bug);
+    }
 }

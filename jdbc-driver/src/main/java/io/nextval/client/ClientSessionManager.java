@@ -107,7 +107,7 @@ final class ClientSessionManager {
                         random.getMostSignificantBits(),
                         random.getLeastSignificantBits() ^ System.nanoTime());
         Register request = new Register(group.number(), id);
-        RetryingCall call = new RetryingCall(cluster, group, request, null);
+        RetryingCall call = new RetryingCall(cluster, group, request);
         Frame reply = call.drive(deadline);
         if (reply == null) {
             Frame late = call.giveUp();

@@ -4,6 +4,8 @@ import io.nextval.client.connection.Threads;
 import io.nextval.client.settings.ClientSettings;
 import io.nextval.client.settings.Endpoint;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -78,6 +80,23 @@ public final class Clients {
             if (!connected) {
                 release(key, shared);
             }
+        }
+    }
+
+    /** Leases the client for these settings without waiting; null unless it is connected. */
+    public static @Nullable Lease leaseIfConnected(ClientSettings settings) {
+        Key key = key(settings);
+        LOCK.lock();
+        try {
+            SharedClient shared = SHARED.get(key);
+            if (shared == null || !shared.isConnected()) {
+                return null;
+            }
+            shared.leases++;
+            shared.cancelLinger();
+            return new Lease(key, shared);
+        } finally {
+            LOCK.unlock();
         }
     }
 

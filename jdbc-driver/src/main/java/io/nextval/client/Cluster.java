@@ -314,6 +314,11 @@ final class Cluster {
         }
     }
 
+    /** Whether this client serves the PostgreSQL and HTTP ports of a node. */
+    boolean isGateway() {
+        return settings.gateway();
+    }
+
     Collection<Node> nodes() {
         return nodes.values();
     }

@@ -252,7 +252,7 @@ final class Discovery {
 
     /** Requests the topology, and waits until {@code untilNanos} or the deadline at most. */
     private boolean ask(Link link, long untilNanos, Deadline deadline) {
-        Exchange exchange = new Exchange(link, new GetTopology(), null, Thread.currentThread());
+        Exchange exchange = new Exchange(link, new GetTopology(), Thread.currentThread());
         if (link.start(exchange, deadline)) {
             do {
                 link.await(exchange, deadline.slice(untilNanos));

@@ -12,6 +12,8 @@ import io.nextval.wire.Ticket;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Optional;
+
 /**
  * Executes a {@link WriteRequest} exactly once, however often it is sent. The call takes a request
  * id ({@link Ticket}) for each group and client session that it tries, and sends the frame through
@@ -32,7 +34,7 @@ final class ExactlyOnceCall {
 
     private final Cluster cluster;
     private final WriteRequest request;
-    private final @Nullable CombinedBatch batch;
+
     private final long begunMillis;
     private final Backoff backoff = new Backoff();
     private @Nullable ClientSession session;
@@ -43,34 +45,37 @@ final class ExactlyOnceCall {
     private String reason = "";
 
     /** Creates a call that requests values. Executing it twice would only lose values. */
-    ExactlyOnceCall(Cluster cluster, WriteRequest request, @Nullable CombinedBatch batch) {
-        this(cluster, request, batch, Long.MAX_VALUE);
+    ExactlyOnceCall(Cluster cluster, WriteRequest request) {
+        this(cluster, request, Long.MAX_VALUE);
     }
 
     /** Creates a call for a command that began at the wall-clock time {@code begunMillis}. */
     ExactlyOnceCall(Cluster cluster, WriteRequest request, long begunMillis) {
-        this(cluster, request, null, begunMillis);
-    }
 
-    private ExactlyOnceCall(
-            Cluster cluster,
-            WriteRequest request,
-            @Nullable CombinedBatch batch,
-            long begunMillis) {
         this.cluster = cluster;
         this.request = request;
-        this.batch = batch;
+
         this.begunMillis = begunMillis;
     }
 
     /**
-     * Prepares the first attempt for {@code waiter} without blocking. Returns null unless the
-     * group, a link to its leader and a request id are available.
+     * Queues the first attempt without blocking. Returns null unless the group, a link to its
+     * leader and a request id are available.
      */
-    @Nullable Exchange offer(Thread waiter) {
+    @Nullable Exchange offer() {
         GroupRoute owner = cluster.groupOf(request.slot());
         ClientSessionManager.Issued free = owner == null ? null : owner.sessions().tryTake();
-        return owner == null || free == null ? null : begin(owner, free).offer(waiter);
+        return owner == null || free == null ? null : begin(owner, free).offer();
+    }
+
+    /** As {@link #run}, for a draw that may share a log entry with those of other callers. */
+    @Nullable Frame runCombined(Deadline deadline) throws ClientException {
+        return FirstAttempt.combine(
+                        cluster.groupOf(request.slot()),
+                        this::offer,
+                        deadline,
+                        () -> Optional.ofNullable(run(deadline)))
+                .orElse(null);
     }
 
     /**
@@ -142,11 +147,11 @@ final class ExactlyOnceCall {
         }
     }
 
-    /** Makes {@code waiter} the thread that drives the call. */
-    void handTo(Thread waiter) {
+    /** Declares that no thread reads its reply until one runs the call again. */
+    void leave() {
         RetryingCall current = call;
         if (current != null) {
-            current.handTo(waiter);
+            current.leave();
         }
     }
 
@@ -226,8 +231,7 @@ final class ExactlyOnceCall {
         session = taken.session();
         ticket = taken.ticket();
         RetryingCall begun =
-                new RetryingCall(
-                        cluster, owner, request.frame(owner.number(), taken.ticket()), batch);
+                new RetryingCall(cluster, owner, request.frame(owner.number(), taken.ticket()));
         begun.belongsTo(taken.session());
         call = begun;
         return begun;

@@ -9,11 +9,13 @@ final class GroupRoute {
     private final int number;
     private final ClientSessionManager sessions;
     private final CircuitBreaker breaker;
+    private final Combiner combiner;
     private volatile List<Node> members = List.of();
     private volatile @Nullable Node leader;
 
     GroupRoute(Cluster cluster, int number) {
         this.number = number;
+        this.combiner = new Combiner(cluster.isGateway());
         this.sessions = new ClientSessionManager(cluster, this);
         this.breaker = new CircuitBreaker(cluster, this);
     }
@@ -24,6 +26,10 @@ final class GroupRoute {
 
     ClientSessionManager sessions() {
         return sessions;
+    }
+
+    Combiner combiner() {
+        return combiner;
     }
 
     CircuitBreaker breaker() {

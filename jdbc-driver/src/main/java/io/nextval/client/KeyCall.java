@@ -1,5 +1,6 @@
 package io.nextval.client;
 
+import io.nextval.client.connection.Exchange;
 import io.nextval.wire.Execute;
 import io.nextval.wire.Failure;
 import io.nextval.wire.Frame;
@@ -96,6 +97,22 @@ public final class KeyCall {
     public void enqueue() throws ClientException {
         pin();
         call.enqueue(deadline);
+    }
+
+    /** Queues the request if that needs no waiting; returns null otherwise. */
+    @Nullable Exchange offer() {
+        if (!pinned) {
+            pinnedId = sequence.recentId();
+            pinned = pinnedId != SequenceIdentity.UNKNOWN;
+        }
+        return pinned ? call.offer() : null;
+    }
+
+    /** As {@link #await}, for a call that may share a log entry with those of other callers. */
+    Result awaitCombined() throws ClientException {
+        pin();
+        return FirstAttempt.combine(
+                cluster.groupOf(prepared.program().slot()), this::offer, deadline, this::await);
     }
 
     /** Sends the queued request, together with the others that are queued for its node. */

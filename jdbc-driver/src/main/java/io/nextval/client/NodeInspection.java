@@ -39,7 +39,7 @@ public record NodeInspection(Welcome welcome, Topology topology) {
                 System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(settings.loginTimeoutMillis());
         Link link = open(endpoint, address, settings, deadline);
         try {
-            Exchange exchange = new Exchange(link, new GetTopology(), null, Thread.currentThread());
+            Exchange exchange = new Exchange(link, new GetTopology(), Thread.currentThread());
             Deadline limit =
                     Deadline.after(TimeUnit.MILLISECONDS.toNanos(settings.answerTimeoutMillis()));
             if (link.start(exchange, limit)) {

@@ -26,7 +26,7 @@ record ReserveRequest(SequenceHandle sequence, long count) implements WriteReque
         long begunMillis = System.currentTimeMillis();
         long restores = Restores.OF_THE_JVM.count();
         ExactlyOnceCall call =
-                new ExactlyOnceCall(sequence.cluster(), new ReserveRequest(sequence, count), null);
+                new ExactlyOnceCall(sequence.cluster(), new ReserveRequest(sequence, count));
         Frame reply = call.run(deadline);
         if (reply == null) {
             boolean unknown = call.outcomeUnknown();

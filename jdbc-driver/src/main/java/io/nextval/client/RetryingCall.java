@@ -74,7 +74,7 @@ final class RetryingCall {
 
     private final Cluster cluster;
     private final Frame request;
-    private final @Nullable CombinedBatch batch;
+
     private final Backoff backoff = new Backoff();
 
     /** Sent instead of a {@link NumberFor} to a node whose protocol version lacks that frame. */
@@ -111,33 +111,40 @@ final class RetryingCall {
     private String noLeader = "";
 
     /** Creates a call to the leader of {@code group}, or to any node if {@code group} is null. */
-    RetryingCall(
-            Cluster cluster,
-            @Nullable GroupRoute group,
-            Frame request,
-            @Nullable CombinedBatch batch) {
+    RetryingCall(Cluster cluster, @Nullable GroupRoute group, Frame request) {
         this.cluster = cluster;
         this.group = group;
         this.request = request;
-        this.batch = batch;
     }
 
     /**
-     * Prepares the first attempt without sending it. Returns null unless the leader is known and
-     * connected.
+     * Queues the first attempt on its link, without blocking. Returns null unless the leader is
+     * known and connected.
      */
-    @Nullable Exchange offer(Thread waiter) {
+    @Nullable Exchange offer() {
         Node leader = group == null ? null : group.leader();
         Link link = leader == null ? null : leader.openLink();
         if (link == null || outage() != null) {
             return null;
         }
+        Exchange offered = attemptOn(link);
+        if (!link.offer(offered)) {
+            return null;
+        }
         node = leader;
         attempts = 1;
-        Exchange offered = new Exchange(link, request, batch, waiter);
         exchange = offered;
-        cluster.discovery().poll(link, offered.sentNanos);
         return offered;
+    }
+
+    private Exchange attemptOn(Link link) {
+        Frame frame =
+                fallback != null && link.welcome().version() < NumberFor.VERSION
+                        ? fallback
+                        : request;
+        Exchange attempt = new Exchange(link, frame, Thread.currentThread());
+        cluster.discovery().poll(link, attempt.sentNanos);
+        return attempt;
     }
 
     /**
@@ -151,7 +158,7 @@ final class RetryingCall {
             Frame request,
             @Nullable Execute fallback,
             Guard guard) {
-        RetryingCall call = new RetryingCall(cluster, group, request, null);
+        RetryingCall call = new RetryingCall(cluster, group, request);
         call.fallback = fallback;
         call.guard = guard;
         return call;
@@ -162,7 +169,7 @@ final class RetryingCall {
      * fastest, and gets the first attempt if it is connected.
      */
     static RetryingCall ofRead(Cluster cluster, @Nullable GroupRoute read, Frame request) {
-        RetryingCall call = new RetryingCall(cluster, null, request, null);
+        RetryingCall call = new RetryingCall(cluster, null, request);
         call.read = read;
         Node leader = read == null ? null : read.leader();
         if (leader != null && leader.openLink() != null && !leader.isSilent()) {
@@ -172,7 +179,7 @@ final class RetryingCall {
     }
 
     static RetryingCall ofProbe(Cluster cluster, @Nullable GroupRoute group, Frame request) {
-        RetryingCall call = new RetryingCall(cluster, group, request, null);
+        RetryingCall call = new RetryingCall(cluster, group, request);
         call.probe = true;
         return call;
     }
@@ -206,6 +213,7 @@ final class RetryingCall {
             }
             Exchange sent = exchange != null ? exchange : send(deadline, false);
             if (sent != null) {
+                sent.waiter = Thread.currentThread();
                 sent.away = false;
                 long check = System.nanoTime() + checkNanos();
                 sent.link.await(sent, check - deadline.nanos() < 0 ? check : deadline.nanos());
@@ -245,17 +253,17 @@ final class RetryingCall {
         session = issuer;
     }
 
-    void handTo(Thread waiter) {
+    void leave() {
         Exchange sent = exchange;
         if (sent != null) {
-            sent.waiter = waiter;
+            sent.link.leave(sent);
         }
     }
 
     /**
      * Abandons the call. Returns a definite response that arrived at the last moment, unless it is
-     * a redirect. If the exchange cannot be withdrawn, another thread is either completing it or
-     * about to add it to the link's table, and this method waits for that thread.
+     * a redirect. If the exchange cannot be withdrawn, another thread is completing it, and this
+     * method waits for that thread.
      */
     @SuppressWarnings("ThreadPriorityCheck")
     @Nullable Frame giveUp() {
@@ -385,13 +393,8 @@ final class RetryingCall {
         node = to;
         try {
             Link link = to.link(deadline);
-            Frame frame =
-                    fallback != null && link.welcome().version() < NumberFor.VERSION
-                            ? fallback
-                            : request;
-            Exchange attempt = new Exchange(link, frame, batch, Thread.currentThread());
+            Exchange attempt = attemptOn(link);
             exchange = attempt;
-            cluster.discovery().poll(link, attempt.sentNanos);
             if (pipelined) {
                 // The thread may wait for other calls first, and cannot read this link until then.
                 attempt.away = true;

@@ -29,7 +29,7 @@ public final class SequenceHandle implements BlockSource {
     private final String schema;
     private final String name;
     private final int slot;
-    private final Combiner combiner = new Combiner(this);
+    private final DrawQueue draws = new DrawQueue(this);
     private final BlockTaker blocks;
     private volatile long id = UNKNOWN;
 
@@ -57,7 +57,7 @@ public final class SequenceHandle implements BlockSource {
     /** As {@link #next(Deadline)}, as a grant with the sequence's id and any warnings. */
     public Granted nextOne(Deadline deadline) throws ClientException {
         Granted cached = blocks.hasCache() ? blocks.takeOne(deadline) : null;
-        return cached != null ? cached : combiner.next(deadline);
+        return cached != null ? cached : draws.next(deadline);
     }
 
     /** The next {@code count} values, all or none. */
@@ -77,13 +77,13 @@ public final class SequenceHandle implements BlockSource {
 
     @Override
     public long draw(Deadline deadline) throws ClientException {
-        return combiner.next(deadline).first();
+        return draws.next(deadline).first();
     }
 
     @Override
     public Granted draw(long count, Deadline deadline) throws ClientException {
-        ExactlyOnceCall call = new ExactlyOnceCall(cluster, new NextRequest(this, count), null);
-        Frame reply = call.run(deadline);
+        ExactlyOnceCall call = new ExactlyOnceCall(cluster, new NextRequest(this, count, true));
+        Frame reply = call.runCombined(deadline);
         if (reply == null) {
             boolean unknown = call.outcomeUnknown();
             reply = call.giveUp();
@@ -124,8 +124,13 @@ public final class SequenceHandle implements BlockSource {
         return schema + "." + name;
     }
 
-    Combiner combiner() {
-        return combiner;
+    DrawQueue draws() {
+        return draws;
+    }
+
+    /** A value of a block, without waiting; null if there is none. */
+    @Nullable Granted takeReserved() {
+        return blocks.takeReserved();
     }
 
     Cluster cluster() {

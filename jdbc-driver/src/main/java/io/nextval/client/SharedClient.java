@@ -24,7 +24,7 @@ final class SharedClient {
 
     private final ClientSettings settings;
     private final ReentrantLock opening = new ReentrantLock();
-    private @Nullable Client client;
+    private volatile @Nullable Client client;
     private EmbeddedNodes.@Nullable Handle node;
     private @Nullable ClientException failure;
     private long failedNanos;
@@ -35,6 +35,10 @@ final class SharedClient {
 
     SharedClient(ClientSettings settings) {
         this.settings = settings;
+    }
+
+    boolean isConnected() {
+        return client != null;
     }
 
     /** Returns the client. {@link #connect} must have succeeded. */

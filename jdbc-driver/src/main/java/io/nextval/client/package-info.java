@@ -10,10 +10,8 @@
  * to bottom:
  *
  * <ol>
- *   <li>{@code WaitingCaller} is one application thread that waits for one value. The sequence's
- *       {@code Combiner} queues it.
- *   <li>{@code CombinedBatch} is the callers that share one request. {@link BatchDelayPolicy}
- *       decides whether a batch waits for more callers.
+ *   <li>The sequence's {@code DrawQueue} lets its {@code WaitingCaller}s share one request.
+ *   <li>The group's {@code Combiner} sends the first attempts of all concurrent draws together.
  *   <li>{@code WriteRequest} says what to execute (next values, a block reservation, {@code setval}
  *       or a command) and builds the frame.
  *   <li>{@code ExactlyOnceCall} gives the request a request id ({@link io.nextval.wire.Ticket})
@@ -24,14 +22,14 @@
  *   <li>{@link io.nextval.client.connection.Exchange} is one attempt on one connection.
  * </ol>
  *
- * <p>Writes that are not combined start at layer 3. Queries need no request id and start at layer
- * 5.
+ * <p>Draws with a key, a series or several values start at layer 2, and other writes at layer 3.
+ * Queries need no request id and start at layer 5.
  *
  * <p>{@code Cluster} tracks the nodes, the groups and their leaders, and {@code Discovery} fetches
  * that topology. {@code SharedBlocks}, {@code ClusterComparison} and {@code ClusterIdentity} decide
  * which clients may share reserved values.
  *
- * <p>Take care when changing the states of {@code WaitingCaller}, or the rules by which {@code
+ * <p>Take care when changing the states of {@code DrawQueue}, or the rules by which {@code
  * RetryingCall} treats an outcome as unknown: a retry with a different request id draws another
  * value. Both classes document their invariants.
  */

@@ -41,10 +41,10 @@ class BatchDelayPolicyTest {
 
     @Test
     void countsEveryBatchTowardsTheEndOfASuspension() {
-        policy.recordUndelayedBatch(); // before the suspension, so it does not count
+
         policy.recordDelay(10, 3, 3);
         for (int i = 0; i < 7; i++) {
-            policy.recordUndelayedBatch();
+            assertThat(policy.shouldDelay(1)).isFalse();
         }
         assertThat(policy.shouldDelay(1)).isFalse();
         assertThat(policy.shouldDelay(10)).isTrue();

@@ -3,15 +3,17 @@ package io.nextval.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nextval.client.ScriptedNode.Drop;
+import io.nextval.client.ScriptedNode.Ignore;
 import io.nextval.client.ScriptedNode.Obey;
 import io.nextval.client.ScriptedNode.Say;
 import io.nextval.client.connection.Link;
-import io.nextval.client.connection.WakeList;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Granted;
 import io.nextval.wire.Next;
 import io.nextval.wire.NextByName;
 import io.nextval.wire.Notice;
+import io.nextval.wire.Retry;
 
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -22,8 +24,12 @@ import org.junit.jupiter.api.Timeout;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -31,14 +37,12 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 
 /** Callers that ask at the same time share requests, and each gets exactly one value. */
 @Timeout(60)
 @Tag("thorough")
 class CombiningTest {
     private static final long SECONDS_20 = TimeUnit.SECONDS.toNanos(20);
-    private static final int MOMENTS = 400_000;
 
     private final ScriptedCluster cluster = new ScriptedCluster(1);
     private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -243,93 +247,128 @@ class CombiningTest {
                         NextByName.class);
     }
 
-    /** This happens if a caller times out while another caller's thread forms the batch. */
+    /**
+     * Timeouts strike in every state: queued, sent by the worker, and driven by oneself or another.
+     */
     @Test
-    void continuesWhenTheFirstCallerTimesOutBeforeItLeadsTheBatch() throws Exception {
+    void callersThatTimeOutCostThePatientOnesNothing() throws Exception {
         cluster.create("orders", Long.MAX_VALUE);
         SequenceHandle orders = sequence("orders");
-        assertThat(orders.next(SECONDS_20)).isEqualTo(1);
-        Combiner combiner = orders.combiner();
-        assertThat(combiner.takeTurn()).isTrue();
-        CombinedBatch batch = new CombinedBatch(combiner, orders);
-        WaitingCaller first = new WaitingCaller(Thread.currentThread(), Deadline.after(1));
-        batch.add(first);
-        assertThatThrownBy(() -> first.await(orders)).hasMessageContaining("outcome unknown");
-        WaitingCaller second =
-                new WaitingCaller(Thread.currentThread(), Deadline.after(SECONDS_20));
-        batch.add(second);
-        batch.start(null, new WakeList());
-        assertThat(second.await(orders)).isEqualTo(3);
-        assertThat(orders.next(SECONDS_20)).isEqualTo(4);
+        Set<Long> values = ConcurrentHashMap.newKeySet();
+        AtomicInteger unknown = new AtomicInteger();
+        AtomicInteger unsent = new AtomicInteger();
+        List<Future<?>> callers = new ArrayList<>();
+        for (int t = 0; t < 12; t++) {
+            boolean patient = t < 3;
+            Random random = new Random(t);
+            callers.add(
+                    threads.submit(
+                            () -> {
+                                for (int i = 0; i < 3_000; i++) {
+                                    try {
+                                        assertThat(
+                                                        values.add(
+                                                                orders.next(
+                                                                        patient
+                                                                                ? SECONDS_20
+                                                                                : random.nextInt(
+                                                                                        500_000))))
+                                                .isTrue();
+                                    } catch (ClientException e) {
+                                        assertThat(!patient && e.sqlState().equals("NV001"))
+                                                .as("%s", e)
+                                                .isTrue();
+                                        (e.retry() == Retry.UNKNOWN ? unknown : unsent)
+                                                .incrementAndGet();
+                                    }
+                                }
+                            }));
+        }
+        for (Future<?> caller : callers) {
+            caller.get();
+        }
+
+        assertThat(unsent).hasPositiveValue();
+        assertThat(orders.next(SECONDS_20) - 1 - values.size())
+                .as("lost values")
+                .isBetween(0L, (long) unknown.get());
     }
 
     @Test
-    void continuesWhenAllCallersTimeOutBeforeTheBatchIsSent() throws Exception {
-        cluster.create("orders", Long.MAX_VALUE);
+    void unansweredAndRefusedCallsDelayNoOthers() throws Exception {
+        List<SequenceHandle> sequences = new ArrayList<>();
+        for (int i = 0; i < 8; i++) {
+            cluster.create("s" + i, i == 2 ? 1 : Long.MAX_VALUE);
+            sequences.add(sequence("s" + i));
+            sequences.get(i).next(SECONDS_20);
+        }
+        Set<Long> stuck = Set.of(sequences.get(0).id(), sequences.get(1).id());
+        cluster.node(0)
+                .script(
+                        request ->
+                                request instanceof Next next && stuck.contains(next.sequenceId())
+                                        ? new Ignore()
+                                        : new Obey());
+        List<Outcome> outcomes =
+                sequences.stream().map(sequence -> new Outcome(sequence, 1, SECONDS_20)).toList();
+
+        assertThatThrownBy(outcomes.get(2).values::get).hasMessageContaining("exhausted");
+        for (int i = 3; i < 8; i++) {
+            assertThat(outcomes.get(i).values.get()).containsExactly(2);
+            assertThat(sequences.get(i).next(SECONDS_20)).isEqualTo(3);
+        }
+        outcomes.get(0).draw.cancel();
+        assertThatThrownBy(outcomes.get(0).values::get).hasMessageContaining("canceling");
+        assertThat(outcomes.get(1).values).isNotDone();
+    }
+
+    @Test
+    void aPendingDrawKeepsItsRequestIdWhenItsReplyIsLost() throws Exception {
+        cluster.create("orders", 6);
         SequenceHandle orders = sequence("orders");
-        assertThat(orders.next(SECONDS_20)).isEqualTo(1);
-        Combiner combiner = orders.combiner();
-        assertThat(combiner.takeTurn()).isTrue();
-        CombinedBatch batch = new CombinedBatch(combiner, orders);
-        WaitingCaller only = new WaitingCaller(Thread.currentThread(), Deadline.after(1));
-        batch.add(only);
-        assertThatThrownBy(() -> only.await(orders)).hasMessageContaining("outcome unknown");
-        batch.start(null, new WakeList());
+        orders.next(SECONDS_20);
+        cluster.node(0).once(Next.class, new Drop(true));
+
+        assertThat(new Outcome(orders, 3, SECONDS_20).values.get()).containsExactly(2, 3, 4);
+        assertThat(new Outcome(orders, 3, SECONDS_20).values.get()).containsExactly(5, 6);
+    }
+
+    @Test
+    void aQueuedPendingDrawTimesOutOrIsWithdrawnWithoutAGap() throws Exception {
+        cluster.create("orders", 100);
+        SequenceHandle orders = sequence("orders");
+        orders.next(SECONDS_20);
+        cluster.node(0).pause();
+        Future<Long> first = start(() -> orders.next(SECONDS_20));
+
+        assertThat(new Outcome(orders, 5, SECONDS_20).draw.withdraw()).isTrue();
+        assertThatThrownBy(new Outcome(orders, 5, 1_000_000).values::get)
+                .hasMessageContaining(ClientException.NOTHING_DRAWN);
+        cluster.node(0).resume();
+        assertThat(first.get()).isEqualTo(2);
         assertThat(orders.next(SECONDS_20)).isEqualTo(3);
     }
 
-    /**
-     * Otherwise the batch would have no leader, and all its callers would time out. The race is
-     * rare, so the test repeats it as often as a busy machine can in 20 seconds.
-     */
-    @Test
-    @SuppressWarnings("ThreadPriorityCheck")
-    void aCallerLeadsTheBatchThatItJoinsWhileCheckingForTheLead() throws Exception {
-        cluster.create("orders", Long.MAX_VALUE);
-        SequenceHandle orders = sequence("orders");
-        assertThat(orders.next(SECONDS_20)).isEqualTo(1);
-        client.close(); // so that a batch ends as soon as a caller leads it
-        AtomicReference<WaitingCaller> arriving = new AtomicReference<>();
-        AtomicInteger failed = new AtomicInteger();
-        AtomicInteger moments = new AtomicInteger(MOMENTS);
-        Thread caller = new Thread(() -> awaitEach(arriving, orders, failed, moments));
-        caller.start();
-        long started = System.nanoTime();
-        for (int i = 1; i <= moments.get() && caller.isAlive(); i++) {
-            if (System.nanoTime() - started > TimeUnit.SECONDS.toNanos(20)) {
-                moments.set(i);
-            }
-            assertThat(orders.combiner().takeTurn()).isTrue();
-            WaitingCaller waiter = new WaitingCaller(caller, Deadline.after(SECONDS_20));
-            CombinedBatch batch = new CombinedBatch(orders.combiner(), orders);
-            WakeList wakes = new WakeList();
-            arriving.set(waiter);
-            batch.add(waiter);
-            batch.start(null, wakes);
-            wakes.wakeAll();
-            while (failed.get() < i && caller.isAlive()) {
-                Thread.yield();
-            }
-        }
-        caller.join();
-        assertThat(failed).hasValue(moments.get());
-    }
+    /** Starts a draw that no thread waits for. */
+    private static final class Outcome implements DrawListener {
+        final CompletableFuture<long[]> values = new CompletableFuture<>();
+        final PendingDraw draw;
 
-    /** Ends early if a caller fails for any reason other than the closed client. */
-    @SuppressWarnings("ThreadPriorityCheck")
-    private static void awaitEach(
-            AtomicReference<WaitingCaller> arriving,
-            SequenceHandle sequence,
-            AtomicInteger failed,
-            AtomicInteger moments) {
-        while (failed.get() < moments.get()) {
-            WaitingCaller waiter = arriving.getAndSet(null);
-            if (waiter != null) {
-                assertThatThrownBy(() -> waiter.await(sequence)).hasMessageContaining("closed");
-                failed.incrementAndGet();
-            } else {
-                Thread.yield(); // a spinning thread would keep the other one from a busy processor
-            }
+        Outcome(SequenceHandle sequence, int count, long timeoutNanos) {
+            draw =
+                    new PendingDraw(
+                            sequence, count, timeoutNanos, task -> new Thread(task).start(), this);
+            draw.start();
+        }
+
+        @Override
+        public void take(long sequenceId, long[] drawn, List<Notice> warnings) {
+            values.complete(drawn);
+        }
+
+        @Override
+        public void fail(ClientException failure) {
+            values.completeExceptionally(failure);
         }
     }
 

@@ -485,7 +485,7 @@ class RetryTest {
 
     /** Returns whether exactly {@code count} threads are waiting for a value inside the client. */
     private static boolean reading(int count) {
-        String waiter = WaitingCaller.class.getName();
+        String waiter = BlockedCaller.class.getName();
         return Thread.getAllStackTraces().values().stream()
                         .filter(
                                 stack ->

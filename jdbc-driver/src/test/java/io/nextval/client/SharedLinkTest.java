@@ -66,7 +66,7 @@ class SharedLinkTest {
 
     private RetryingCall call(Frame request) {
         Cluster known = orders.cluster();
-        return new RetryingCall(known, known.groupOf(orders.slot()), request, null);
+        return new RetryingCall(known, known.groupOf(orders.slot()), request);
     }
 
     private static boolean isAnyThreadIn(Class<?> type, String method) {
@@ -79,20 +79,10 @@ class SharedLinkTest {
     }
 
     @Test
-    void abandonsACallThatAnotherThreadIsAboutToSend() throws Exception {
-        RetryingCall call = call(new Ping());
-        Exchange offered = requireNonNull(call.offer(Thread.currentThread()));
-        Future<Frame> late = threads.submit(call::giveUp);
-        await().until(() -> isAnyThreadIn(RetryingCall.class, "giveUp"));
-        assertThat(link.start(offered, null)).isTrue();
-        assertThat(late.get(10, TimeUnit.SECONDS)).isNull();
-    }
-
-    @Test
     void aLateRedirectIsNotADefiniteResponse() {
         RetryingCall call = call(new Next(1, new Ticket(99, 1, 1), 1, 1, false));
-        Exchange offered = requireNonNull(call.offer(Thread.currentThread()));
-        assertThat(link.start(offered, null)).isTrue();
+        Exchange offered = requireNonNull(call.offer());
+        link.flush();
         link.await(offered, System.nanoTime() + SECONDS_20);
         assertThat(offered.reply()).isInstanceOf(Redirect.class);
         assertThat(call.giveUp()).isNull();
@@ -110,11 +100,11 @@ class SharedLinkTest {
                         });
         waiting.start();
         await().until(() -> waiting.getState() == Thread.State.WAITING);
-        Exchange patient = new Exchange(link, new GetTopology(), null, waiting);
+        Exchange patient = new Exchange(link, new GetTopology(), waiting);
         assertThat(link.start(patient, Deadline.after(SECONDS_20))).isTrue();
-        Exchange givenUp = new Exchange(link, new GetTopology(), null, new Thread());
+        Exchange givenUp = new Exchange(link, new GetTopology(), new Thread());
         assertThat(link.start(givenUp, Deadline.after(SECONDS_20))).isTrue();
-        Exchange answered = new Exchange(link, new Ping(), null, Thread.currentThread());
+        Exchange answered = new Exchange(link, new Ping(), Thread.currentThread());
         assertThat(link.start(answered, Deadline.after(SECONDS_20))).isTrue();
         link.await(answered, System.nanoTime() + SECONDS_20);
         assertThat(answered.isDone()).isTrue();
@@ -127,7 +117,7 @@ class SharedLinkTest {
     @Test
     void aCallEndsInTimeThoughAnotherOneIsStuckInWriting() throws Exception {
         cluster.node(0).pause();
-        Exchange unread = new Exchange(link, new Ping(), null, Thread.currentThread());
+        Exchange unread = new Exchange(link, new Ping(), Thread.currentThread());
         assertThat(link.start(unread, Deadline.after(SECONDS_20))).isTrue();
         List<Object> tenMegabytes = Collections.nCopies(160, "x".repeat(65_536));
         Execute large = new Execute(-1, null, "public", "select ?", tenMegabytes);
@@ -135,7 +125,7 @@ class SharedLinkTest {
                 threads.submit(
                         () ->
                                 link.start(
-                                        new Exchange(link, large, null, Thread.currentThread()),
+                                        new Exchange(link, large, Thread.currentThread()),
                                         Deadline.after(SECONDS_20)));
         Class<?> output = Class.forName(Link.class.getPackageName() + ".FrameOutput");
         await().until(() -> isAnyThreadIn(output, "writeGuarded"));
@@ -159,7 +149,7 @@ class SharedLinkTest {
                             throw new StackOverflowError("planted");
                         });
         assertThat(link.start(failing, Deadline.after(SECONDS_20))).isTrue();
-        Exchange own = new Exchange(link, new GetTopology(), null, Thread.currentThread());
+        Exchange own = new Exchange(link, new GetTopology(), Thread.currentThread());
         assertThat(link.start(own, Deadline.after(SECONDS_20))).isTrue();
         assertThatThrownBy(() -> link.await(own, System.nanoTime() + SECONDS_20))
                 .hasMessage("planted");

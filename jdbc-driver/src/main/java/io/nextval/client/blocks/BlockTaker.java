@@ -65,9 +65,15 @@ public final class BlockTaker {
      * caller must draw the value directly.
      */
     public @Nullable Granted takeOne(Deadline deadline) throws ClientException {
+        Granted reserved = takeReserved();
+        return reserved != null ? reserved : blocks.takeOrReserve(this, 1, deadline);
+    }
+
+    /** The next value of the current block, without waiting; null if there is none. */
+    public @Nullable Granted takeReserved() {
         Block block = blocks.current();
         long index = claimOne(block);
-        return index >= 0 ? block.granted(index, 1) : blocks.takeOrReserve(this, 1, deadline);
+        return index >= 0 ? block.granted(index, 1) : null;
     }
 
     /** Returns the index of a value that the caller may have; negative if there is none. */

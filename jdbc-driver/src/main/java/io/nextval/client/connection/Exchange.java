@@ -2,6 +2,10 @@ package io.nextval.client.connection;
 
 import io.nextval.wire.Frame;
 import io.nextval.wire.Granted;
+import io.nextval.wire.Next;
+import io.nextval.wire.NextByName;
+import io.nextval.wire.Reserved;
+import io.nextval.wire.WireException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,27 +18,16 @@ import java.util.function.Consumer;
  * reply cannot reach an abandoned exchange.
  */
 public final class Exchange {
-    /** Distributes the values of a response immediately, on the thread that reads the link. */
-    public interface Receiver {
-        /** Returns the values in a response of any frame type, or null if it has none. */
-        @Nullable Granted granted(Frame answer);
-
-        /** Called by the link's reader: gives each caller its value. */
-        void granted(Link link, Granted granted, WakeList wakes);
-    }
 
     public final Link link;
     final Frame request;
-    private final @Nullable Receiver receiver;
 
     /** Set by the link before it publishes the exchange. */
     int requestId;
 
     public final long sentNanos = System.nanoTime();
 
-    /**
-     * The thread that drives this exchange; woken when it ends, when it is overdue, and to read.
-     */
+    /** The thread that drives this exchange; woken when it ends, and to read. */
     public volatile Thread waiter;
 
     /** The waiter is busy elsewhere and cannot take the reader role soon. */
@@ -44,10 +37,10 @@ public final class Exchange {
     private volatile @Nullable Frame reply;
     private volatile @Nullable IOException lost;
 
-    public Exchange(Link link, Frame request, @Nullable Receiver receiver, Thread waiter) {
+    public Exchange(Link link, Frame request, Thread waiter) {
         this.link = link;
         this.request = request;
-        this.receiver = receiver;
+
         this.waiter = waiter;
         this.listener = null;
     }
@@ -59,7 +52,7 @@ public final class Exchange {
     public Exchange(Link link, Frame request, Consumer<Frame> listener) {
         this.link = link;
         this.request = request;
-        this.receiver = null;
+
         this.waiter = Thread.currentThread();
         this.away = true;
         this.listener = listener;
@@ -77,19 +70,24 @@ public final class Exchange {
         return lost;
     }
 
-    /**
-     * Called by the link's reader, which wakes the threads in {@code wakes} afterwards. If the
-     * reply has values for a receiver, the receiver distributes them first and adds their callers
-     * to {@code wakes}, including the thread that drives the exchange.
-     */
+    /** Called by the link's reader, which wakes the threads in {@code wakes} afterwards. */
     void replied(Frame frame, WakeList wakes) {
-        Granted granted = receiver == null ? null : receiver.granted(frame);
+        long asked =
+                request instanceof Next next
+                        ? next.count()
+                        : request instanceof NextByName named ? named.count() : Long.MAX_VALUE;
+        long given =
+                frame instanceof Granted granted
+                        ? granted.count()
+                        : frame instanceof Reserved reserved ? reserved.count() : 0;
+        if (given > asked) {
+            throw new WireException(given + " values granted, but only " + asked + " requested");
+        }
+
         if (listener != null) {
             listener.accept(frame);
             reply = frame;
-        } else if (receiver != null && granted != null) {
-            receiver.granted(link, granted, wakes);
-            reply = granted;
+
         } else {
             reply = frame;
             wakes.add(waiter);

@@ -9,33 +9,28 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The sending side of a {@link Link}. It writes the draws of concurrent callers with one system
- * call, so that they reach the node together and share a log entry. Thread-safe.
+ * The sending side of a {@link Link}. It writes queued frames with one system call, so that they
+ * reach the node together and share a log entry. Thread-safe.
  *
  * <p>Each request keeps its own frame, request id and reply. A request that is refused, redirected
  * or never answered therefore delays no other.
  *
  * <p><b>Invariant:</b> a queued frame has a thread that will write it. That is the thread that
- * queued it, or the one that is {@code gathering}, or the one that holds {@code writing}. The last
- * two look at the queue after they have given up their role, and the first looks at the roles after
- * it has queued, so one of them sees the other. Every write empties the queue first, which keeps
- * the frames of one thread in order.
+ * queued it, or the one that holds {@code writing}. The latter looks at the queue after it has
+ * unlocked, and the former tries the lock after it has queued, so one of them sees the other. Every
+ * write empties the queue first, which keeps the frames of one thread in order.
  */
 final class FrameOutput {
     /** A frame of this size is never queued, and a write of this size may block. */
     private static final int LARGE_BYTES = 4 * 1024;
 
+    private static final int BUFFERED_BYTES = 32 * 1024;
     private static final int LARGE_WRITE_MILLIS_MAX = 5_000;
-
-    /** Gathering ends when no frame has arrived for this long. */
-    private static final long GAP_NANOS = 50_000;
-
-    private static final long GATHER_NANOS_MAX = 1_000_000;
 
     @SuppressWarnings("ArrayRecordComponent")
     private record Queued(Exchange exchange, byte[] frame) {}
@@ -43,8 +38,9 @@ final class FrameOutput {
     private final Link link;
     private final OutputStream out;
     private final ReentrantLock writing = new ReentrantLock();
-    private final AtomicBoolean gathering = new AtomicBoolean();
+
     private final ConcurrentLinkedQueue<Queued> queue = new ConcurrentLinkedQueue<>();
+    private final AtomicLong bytesSinceReply = new AtomicLong();
     private final AtomicInteger queued = new AtomicInteger();
 
     /** Guarded by {@code writing}. Always less than a large write. */
@@ -59,12 +55,15 @@ final class FrameOutput {
     }
 
     /**
-     * Queues a frame; the caller must then call {@link #gather} or {@link #flush}. Returns false if
-     * the frame is large, the queue is full, or a large write is in progress: a caller that times
-     * out waiting for that write should learn that nothing was sent.
+     * Queues a frame; the caller must then call {@link #flush}. Returns false if the frame is
+     * large, the queue is full, or a large write is in progress: a caller that times out waiting
+     * for that write should learn that nothing was sent.
      */
     boolean offer(Exchange exchange, byte[] frame) {
-        if (frame.length >= LARGE_BYTES || mayBlock || queued.get() >= ClientLimits.EXCHANGES_MAX) {
+        if (frame.length >= LARGE_BYTES
+                || !link.isOpen()
+                || mayBlock
+                || queued.get() >= ClientLimits.EXCHANGES_MAX) {
             return false;
         }
         queued.incrementAndGet();
@@ -72,40 +71,9 @@ final class FrameOutput {
         return true;
     }
 
-    /**
-     * Lets other callers queue their frames while they keep arriving, then writes all of them.
-     * Returns at once if another thread is doing that. Yields instead of parking, because the delay
-     * is too short for a timer, and the other callers may need this processor.
-     */
-    @SuppressWarnings("ThreadPriorityCheck")
-    void gather() {
-        if (!gathering.compareAndSet(false, true)) {
-            return;
-        }
-        try {
-            long start = System.nanoTime();
-            long lastArrival = start;
-            int seen = queued.get();
-            for (long now = start;
-                    now - lastArrival < GAP_NANOS && now - start < GATHER_NANOS_MAX; ) {
-                Thread.yield();
-
-                now = System.nanoTime();
-                int count = queued.get();
-                if (count != seen) {
-                    seen = count;
-                    lastArrival = now;
-                }
-            }
-        } finally {
-            gathering.set(false);
-        }
-        flush();
-    }
-
-    /** Writes the queued frames, or leaves them to the thread that is gathering or writing. */
+    /** Writes the queued frames, or leaves them to the thread that is writing. */
     void flush() {
-        while (!queue.isEmpty() && !gathering.get() && writing.tryLock()) {
+        while (!queue.isEmpty() && writing.tryLock()) {
             try {
                 writeQueued();
             } catch (IOException e) {
@@ -126,6 +94,11 @@ final class FrameOutput {
         return write(frame, deadline, false);
     }
 
+    /** Notes that the server has sent something, and so is reading. */
+    void replied() {
+        bytesSinceReply.set(0);
+    }
+
     /** Writes a ping unless another thread is writing; also on a link that takes no requests. */
     void ping(byte[] frame) {
         boolean unused = write(frame, null, true);
@@ -140,7 +113,7 @@ final class FrameOutput {
             writeQueued();
             if (evenIfRetired || link.isOpen()) {
                 sent = true;
-                writeGuarded(frame);
+                writeGuarded(frame, frame.length);
             }
         } catch (IOException e) {
             link.close(e);
@@ -159,7 +132,7 @@ final class FrameOutput {
             if (link.isInFlight(next.exchange())) {
                 byte[] frame = next.frame();
                 if (length + frame.length > buffer.length) {
-                    out.write(buffer, 0, length);
+                    writeGuarded(buffer, length);
                     length = 0;
                 }
                 System.arraycopy(frame, 0, buffer, length, frame.length);
@@ -167,17 +140,18 @@ final class FrameOutput {
             }
         }
         if (length > 0) {
-            out.write(buffer, 0, length);
+            writeGuarded(buffer, length);
         }
     }
 
     /**
-     * Small frames fit into the system's buffers even if the server does not read. A large one may
-     * block, and with it all other writers, so a timer closes the link if it takes too long.
+     * A few small frames fit into the system's buffers even if the server does not read. Any other
+     * write may block, and with it all other writers, so a timer closes the link if it takes too
+     * long.
      */
-    private void writeGuarded(byte[] frame) throws IOException {
-        if (frame.length < LARGE_BYTES) {
-            out.write(frame);
+    private void writeGuarded(byte[] bytes, int length) throws IOException {
+        if (bytesSinceReply.addAndGet(length) < BUFFERED_BYTES && length < LARGE_BYTES) {
+            out.write(bytes, 0, length);
             return;
         }
         Future<?> guard =
@@ -187,9 +161,9 @@ final class FrameOutput {
                                 link.close(
                                         new IOException(
                                                 "write timed out: the server is not reading")));
-        mayBlock = true;
+        mayBlock = length >= LARGE_BYTES;
         try {
-            out.write(frame);
+            out.write(bytes, 0, length);
         } finally {
             mayBlock = false;
             boolean unused = guard.cancel(false);

@@ -7,9 +7,6 @@ import io.nextval.wire.Envelope;
 import io.nextval.wire.Execute;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Goodbye;
-import io.nextval.wire.Next;
-import io.nextval.wire.NextByName;
-import io.nextval.wire.NumberFor;
 import io.nextval.wire.Ping;
 import io.nextval.wire.Welcome;
 import io.nextval.wire.codec.FrameCodec;
@@ -25,6 +22,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 
 /**
  * A connection to one node. {@link #start} sends a request, and {@link #await} waits until its
@@ -49,26 +47,20 @@ import java.util.concurrent.locks.LockSupport;
  * <p>The invariant would break if an exchange's {@code waiter} were a thread that does not enter
  * {@link #await} when it is woken.
  *
- * <p>Reads time out at a short interval (the tick) so that the reader can wake the waiters of
- * overdue exchanges, which may not know yet that they lead a batch. Such a timeout consumes no
- * bytes. Interrupts are deferred while a thread waits. A platform thread's read ignores them. An
- * interrupt during a virtual thread's read closes the socket, which costs a reconnect and a retry,
- * but loses no number.
+ * <p>Reads time out at a short interval (the tick) so that the reader notices its deadline. Such a
+ * timeout consumes no bytes. Interrupts are deferred while a thread waits. A platform thread's read
+ * ignores them. An interrupt during a virtual thread's read closes the socket, which costs a
+ * reconnect and a retry, but loses no number.
  */
 public final class Link {
     private static final int MASK = ClientLimits.EXCHANGES_MAX - 1;
     private static final int PING_ID = Integer.MAX_VALUE;
 
-    /** With fewer requests in flight, draws do not wait for each other. */
-    private static final int CONCURRENCY_MIN = 4;
-
-    /** How long the concurrency at the last read predicts further draws. */
-    private static final long CONCURRENCY_NANOS = 10_000_000;
-
     private final Endpoint endpoint;
     private final Welcome welcome;
     private final Peer peer;
     private final Socket socket;
+    private final Socket secured;
     private final FrameInput input;
     private final FrameOutput output;
     private final long tickNanos;
@@ -86,8 +78,8 @@ public final class Link {
 
     private volatile long pingedNanos = lastReadNanos;
 
-    /** The requests that were in flight at the last read. */
-    private volatile int concurrency;
+    /** The timeout of the socket's reads. It belongs to the reader role. */
+    private int readMillis;
 
     /**
      * Creates a link over {@code secured}, which wraps {@code socket} or is the same object.
@@ -105,10 +97,10 @@ public final class Link {
         this.welcome = welcome;
         this.peer = Peer.of(welcome, secured);
         this.socket = socket;
+        this.secured = secured;
         this.input = input;
         this.output = new FrameOutput(this, secured.getOutputStream());
         this.tickNanos = tickMillis * 1_000_000L;
-        secured.setSoTimeout(tickMillis);
     }
 
     public Endpoint endpoint() {
@@ -145,28 +137,25 @@ public final class Link {
     }
 
     /**
-     * Sends the request; the exchange will end. Under load, a draw waits briefly for the draws of
-     * other callers, see {@link FrameOutput}. Returns false if nothing was sent, and so the
+     * Sends the request; the exchange will end. Returns false if nothing was sent, and so the
      * exchange has ended as {@link NotSent}: the link is closed or full, or another thread was
      * writing until the deadline.
      *
      * @param deadline null if the caller must not wait for other threads
      */
     public boolean start(Exchange exchange, @Nullable Deadline deadline) {
-        boolean draw = isDraw(exchange.request);
-        boolean gathers = draw && deadline != null && expectsMoreDraws(exchange.sentNanos);
-        boolean sent = submit(exchange, deadline, draw);
-        if (sent && gathers) {
-            output.gather();
-        } else {
-            output.flush();
-        }
-        return sent;
+        return submit(exchange, frame -> output.write(frame, deadline));
     }
 
     /** As {@link #start}, but the request may stay queued until the caller calls {@link #flush}. */
     public boolean enqueue(Exchange exchange, Deadline deadline) {
-        return submit(exchange, deadline, true);
+        return submit(
+                exchange, frame -> output.offer(exchange, frame) || output.write(frame, deadline));
+    }
+
+    /** As {@link #enqueue}, but sends nothing if the request cannot be queued. Never blocks. */
+    public boolean offer(Exchange exchange) {
+        return submit(exchange, frame -> output.offer(exchange, frame));
     }
 
     /** Writes the queued requests. */
@@ -174,7 +163,7 @@ public final class Link {
         output.flush();
     }
 
-    private boolean submit(Exchange exchange, @Nullable Deadline deadline, boolean queues) {
+    private boolean submit(Exchange exchange, Predicate<byte[]> send) {
         if (!claim(exchange)) {
             exchange.lose(new NotSent("closed, or too many requests in flight"));
             return false;
@@ -185,27 +174,13 @@ public final class Link {
                     exchange.request instanceof Execute execute
                             ? execute.forVersion(welcome.version())
                             : exchange.request;
-            byte[] frame = FrameCodec.encode(exchange.requestId, request);
-            sent =
-                    (queues && isOpen() && output.offer(exchange, frame))
-                            || output.write(frame, deadline);
+            sent = send.test(FrameCodec.encode(exchange.requestId, request));
         } finally {
             if (!sent && abandon(exchange)) {
                 exchange.lose(new NotSent("not sent"));
             }
         }
         return sent;
-    }
-
-    private static boolean isDraw(Frame request) {
-        return request instanceof Next
-                || request instanceof NumberFor
-                || request instanceof NextByName;
-    }
-
-    /** Whether several callers have just had replies or wait for them. Never for a lone caller. */
-    private boolean expectsMoreDraws(long nowNanos) {
-        return concurrency >= CONCURRENCY_MIN && nowNanos - lastReadNanos < CONCURRENCY_NANOS;
     }
 
     boolean isInFlight(Exchange exchange) {
@@ -219,7 +194,7 @@ public final class Link {
             while (!exchange.isDone()) {
                 interrupted |= Thread.interrupted();
                 if (reading.compareAndSet(false, true)) {
-                    read(exchange, untilNanos);
+                    read(exchange, untilNanos, tickNanos);
                     return;
                 }
                 long nanos = untilNanos - System.nanoTime();
@@ -233,6 +208,20 @@ public final class Link {
             if (interrupted) {
                 Thread.currentThread().interrupt();
             }
+        }
+    }
+
+    /**
+     * For a thread that waits for many exchanges: returns when any of them may have ended, or after
+     * {@code nanos}. The thread must soon wait again, or {@link #leave} them.
+     */
+    public void awaitAny(Exchange one, long nanos) {
+        if (reading.compareAndSet(false, true)) {
+            read(one, System.nanoTime(), nanos);
+        } else if (!one.isDone()) {
+            boolean unused = Thread.interrupted();
+            LockSupport.parkNanos(this, nanos);
+            handOn(one);
         }
     }
 
@@ -290,18 +279,24 @@ public final class Link {
         return nowNanos;
     }
 
-    private void read(Exchange own, long untilNanos) {
+    private void read(Exchange own, long untilNanos, long timeoutNanos) {
         WakeList wakes = new WakeList();
         try {
+            int millis = (int) Math.max(1, timeoutNanos / 1_000_000);
+            if (millis != readMillis) {
+                secured.setSoTimeout(millis);
+                readMillis = millis;
+            }
             while (!own.isDone()) {
                 wakes.wakeAll();
                 try {
                     input.fill();
                     lastReadNanos = System.nanoTime();
-                    concurrency = inFlight.get();
+
+                    output.replied();
                     deliver(wakes);
                 } catch (SocketTimeoutException e) {
-                    wakeOverdue(wakes);
+                    // The waiters watch their own deadlines.
                 }
                 if (untilNanos - System.nanoTime() <= 0) {
                     break;
@@ -357,16 +352,6 @@ public final class Link {
             if (exchange != null && exchange != own && !exchange.away) {
                 LockSupport.unpark(exchange.waiter);
                 return;
-            }
-        }
-    }
-
-    private void wakeOverdue(WakeList wakes) {
-        long now = System.nanoTime();
-        for (int i = 0; i < ClientLimits.EXCHANGES_MAX; i++) {
-            Exchange exchange = table.get(i);
-            if (exchange != null && !exchange.away && now - exchange.sentNanos > tickNanos) {
-                wakes.add(exchange.waiter);
             }
         }
     }

@@ -14,9 +14,8 @@ public final class WakeList {
 
     private final Thread owner = Thread.currentThread();
     private @Nullable Thread[] threads = NONE;
-    private @Nullable Thread[] lateThreads = NONE;
+
     private int size;
-    private int lateSize;
 
     /** Adds a thread, unless it is the owner itself. */
     public void add(Thread thread) {
@@ -29,24 +28,11 @@ public final class WakeList {
         threads[size++] = thread;
     }
 
-    /** Adds a thread to be woken after all others. */
-    public void addLast(Thread thread) {
-        if (lateSize == lateThreads.length) {
-            lateThreads = Arrays.copyOf(lateThreads, Math.max(4, lateSize * 2));
-        }
-        lateThreads[lateSize++] = thread;
-    }
-
     public void wakeAll() {
         for (int i = 0; i < size; i++) {
             LockSupport.unpark(threads[i]);
             threads[i] = null;
         }
         size = 0;
-        for (int i = 0; i < lateSize; i++) {
-            LockSupport.unpark(lateThreads[i]);
-            lateThreads[i] = null;
-        }
-        lateSize = 0;
     }
 }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.nextval.server.soak.wire.Wire;
 import io.nextval.testkit.Clusters;
+import io.nextval.testkit.Distribution;
 import io.nextval.testkit.FaultyMachine;
 import io.nextval.testkit.FreePorts;
 import io.nextval.testkit.LoopDisk;
@@ -15,8 +16,11 @@ import io.nextval.testkit.TestCluster;
 import io.nextval.wire.GroupInfo;
 import io.nextval.wire.Topology;
 
+import org.jspecify.annotations.Nullable;
+
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.Driver;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -45,6 +49,14 @@ public final class Testbed implements AutoCloseable {
         "-Dnextval.raft.compareMillis=6000",
         "-Dnextval.raft.replaceVoterAfterMillis=4000"
     };
+
+    /** With {@code -Dfaults.mixed=true}, every second node and driver is of the last release. */
+    private static final Optional<Distribution> MIXED =
+            Boolean.getBoolean("faults.mixed")
+                    ? Optional.of(Distribution.released().orElseThrow())
+                    : Optional.empty();
+
+    private static final Optional<Driver> MIXED_DRIVER = MIXED.map(Distribution::driver);
 
     private final Equipment equipment;
     private final Path directory;
@@ -81,6 +93,9 @@ public final class Testbed implements AutoCloseable {
     }
 
     public void start() {
+        for (int i = 1; MIXED.isPresent() && i < cluster.nodes().size(); i += 2) {
+            cluster.install(MIXED.get(), cluster.nodes().get(i));
+        }
         cluster.nodes().forEach(this::equip);
         cluster.restartAll();
         awaitWhole();
@@ -98,6 +113,11 @@ public final class Testbed implements AutoCloseable {
         if (equipment.includes(Equipment.C_COMPILER)) {
             machines.put(node, FaultyMachine.attach(node, directory));
         }
+    }
+
+    /** The driver of a workload's client; null for that of this version. */
+    public @Nullable Driver driver(int client) {
+        return client % 2 == 0 ? null : MIXED_DRIVER.orElse(null);
     }
 
     /** The addresses that no node has now. */

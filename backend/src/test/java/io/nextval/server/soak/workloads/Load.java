@@ -27,6 +27,7 @@ public interface Load {
                 new StrictLoad(),
                 new MultiRowLoad(),
                 new CacheLoad(),
+                new PipelineLoad(),
                 KeysLoad.overJdbc(),
                 KeysLoad.overPostgres(),
                 KeysLoad.overHttp(),

@@ -30,22 +30,32 @@ final class PostgresEndpoint extends Endpoint {
     @Override
     Optional<Long> ask(int port, String sequence, String key) throws SQLException {
         try {
-            if (connection == null) {
-                connection = DriverManager.getConnection(URL.formatted(port));
-            }
+
             try (PreparedStatement statement =
-                    connection.prepareStatement("SELECT number_for('" + sequence + "', ?)")) {
+                    connection(port).prepareStatement("SELECT number_for('" + sequence + "', ?)")) {
                 statement.setString(1, key);
                 try (ResultSet row = statement.executeQuery()) {
                     return Optional.of(Sql.range(row, 1).first());
                 }
             }
         } catch (SQLException e) {
-            if (TRY_AGAIN.stream().anyMatch(String.valueOf(e.getSQLState())::startsWith)) {
+            if (isTransient(e)) {
                 return Optional.empty();
             }
             throw e;
         }
+    }
+
+    /** The open connection, or else a new one to this port. */
+    Connection connection(int port) throws SQLException {
+        if (connection == null) {
+            connection = DriverManager.getConnection(URL.formatted(port));
+        }
+        return connection;
+    }
+
+    static boolean isTransient(SQLException e) {
+        return TRY_AGAIN.stream().anyMatch(String.valueOf(e.getSQLState())::startsWith);
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.nextval.testkit.history.Range;
 import org.jspecify.annotations.Nullable;
 
 import java.sql.Connection;
+import java.sql.Driver;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -16,6 +17,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Properties;
 import java.util.Random;
 
 /** A JDBC connection that records its draws in the history. One thread. */
@@ -30,6 +32,7 @@ public final class Session implements AutoCloseable {
     private final HistoryRecorder history;
     private final Random random;
     private @Nullable Connection connection;
+    private @Nullable Driver driver;
 
     public Session(String url, HistoryRecorder history, long seed) {
         this.url = url;
@@ -45,6 +48,7 @@ public final class Session implements AutoCloseable {
             Session session =
                     new Session(
                             bed.url() + "?connectTimeout=" + (2000 + i), history, seeds.nextLong());
+            session.driver = bed.driver(i);
             clients.add(
                     new Workload.Client() {
                         @Override
@@ -139,7 +143,10 @@ public final class Session implements AutoCloseable {
 
     Connection connection() throws SQLException {
         if (connection == null || connection.isClosed()) {
-            connection = DriverManager.getConnection(url);
+            connection =
+                    driver == null
+                            ? DriverManager.getConnection(url)
+                            : driver.connect(url, new Properties());
         }
         return connection;
     }

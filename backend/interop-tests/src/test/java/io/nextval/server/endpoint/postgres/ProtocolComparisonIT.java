@@ -102,6 +102,51 @@ final class ProtocolComparisonIT {
         assertThat(states).hasSizeGreaterThan(12);
     }
 
+    /** The values are compared, so a number that was drawn for a skipped statement shows. */
+    @Test
+    void pipelinesLeaveNoGapAfterAnError() throws IOException {
+        String draw = "SELECT nextval('piped')";
+        same(query("CREATE SEQUENCE piped MAXVALUE 700"));
+        List<Message> odd =
+                List.of(
+                        bind("", "none"),
+                        bind("", "a", "extra"),
+                        bind("", "b", "nothing"),
+                        bind("", "a").padded(),
+                        execute("", 0),
+                        execute("x", 0),
+                        parse("", "SELECT 1"),
+                        parse("", "SELEC"),
+                        Message.close('S', "a"),
+                        Message.describe('S', "a"),
+                        bind("", "a", List.of(), List.of(), List.of(1)));
+        Random random = new Random(SEED);
+        String answers = "";
+        while (!answers.contains("2200H")) {
+            List<Message> messages =
+                    new ArrayList<>(
+                            List.of(parse("a", draw), parse("b", "SELECT nextval($1::text)")));
+            List<Message> each =
+                    List.of(
+                                    List.of(bind("", "a")),
+                                    List.of(bind("", "b", "piped")),
+                                    List.of(
+                                            parse("", draw),
+                                            bind("", ""),
+                                            Message.describe('P', "")))
+                            .get(random.nextInt(3));
+            int rowsMax = random.nextInt(3);
+            for (int i = 0; i < 12; i++) {
+                messages.addAll(each);
+                messages.add(execute("", rowsMax));
+            }
+            messages.add(
+                    8 + random.nextInt(messages.size() - 8), odd.get(random.nextInt(odd.size())));
+            messages.addAll(List.of(SYNC, query("SELECT currval('piped')")));
+            answers = same(messages.toArray(Message[]::new));
+        }
+    }
+
     /** PostgreSQL keeps half of such a portal until the failed transaction ends. */
     private static boolean usesPortalOfFailedBind(List<String> answers, int at) {
         Matcher use =

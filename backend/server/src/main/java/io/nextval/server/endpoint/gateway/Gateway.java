@@ -3,6 +3,9 @@ package io.nextval.server.endpoint.gateway;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.nextval.client.ClientException;
 import io.nextval.client.Clients;
+import io.nextval.client.DrawListener;
+import io.nextval.client.PendingDraw;
+import io.nextval.client.PreparedProgram;
 import io.nextval.client.settings.ChannelBindingMode;
 import io.nextval.client.settings.ClientSettings;
 import io.nextval.client.settings.Endpoint;
@@ -15,6 +18,8 @@ import io.nextval.server.config.ServerLimits;
 import io.nextval.server.security.tls.ServerTls;
 import io.nextval.sql.SqlState;
 import io.nextval.wire.Retry;
+
+import org.jspecify.annotations.Nullable;
 
 import java.net.InetSocketAddress;
 import java.sql.SQLException;
@@ -46,7 +51,19 @@ public final class Gateway implements AutoCloseable {
                     new LinkedBlockingQueue<>(ServerLimits.GATEWAY_CALLS_WAITING.asInt()),
                     new DefaultThreadFactory("gateway", true));
 
-    private final DrawCombiner drawCombiner = new DrawCombiner(threads);
+    /**
+     * Retries draws, so that an outage of one group takes no thread from other statements. A
+     * session has one draw at a time.
+     */
+    private final ThreadPoolExecutor retries =
+            new ThreadPoolExecutor(
+                    ServerLimits.GATEWAY_CALLS.asInt(),
+                    ServerLimits.GATEWAY_CALLS.asInt(),
+                    10,
+                    TimeUnit.SECONDS,
+                    new LinkedBlockingQueue<>(),
+                    new DefaultThreadFactory("gateway-retry", true),
+                    new ThreadPoolExecutor.DiscardPolicy());
 
     /**
      * Creates the gateway without connecting.
@@ -57,14 +74,44 @@ public final class Gateway implements AutoCloseable {
         this.own = new Endpoint(reachable(clientPort), clientPort.port());
         this.tls = tls.toCluster();
         threads.allowCoreThreadTimeOut(true);
+        retries.allowCoreThreadTimeOut(true);
     }
 
     /**
-     * Draws a number asynchronously, without a thread per session. The caller checks that the
-     * session may draw, and records the number for currval.
+     * Prepares a draw that takes no thread. The caller checks that the session may draw, and
+     * records the number for currval.
      */
-    public void draw(PendingDraw draw) {
-        drawCombiner.add(draw);
+    public PendingDraw draw(
+            PreparedProgram program, int count, long millis, DrawListener listener) {
+        return new PendingDraw(
+                program.sequences().get(0),
+                count,
+                TimeUnit.MILLISECONDS.toNanos(millis),
+                retries,
+                listener);
+    }
+
+    /** The user's client, without blocking; null unless it is logged in already. */
+    public Clients.@Nullable Lease connected(GatewayUser user) {
+        return Clients.leaseIfConnected(settings(user, ""));
+    }
+
+    private ClientSettings settings(GatewayUser user, String application) {
+        return new ClientSettings(
+                List.of(own),
+                null,
+                user.user().loggedIn() ? user.user().userName() : "",
+                user.password(),
+                application,
+                tls,
+                ChannelBindingMode.PREFER,
+                CONNECT_MILLIS,
+                LOGIN_MILLIS,
+                ANSWER_MILLIS,
+                true,
+                null,
+                0,
+                true);
     }
 
     /** A node bound to the wildcard address connects to itself over loopback. */
@@ -86,25 +133,12 @@ public final class Gateway implements AutoCloseable {
     public NextvalConnection open(GatewayUser gatewayUser, String application, long statementMillis)
             throws SQLException {
         String name = gatewayUser.user().userName();
-        ClientSettings settings =
-                new ClientSettings(
-                        List.of(own),
-                        null,
-                        gatewayUser.user().loggedIn() ? name : "",
-                        gatewayUser.password(),
-                        application,
-                        tls,
-                        ChannelBindingMode.PREFER,
-                        CONNECT_MILLIS,
-                        LOGIN_MILLIS,
-                        ANSWER_MILLIS,
-                        true,
-                        null,
-                        0,
-                        true);
+
         try {
             Clients.Lease lease =
-                    Clients.lease(settings, TimeUnit.MILLISECONDS.toNanos(statementMillis));
+                    Clients.lease(
+                            settings(gatewayUser, application),
+                            TimeUnit.MILLISECONDS.toNanos(statementMillis));
             return new NextvalConnection(
                     new ConnectionSettings(
                             "jdbc:nextval://" + own,
@@ -147,7 +181,7 @@ public final class Gateway implements AutoCloseable {
         return result;
     }
 
-    static ClientException busy() {
+    private static ClientException busy() {
         return new ClientException(
                 SqlState.INSUFFICIENT_RESOURCES,
                 Retry.SAFE,
@@ -159,5 +193,6 @@ public final class Gateway implements AutoCloseable {
     @Override
     public void close() {
         threads.shutdownNow();
+        retries.shutdown();
     }
 }

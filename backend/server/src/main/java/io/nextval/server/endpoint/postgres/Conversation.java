@@ -1,7 +1,10 @@
 package io.nextval.server.endpoint.postgres;
 
 import io.netty.channel.Channel;
+import io.nextval.client.Client;
 import io.nextval.client.ClientException;
+import io.nextval.client.DrawListener;
+import io.nextval.client.PendingDraw;
 import io.nextval.client.PreparedProgram;
 import io.nextval.jdbc.connection.NamePositions;
 import io.nextval.jdbc.connection.NextvalConnection;
@@ -9,9 +12,9 @@ import io.nextval.jdbc.rows.Session;
 import io.nextval.jdbc.values.Errors;
 import io.nextval.server.endpoint.binary.ClientInfo;
 import io.nextval.server.endpoint.gateway.Gateway;
-import io.nextval.server.endpoint.gateway.PendingDraw;
 import io.nextval.sql.SqlState;
 import io.nextval.wire.Notice;
+import io.nextval.wire.Retry;
 import io.nextval.wire.program.SessionAction;
 
 import org.jspecify.annotations.Nullable;
@@ -19,10 +22,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.sql.SQLException;
+import java.time.ZoneId;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.RejectedExecutionException;
 
 /**
  * Answers a client that has logged in, one message after the other. On its event loop. {@link
@@ -87,6 +92,12 @@ final class Conversation {
 
     private @Nullable Runnable whenIdle;
     private volatile @Nullable PendingDraw drawing;
+
+    /** Whether several statements share that draw. */
+    private boolean drawsForMany;
+
+    /** Whether a cancel has arrived during such a draw, and applies to the statement after it. */
+    private boolean cancelDeferred;
 
     Conversation(
             Channel channel,
@@ -190,6 +201,9 @@ final class Conversation {
         } else if (message instanceof FrontendMessage.Describe describe) {
             flow.describe(describe);
         } else if (message instanceof FrontendMessage.Execute execute) {
+            if (cancelDeferred) {
+                throw Errors.cancelled();
+            }
             flow.execute(execute);
         } else if (message instanceof FrontendMessage.Close close) {
             flow.close(close);
@@ -230,44 +244,75 @@ final class Conversation {
                                                         : () -> fail(problem)));
     }
 
-    /** Gives the turn to a draw of one number, with or without a key, which needs no thread. */
-    void draw(PreparedProgram program, List<@Nullable Object> parameters, Next<Long> next)
-            throws SQLException {
-        PendingDraw.KeyStatement keyed =
-                program.isNumberOfKey()
-                        ? new PendingDraw.KeyStatement(
-                                connection.client(), program, parameters, session.zone())
-                        : null;
-        PendingDraw draw =
-                new PendingDraw(
-                        program.sequences().get(0),
-                        keyed,
-                        StartupHandshake.STATEMENT_MILLIS,
-                        new PendingDraw.Callback() {
-                            @Override
-                            public void take(long sequenceId, long value, List<Notice> warnings) {
-                                resume(
-                                        () -> {
-                                            if (keyed == null) {
-                                                session.numbers().drew(program, sequenceId, value);
-                                            }
-                                            warn(warnings);
-                                            next.accept(value);
-                                        });
-                            }
+    /** The messages that have arrived after the current one. */
+    Iterable<FrontendMessage> waiting() {
+        return waiting;
+    }
 
-                            @Override
-                            public void fail(ClientException failure) {
-                                ClientException placed =
-                                        keyed == null
-                                                ? failure
-                                                : NamePositions.placed(failure, program);
-                                resume(() -> Conversation.this.fail(Errors.of(placed)));
-                            }
-                        });
+    /** Removes the first of them, which the caller answers. */
+    FrontendMessage takeWaiting() {
+        FrontendMessage next = waiting.remove();
+        answeredBytes += SessionMemory.bytesOf(next);
+        due |= next instanceof FrontendMessage.Flush;
+        return next;
+    }
+
+    /**
+     * Gives the turn to a draw of up to {@code count} numbers, or of a key's, which needs no
+     * thread.
+     */
+    void draw(
+            PreparedProgram program,
+            List<@Nullable Object> parameters,
+            int count,
+            Next<long[]> next)
+            throws SQLException {
+        boolean keyed = program.isNumberOfKey();
+        ZoneId zone = session.zone();
+        Client client = connection.client();
+        DrawListener listener =
+                new DrawListener() {
+                    @Override
+                    public void take(long sequenceId, long[] values, List<Notice> warnings) {
+                        resume(
+                                () -> {
+                                    if (!keyed) {
+                                        session.numbers()
+                                                .drew(
+                                                        program,
+                                                        sequenceId,
+                                                        values[values.length - 1]);
+                                    }
+                                    warn(warnings);
+                                    next.accept(values);
+                                });
+                    }
+
+                    @Override
+                    public void fail(ClientException failure) {
+                        // A quota that refuses all may still have room for the first.
+                        resume(
+                                count > 1 && failure.retry() == Retry.NEVER
+                                        ? () -> draw(program, parameters, 1, next)
+                                        : () ->
+                                                Conversation.this.fail(
+                                                        Errors.of(
+                                                                keyed
+                                                                        ? NamePositions.placed(
+                                                                                failure, program)
+                                                                        : failure)));
+                    }
+                };
+        PendingDraw draw =
+                gateway.draw(program, count, StartupHandshake.STATEMENT_MILLIS, listener);
         busy = true;
         drawing = draw;
-        gateway.draw(draw);
+        drawsForMany = count > 1;
+        if (keyed) {
+            draw.start(client, program, parameters, zone);
+        } else {
+            draw.start();
+        }
     }
 
     private void warn(List<Notice> warnings) {
@@ -284,18 +329,17 @@ final class Conversation {
 
     /** The turn comes back to the event loop. Any thread. */
     private void resume(Step next) {
-        channel.eventLoop()
-                .execute(
-                        () -> {
-                            busy = false;
-                            drawing = null;
-                            if (ended) {
-                                release();
-                                return;
-                            }
-                            attempt(next);
-                            proceed();
-                        });
+        onEventLoop(
+                () -> {
+                    busy = false;
+                    drawing = null;
+                    if (ended) {
+                        release();
+                        return;
+                    }
+                    attempt(next);
+                    proceed();
+                });
     }
 
     /** A failure is always answered, also a bug: the client waits. */
@@ -347,6 +391,7 @@ final class Conversation {
 
     /** Outside a transaction block this ends the implicit transaction, and with it all portals. */
     void ready() {
+        cancelDeferred = false;
         if (!session.inBlock()) {
             kept.closePortals();
         }
@@ -364,12 +409,32 @@ final class Conversation {
     void cancel() {
         PendingDraw draw = drawing;
         if (draw != null) {
-            draw.cancel();
+            onEventLoop(() -> cancelDraw(draw));
         }
         try {
             run.cancel();
         } catch (SQLException e) {
             // the connection has ended, and the statement with it
+        }
+    }
+
+    /**
+     * The numbers of a shared draw that is in flight would be a gap, so only a second cancel
+     * abandons them.
+     */
+    private void cancelDraw(PendingDraw draw) {
+        if (draw == drawing && drawsForMany && !cancelDeferred && !ended) {
+            cancelDeferred = !draw.withdraw();
+        } else {
+            draw.cancel();
+        }
+    }
+
+    private void onEventLoop(Runnable task) {
+        try {
+            channel.eventLoop().execute(task);
+        } catch (RejectedExecutionException e) {
+            // The node is closing, and so is the channel.
         }
     }
 

@@ -33,6 +33,7 @@ final class QueryFlow {
     private final Output output;
     private final StatementRun run;
     private final SessionObjects kept;
+    private final Pipeline pipeline;
 
     /** The last simple query, which many clients send again and again. */
     private String lastText = "";
@@ -51,6 +52,7 @@ final class QueryFlow {
         this.output = output;
         this.run = run;
         this.kept = kept;
+        this.pipeline = new Pipeline(kept);
     }
 
     void query(String text) throws SQLException {
@@ -139,6 +141,7 @@ final class QueryFlow {
         Conversation.Next<PreparedQuery> keep =
                 statement -> {
                     kept.keep(parse.name(), statement);
+                    pipeline.parsed(parse, statement);
                     BackendWriter.plain(output.buffer(), '1');
                 };
         if (all.isEmpty()) {
@@ -288,13 +291,26 @@ final class QueryFlow {
             if (name == null) {
                 BackendWriter.rowDescription(output.buffer(), single.columns(), TEXT);
             }
-            conversation.draw(
-                    single,
-                    portal.values,
-                    value -> {
-                        drew(portal, value, rowsMax == 1);
-                        next.run();
-                    });
+            if ("".equals(name)
+                    && !single.isNumberOfKey()
+                    && !single.sequences().get(0).hasCache()) {
+                // The rest of this read may repeat the statement.
+                conversation.later(
+                        () ->
+                                draw(
+                                        single,
+                                        portal,
+                                        rowsMax,
+                                        1
+                                                + pipeline.repetitions(
+                                                        conversation.waiting(),
+                                                        portal,
+                                                        rowsMax,
+                                                        session.zone()),
+                                        next));
+            } else {
+                draw(single, portal, rowsMax, 1, next);
+            }
             return;
         }
         boolean failed = conversation.inFailedTransaction();
@@ -302,6 +318,25 @@ final class QueryFlow {
                 () -> run.run(portal, rowsMax, name == null, failed),
                 program -> {
                     conversation.follow(program);
+                    next.run();
+                });
+    }
+
+    private void draw(
+            PreparedProgram program, Portal portal, int rowsMax, int count, Conversation.Step next)
+            throws SQLException {
+        conversation.draw(
+                program,
+                portal.values,
+                count,
+                values -> {
+                    for (int i = 0; i < values.length; i++) {
+                        if (i > 0) {
+                            Pipeline.answerUpToExecute(
+                                    conversation::takeWaiting, portal, output.buffer());
+                        }
+                        drew(portal, values[i], rowsMax == 1);
+                    }
                     next.run();
                 });
     }

@@ -24,7 +24,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Routes the API requests under {@code /v1/sequences}. The HTTP port calls it on its event loop;
- * each request then waits for the cluster on a gateway thread. The node opens and closes it.
+ * each request but the usual draw then waits for the cluster on a gateway thread. The node opens
+ * and closes it.
  */
 public final class SequenceApi implements HttpHandler, AutoCloseable {
     private static final int CALLS_MAX = ServerLimits.HTTP_CALLS.asInt();
@@ -98,7 +99,10 @@ public final class SequenceApi implements HttpHandler, AutoCloseable {
                             "try again soon, or use another node")
                     .now();
         }
-        return gateway.run(WAIT_MILLIS, () -> execute(request, operation))
+        boolean draws = request.path().size() == 3 && request.path().get(2).equals("next");
+        CompletableFuture<HttpReply> drawn =
+                draws ? DrawOperation.withoutThread(gateway, request) : null;
+        return (drawn != null ? drawn : gateway.run(WAIT_MILLIS, () -> execute(request, operation)))
                 .exceptionally(problem -> ApiErrors.answer(problem, request))
                 .whenComplete((answer, problem) -> calls.release());
     }
