@@ -39,10 +39,8 @@ final class Batches {
             double second = (round % 2 == 0 ? with : without).seconds(batches);
             ratios[round] = round % 2 == 0 ? first / second : second / first;
         }
-        page.aim(
-                "batched `nextcode` with keys, with accounts against without",
-                "at least 0.7",
-                Page.spread(ratios));
+        page.ratio(
+                "batched `nextcode` with keys, with accounts against without", Page.spread(ratios));
     }
 
     /** Runs this many batches and returns the time that they took. */

@@ -45,6 +45,13 @@ final class Case {
                 p99);
     }
 
+    /** The median throughput, as a table cell. */
+    String rate() {
+        return target.failed()
+                ? Page.FAILED
+                : Page.format("%,.0f", Page.median(values(Target.Turn::rate)));
+    }
+
     /** Divides each turn by the other case's turn of the same round, and returns a table cell. */
     String against(Case other, ToDoubleFunction<Target.Turn> figure) {
         if (target.failed() || other.target.failed()) {

@@ -19,15 +19,7 @@ import java.util.List;
  */
 final class Comparison {
     private static final List<String> SECTIONS =
-            List.of(
-                    "sequences",
-                    "invoices",
-                    "accounts",
-                    "row",
-                    "etcd",
-                    "zookeeper",
-                    "valkey",
-                    "failover");
+            List.of("sequences", "invoices", "accounts", "row", "etcd", "zookeeper", "failover");
     private static final List<String> FAILURES = new ArrayList<>();
 
     private final Page page = new Page(Path.of(System.getProperty("bench.page", "")));
@@ -77,7 +69,7 @@ final class Comparison {
         section("row", unused -> counterRows());
         section("etcd", servers -> new Stores(servers, field).etcd());
         section("zookeeper", servers -> new Stores(servers, field).zooKeeper());
-        section("valkey", servers -> new Stores(servers, field).valkey());
+
         section("failover", servers -> new Failover().measure(servers, page, effort));
     }
 
@@ -93,11 +85,13 @@ final class Comparison {
                     "sequences",
                     servers -> {
                         try (Postgres postgres = new Postgres();
-                                Target sequences = sequencesOf(postgres);
-                                Target floor = Floor.start(servers)) {
-                            field.measureWithAims(
-                                    plainRow, keyedRow, Field.Row.of(sequences), floor);
-                            return nextval.describe() + ", " + postgres.describe();
+                                Target sequences = sequencesOf(postgres)) {
+                            String valkey =
+                                    new Stores(servers, field)
+                                            .valkey(plainRow, keyedRow, Field.Row.of(sequences));
+                            Pipelines.measure(nextval.postgresUrlOfLeader(), postgres.url(), field);
+                            VirtualThreads.measure(nextval.url());
+                            return nextval.describe() + ", " + postgres.describe() + ", " + valkey;
                         }
                     });
         }

@@ -5,7 +5,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Measures throughput and latency: the rows of the two large tables, and the aims. */
+/** Measures throughput and latency: the rows of the two large tables, and the ratios. */
 record Field(Page page, Effort effort) {
     private static final List<Integer> CALLERS = List.of(1, 64, 256);
     private static final int MANY = Target.COUNTERS;
@@ -39,31 +39,29 @@ record Field(Page page, Effort effort) {
     }
 
     /**
-     * Measures a warm cluster, PostgreSQL's sequences and the floor in alternating turns. The cases
-     * of the aims run in every round, next to their counterparts, and the others in every second.
+     * Measures a warm cluster, PostgreSQL's sequences and Valkey in alternating turns. The cases of
+     * the ratios run in every round, next to their counterparts, and the others in every second.
      */
-    void measureWithAims(Row plain, Row keyed, Row postgres, Target floor) throws IOException {
-        Case lowest = new Case(floor, 1, 1);
-        Case crowd = new Case(plain.target(), 1_024, MANY);
-        List<Case> aims =
+    void measureInTurns(Row plain, Row keyed, Row postgres, Row valkey) throws IOException {
+
+        List<Case> paired =
                 List.of(
-                        lowest,
-                        plain.at(1, 1),
                         keyed.at(64, 1),
                         plain.at(64, 1),
                         plain.at(64, MANY),
+                        valkey.at(64, MANY),
                         postgres.at(64, MANY),
                         postgres.at(256, MANY),
                         plain.at(256, MANY),
-                        crowd);
-        List<Row> rows = List.of(plain, keyed, postgres);
+                        valkey.at(256, MANY));
+        List<Row> rows = List.of(plain, keyed, postgres, valkey);
         List<Case> others = new ArrayList<>();
         rows.forEach(row -> others.addAll(row.cases()));
-        others.removeAll(aims);
+        others.removeAll(paired);
         Case.warmUp(postgres.cases(), effort.warmUp(4));
-        Case.warmUp(List.of(lowest, crowd), effort.warmUp(8));
+        Case.warmUp(valkey.cases(), effort.warmUp(8));
         for (int round = 0; round < 2 * effort.rounds() - 1; round++) {
-            Case.round(round, aims, effort.turn());
+            Case.round(round, paired, effort.turn());
             if (round % 2 == 0) {
                 Case.round(round / 2, others, effort.turn());
             }
@@ -71,25 +69,46 @@ record Field(Page page, Effort effort) {
         for (Row row : rows) {
             write(row);
         }
-        System.out.println("floor " + lowest.cell());
-        String many = "1,000 sequences against ";
-        aim(many + "PostgreSQL, 64 callers", "1.2", plain.at(64, MANY), postgres.at(64, MANY));
-        aim(many + "PostgreSQL, 256 callers", "2", plain.at(256, MANY), postgres.at(256, MANY));
-        aim(many + "one, 64 callers", "0.75", plain.at(64, MANY), plain.at(64, 1));
-        aim(
+        for (Row peer : List.of(postgres, valkey)) {
+            for (int callers : List.of(64, 256)) {
+                ratio(
+                        "1,000 sequences against "
+                                + peer.target().name()
+                                + ", "
+                                + callers
+                                + " callers",
+                        plain.at(callers, MANY),
+                        peer.at(callers, MANY));
+            }
+        }
+        ratio("1,000 sequences against one, 64 callers", plain.at(64, MANY), plain.at(64, 1));
+        ratio(
                 "`number_for` against `nextval`, one sequence, 64 callers",
-                "0.65",
                 keyed.at(64, 1),
                 plain.at(64, 1));
-        aim("1,024 callers against 256, 1,000 sequences", "1", crowd, plain.at(256, MANY));
-        page.aim(
-                "a lone caller's median latency against the floor",
-                "at most 2.2",
-                plain.at(1, 1).against(lowest, Target.Turn::medianMillis));
     }
 
-    private void aim(String name, String least, Case dividend, Case divisor) throws IOException {
-        page.aim(name, "at least " + least, dividend.against(divisor, Target.Turn::rate));
+    private void ratio(String name, Case dividend, Case divisor) throws IOException {
+        page.ratio(name, dividend.against(divisor, Target.Turn::rate));
+    }
+
+    /**
+     * Measures two cases in alternating turns, and writes their throughputs and their ratio as a
+     * row.
+     */
+    void compare(String table, String header, String row, Case first, Case second)
+            throws IOException {
+        Case.warmUp(List.of(first, second), effort.warmUp(16));
+        for (int round = 0; round < 2 * effort.rounds() - 1; round++) {
+            Case.round(round, List.of(first, second), effort.turn());
+        }
+        page.put(
+                table,
+                header,
+                row,
+                first.rate(),
+                second.rate(),
+                first.against(second, Target.Turn::rate));
     }
 
     private void write(Row row) throws IOException {

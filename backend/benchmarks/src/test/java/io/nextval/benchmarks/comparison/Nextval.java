@@ -14,6 +14,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -27,6 +28,7 @@ final class Nextval {
     private final List<Integer> clientPorts = FreePorts.next(Servers.NODES);
     private final List<Integer> raftPorts = FreePorts.next(Servers.NODES);
     private final List<Integer> httpPorts = FreePorts.next(Servers.NODES);
+    private final List<Integer> postgresPorts = FreePorts.next(Servers.NODES);
     private final List<String> nodes;
     private final String url;
 
@@ -55,6 +57,14 @@ final class Nextval {
         return url;
     }
 
+    String postgresUrlOfLeader() throws SQLException {
+        String leader =
+                Sql.rows(url, "SELECT leader FROM nextval.groups WHERE group_id = 1").get(0);
+        return "jdbc:postgresql://"
+                + address(postgresPorts.get(nodes.indexOf(leader)))
+                + "/nextval?user=nextval";
+    }
+
     void start(String node) throws IOException {
         StringJoiner peers = new StringJoiner(",");
         for (int i = 0; i < Servers.NODES; i++) {
@@ -70,6 +80,7 @@ final class Nextval {
                         "--data=" + Servers.directory(node),
                         "--listen=" + address(clientPorts.get(index)),
                         "--http=" + address(httpPorts.get(index)),
+                        "--postgres=" + address(postgresPorts.get(index)),
                         "--peers=" + peers));
     }
 
@@ -96,14 +107,16 @@ final class Nextval {
     }
 
     Target nextval() throws SQLException {
-        return sequences("Nextval `nextval`", "plain", false);
+        return new Target("Nextval `nextval`", true, sequences(url, "plain", false));
     }
 
     Target numberFor() throws SQLException {
-        return sequences("Nextval `number_for`", "keyed", true);
+        return new Target("Nextval `number_for`", true, sequences(url, "keyed", true));
     }
 
-    private Target sequences(String name, String prefix, boolean keyed) throws SQLException {
+    /** Creates the sequences, and returns how to connect a caller to them. */
+    static Callable<Caller> sequences(String url, String prefix, boolean keyed)
+            throws SQLException {
         List<String> names = IntStream.range(0, Target.COUNTERS).mapToObj(i -> prefix + i).toList();
         try (Connection connection = DriverManager.getConnection(url);
                 Statement create = connection.createStatement()) {
@@ -112,10 +125,11 @@ final class Nextval {
             }
             create.executeBatch();
         }
-        return new Target(name, true, () -> connect(names, keyed));
+        return () -> connect(url, names, keyed);
     }
 
-    private Caller connect(List<String> names, boolean keyed) throws SQLException {
+    private static Caller connect(String url, List<String> names, boolean keyed)
+            throws SQLException {
         Connection connection = DriverManager.getConnection(url);
         PreparedStatement draw =
                 connection.prepareStatement(

@@ -34,8 +34,8 @@ record Page(Path file) {
         System.out.println(table + " " + row);
     }
 
-    void aim(String name, String aim, String measured) throws IOException {
-        put("aims", "ratio | aim | measured", name, aim, measured);
+    void ratio(String name, String measured) throws IOException {
+        put("ratios", "throughput of | ratio", name, measured);
     }
 
     private static String firstCell(String row) {

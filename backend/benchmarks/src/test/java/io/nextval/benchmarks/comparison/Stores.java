@@ -143,7 +143,8 @@ record Stores(Servers servers, Field field) {
     }
 
     /** A number is the result of INCR. */
-    String valkey() throws Exception {
+    /** Valkey takes turns with Nextval and PostgreSQL. */
+    String valkey(Field.Row plain, Field.Row keyed, Field.Row postgres) throws Exception {
         int port = FreePorts.next();
         Path data = Servers.directory("valkey");
         Path settings =
@@ -161,7 +162,9 @@ record Stores(Servers servers, Field field) {
             RedisCommands<String, String> commands =
                     Servers.await("Valkey's start", () -> client.connect().sync());
             Caller caller = counter -> commands.incr("c" + counter);
-            field.measureAlone(new Target("Valkey", true, () -> caller), 6);
+            try (Target valkey = new Target("Valkey", true, () -> caller)) {
+                field.measureInTurns(plain, keyed, postgres, Field.Row.of(valkey));
+            }
             return commands.info("server").replaceAll("(?s).*valkey_version:(\\S+).*", "Valkey $1");
         }
     }

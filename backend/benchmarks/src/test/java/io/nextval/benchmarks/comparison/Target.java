@@ -30,13 +30,13 @@ final class Target implements AutoCloseable {
     private final boolean gapless;
     private final Callable<Caller> connect;
     private final List<Caller> callers = new ArrayList<>();
-    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final ExecutorService threads;
     private final SplittableRandom seeds = new SplittableRandom(1);
     private final Issued issued = new Issued();
     private boolean failed;
 
-    /** The calls per second of one turn, and their median and 99th percentile latency. */
-    record Turn(double rate, double medianMillis, double p99Millis) {}
+    /** The calls per second of one turn, and their 99th percentile latency. */
+    record Turn(double rate, double p99Millis) {}
 
     /**
      * One caller's numbers, each after its counter, its latencies in microseconds, and how many of
@@ -45,6 +45,11 @@ final class Target implements AutoCloseable {
     private record Calls(LongStream numbers, LongStream micros, long inTime) {}
 
     Target(String name, boolean gapless, Callable<Caller> connect) {
+        this(name, gapless, connect, Executors.newCachedThreadPool());
+    }
+
+    Target(String name, boolean gapless, Callable<Caller> connect, ExecutorService threads) {
+        this.threads = threads;
         this.name = name;
         this.gapless = gapless;
         this.connect = connect;
@@ -99,7 +104,6 @@ final class Target implements AutoCloseable {
         }
         return new Turn(
                 finished.stream().mapToLong(Calls::inTime).sum() * 1e9 / (nanos - nanos / 5),
-                micros.getValueAtPercentile(50) / 1e3,
                 micros.getValueAtPercentile(99) / 1e3);
     }
 

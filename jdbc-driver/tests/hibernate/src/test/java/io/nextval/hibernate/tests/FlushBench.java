@@ -9,7 +9,9 @@ import io.nextval.testkit.Sql;
 
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
+import jakarta.persistence.GeneratedValue;
 import jakarta.persistence.Id;
+import jakarta.persistence.SequenceGenerator;
 
 import org.hibernate.Session;
 import org.hibernate.SessionFactory;
@@ -30,7 +32,7 @@ import java.util.function.Function;
 
 /**
  * Compares transactions of 1,000 documents with {@code key} and {@code settle} against a counter
- * row, in alternating turns.
+ * row, and generated ids against PostgreSQL's sequence, in alternating turns.
  */
 @Timeout(600)
 final class FlushBench {
@@ -58,6 +60,52 @@ final class FlushBench {
         @Nullable String code;
     }
 
+    @Entity(name = "Cached")
+    static class Cached {
+        @Id
+        @NextvalSequence(value = "cached", allocationSize = 50)
+        @Nullable Long id;
+    }
+
+    @Entity(name = "Strict")
+    static class Strict {
+        @Id
+        @NextvalSequence(value = "strict", allocationSize = 50)
+        @Nullable Long id;
+    }
+
+    @Entity(name = "Own")
+    static class Own {
+        @Id
+        @GeneratedValue(generator = "own_ids")
+        @SequenceGenerator(name = "own_ids", allocationSize = 50)
+        @Nullable Long id;
+    }
+
+    @Test
+    void idsAgainstTheDatabasesSequence() throws SQLException {
+        String url = clusters.start(3, Distribution.find().shippedOptions()).url();
+        SessionFactory factory =
+                shop.open(
+                        Map.of(Orm.URL, url, "hibernate.jdbc.batch_size", 50),
+                        Cached.class,
+                        Strict.class,
+                        Own.class);
+        Sql.execute(url, "ALTER SEQUENCE cached CACHE 1000");
+        List<Double> cached = new ArrayList<>();
+        List<Double> strict = new ArrayList<>();
+        for (int turn = 0; turn < WARM_UP_TURNS + TURNS; turn++) {
+            long ours = time(factory, session -> new Cached());
+            double theirs = (double) time(factory, session -> new Own());
+            cached.add(theirs / ours);
+            strict.add(theirs / time(factory, session -> new Strict()));
+        }
+        print("ids with CACHE against PostgreSQL's sequence", cached);
+        print("strict ids against PostgreSQL's sequence", strict);
+        assertThat(Shop.rows("SELECT count(*) FROM Cached"))
+                .containsExactly("" + cached.size() * DOCUMENTS);
+    }
+
     @Test
     void aFlushOfKeyedDocuments() throws SQLException {
         String url = clusters.start(3, Distribution.find().shippedOptions()).url();
@@ -72,12 +120,16 @@ final class FlushBench {
             long theirs = time(factory, session -> session.doReturningWork(FlushBench::counted));
             ratios.add((double) theirs / ours);
         }
-        List<Double> sorted = ratios.stream().skip(WARM_UP_TURNS).sorted().toList();
-        System.out.printf(
-                "throughput against a counter row: %.2f (%.2f to %.2f)%n",
-                sorted.get(TURNS / 2), sorted.get(0), sorted.get(TURNS - 1));
+        print("throughput against a counter row", ratios);
         assertThat(Sql.rows(url, "SELECT settled('drawn')"))
                 .isEqualTo(Shop.rows("SELECT count(code) FROM Drawn"));
+    }
+
+    private static void print(String what, List<Double> ratios) {
+        List<Double> sorted = ratios.stream().skip(WARM_UP_TURNS).sorted().toList();
+        System.out.printf(
+                "%s: %.2f (%.2f to %.2f)%n",
+                what, sorted.get(TURNS / 2), sorted.get(0), sorted.get(TURNS - 1));
     }
 
     private static Counted counted(Connection connection) throws SQLException {

@@ -1,0 +1,52 @@
+package io.nextval.benchmarks.comparison;
+
+import io.nextval.testkit.Sql;
+
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+
+/** Pipelines of equal statements over PostgreSQL's protocol, from one connection of pgjdbc. */
+final class Pipelines {
+
+    private static final int STATEMENTS = 50;
+
+    private Pipelines() {}
+
+    static void measure(String nextval, String postgres, Field field)
+            throws IOException, SQLException {
+        try (Target ours = target(nextval);
+                Target theirs = target(postgres)) {
+            field.compare(
+                    "pipelines",
+                    "statements per pipeline | Nextval | PostgreSQL | ratio",
+                    "" + STATEMENTS,
+                    new Case(ours, 1, 1),
+                    new Case(theirs, 1, 1));
+        }
+    }
+
+    private static Target target(String url) throws SQLException {
+        Sql.execute(url, "CREATE SEQUENCE piped");
+        return new Target(
+                "pipelines",
+                true,
+                () -> {
+                    Connection connection = DriverManager.getConnection(url);
+                    // pgjdbc sends these as separate statements, followed by one Sync.
+                    PreparedStatement all =
+                            connection.prepareStatement(
+                                    "SELECT nextval('piped');".repeat(STATEMENTS));
+                    return Caller.owning(
+                            counter -> {
+                                if (!all.getMoreResults()) {
+                                    all.execute();
+                                }
+                                return Sql.range(all.getResultSet(), 1).first();
+                            },
+                            connection);
+                });
+    }
+}
