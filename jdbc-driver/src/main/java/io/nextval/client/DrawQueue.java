@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.nextval.client.connection.Exchange;
 import io.nextval.client.connection.WakeList;
+import io.nextval.wire.Failure;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Granted;
 import io.nextval.wire.Notice;
@@ -33,6 +34,8 @@ final class DrawQueue implements Combiner.Call {
     /** Far below what a sequence with accounts issues at once. */
     private static final int VALUES_MAX = 10_000;
 
+    private static final String LIMIT_EXCEEDED = "54000";
+
     /** Not a monitor, which would pin the carriers of virtual threads on Java 21. */
     private final ReentrantLock lock = new ReentrantLock();
 
@@ -42,6 +45,10 @@ final class DrawQueue implements Combiner.Call {
     private @Nullable ExactlyOnceCall call;
 
     private boolean submitted;
+
+    /** How many of the next callers get a request of their own. */
+    private int separately;
+
     private @Nullable Exchange sent;
     private @Nullable WaitingCaller driver;
 
@@ -132,8 +139,10 @@ final class DrawQueue implements Combiner.Call {
     private void formRequest() {
         int size = 0;
         long requested = 0;
-        for (; size < queued.size() && requested < VALUES_MAX; size++) {
-            requested += queued.get(size).count;
+        int most = separately > 0 ? 1 : queued.size();
+        separately = Math.max(0, separately - 1);
+        while (size < most && requested < VALUES_MAX) {
+            requested += queued.get(size++).count;
         }
         callers = new ArrayList<>(queued.subList(0, size));
         queued.subList(0, size).clear();
@@ -268,7 +277,14 @@ final class DrawQueue implements Combiner.Call {
      */
     private void distribute(Frame reply, WakeList wakes) {
         Granted granted = sequence.granted(reply);
-        if (granted == null || granted.count() < 1) {
+        if (callers.size() > 1
+                && reply instanceof Failure failure
+                && failure.sqlState().equals(LIMIT_EXCEEDED)) {
+            // A quota that refuses all values may have room for some.
+            separately = callers.size();
+            requeue(0, wakes);
+            return;
+        } else if (granted == null || granted.count() < 1) {
             fail(RetryingCall.failure(reply), wakes);
             return;
         }

@@ -8,6 +8,7 @@ import io.nextval.client.ScriptedNode.Ignore;
 import io.nextval.client.ScriptedNode.Obey;
 import io.nextval.client.ScriptedNode.Say;
 import io.nextval.client.connection.Link;
+import io.nextval.wire.Failure;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Granted;
 import io.nextval.wire.Next;
@@ -140,6 +141,30 @@ class CombiningTest {
                             e -> assertThat(e.sqlState()).isEqualTo("2200H"));
         }
         assertThatThrownBy(() -> sequence.next(SECONDS_20)).isInstanceOf(ClientException.class);
+    }
+
+    @Test
+    void asksSeparatelyIfAQuotaRefusesTheCombinedRequest() throws Exception {
+        cluster.create("orders", 1_000);
+        SequenceHandle orders = sequence("orders");
+        orders.next(SECONDS_20);
+        Say refusal =
+                new Say(new Failure("54000", Retry.NEVER, "would exceed its quota", "", "", 0));
+        cluster.node(0)
+                .script(
+                        request ->
+                                request instanceof Next next && next.count() > 1
+                                        ? refusal
+                                        : new Obey());
+        cluster.node(0).pause();
+        Future<Long> first = start(() -> orders.next(SECONDS_20));
+        Outcome many = new Outcome(orders, 20, SECONDS_20);
+        Outcome one = new Outcome(orders, 1, SECONDS_20);
+        cluster.node(0).resume();
+
+        assertThat(first.get()).isEqualTo(2);
+        assertThatThrownBy(many.values::get).hasMessageContaining("quota");
+        assertThat(one.values.get()).containsExactly(3);
     }
 
     @Test
