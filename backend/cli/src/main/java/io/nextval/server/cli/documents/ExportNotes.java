@@ -94,8 +94,10 @@ final class ExportNotes {
                         || lacks(cells, header.series);
         if (texts.isEmpty()) {
             return isSum && !couldBeNext && lacksCell;
-        } else if (texts.size() > 1 || !TOTAL.matcher(texts.get(0)).matches()) {
+        } else if (!TOTAL.matcher(texts.get(0)).matches()) {
             return false;
+        } else if (texts.size() > 1) {
+            return isSum && !couldBeNext && lacksCell;
         } else if ((header.isCode && !isCode.test(cell))
                 || (isSum && !couldBeNext)
                 || (lacksCell && (isSum || number == count))) {

@@ -60,6 +60,7 @@ final class DocumentTableTest {
             strings = {
                 "a b,1001\nc,1002",
                 "Report,\na b,1001\nc,1002",
+                "name,key,number,currency\nA,a b,1001,EUR\nB,c,1002,EUR\nTotal,,2003,EUR\n",
                 "Invoices, all\nMarch 1, 2026\n\nkey;number;sum\na b;1001;1,5\nc;1002;2,5\nTotal;;4,0\n\nPrinted by Ann\n",
                 "name,key,number\nTotal,a b,1001\nB,c,1002\nTotal,,2003\n",
                 "name,key,number\nA,a b,1001\nname,key,number\nB,c,1002\n,,2003\n",

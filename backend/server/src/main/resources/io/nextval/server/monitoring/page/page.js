@@ -436,7 +436,7 @@ function showSequences(answer) {
 function showSequence(row, s) {
   const secret = s.readable ? null : 'no permission';
   parts(cell(row, 0, 'name'), {span: `${s.schema}.`, b: s.name,
-    small: [s.format, s.numbering, s.skipped && unsettled(s)].filter(Boolean).join(' · ')});
+    small: [[s.format, s.numbering].filter(Boolean).join(' · '), s.skipped && unsettled(s)].filter(Boolean).join('\n')});
   if (s.listable) showCountersButton(cell(row, 1, 'number'), s);
   else if (s.counters !== undefined) plainCell(row, many(s.counters, 'counter'), '');
   else plainCell(row, secret ?? lastValue(s), 'last value ');
