@@ -40,7 +40,6 @@ public final class Exchange {
     public Exchange(Link link, Frame request, Thread waiter) {
         this.link = link;
         this.request = request;
-
         this.waiter = waiter;
         this.listener = null;
     }
@@ -52,7 +51,6 @@ public final class Exchange {
     public Exchange(Link link, Frame request, Consumer<Frame> listener) {
         this.link = link;
         this.request = request;
-
         this.waiter = Thread.currentThread();
         this.away = true;
         this.listener = listener;
@@ -87,7 +85,6 @@ public final class Exchange {
         if (listener != null) {
             listener.accept(frame);
             reply = frame;
-
         } else {
             reply = frame;
             wakes.add(waiter);

@@ -5,6 +5,8 @@ import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.CsvRecord;
 import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
 
+import io.nextval.server.config.StartupException;
+
 import org.jspecify.annotations.Nullable;
 
 import java.io.BufferedReader;

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.documents;
 
+import io.nextval.server.config.StartupException;
 import io.nextval.sql.SequenceDefinition;
 
 import java.io.Closeable;

@@ -40,7 +40,7 @@ final class SpreadRules {
 
     /**
      * @param move null to add a group
-     * @param advisory whether the operator decides. A split cannot be undone by itself, and only a
+     * @param advisory whether the operator decides. The cluster never merges groups, and only a
      *     second group has been shown to raise the throughput for good
      */
     record Remedy(Task.@Nullable MoveSlots move, String reason, boolean advisory) {}
