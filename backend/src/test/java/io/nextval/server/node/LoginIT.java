@@ -11,6 +11,7 @@ import io.nextval.server.config.SecurityConfig;
 import io.nextval.server.config.ServerLimits;
 import io.nextval.server.config.TlsConfig;
 import io.nextval.server.fixtures.AuditLines;
+import io.nextval.testkit.Alone;
 import io.nextval.testkit.NodeAddress;
 import io.nextval.testkit.ScramTalk;
 import io.nextval.testkit.WireClient;
@@ -204,6 +205,7 @@ final class LoginIT {
 
     /** The driver refuses to hash more often than it takes for reasonable. */
     @Test
+    @Alone // the hashing must end within the server's ten seconds for a handshake
     void letsInWhoHasTheMostIterationsThatAVerifierMayHave() throws Exception {
         Node node = start(passwordFile("secret"));
         int most = ServerLimits.SCRAM_ITERATIONS_MAX.asInt();
