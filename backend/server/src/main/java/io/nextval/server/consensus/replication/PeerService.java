@@ -47,6 +47,7 @@ import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.thirdparty.com.google.protobuf.Parser;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -113,6 +114,7 @@ final class PeerService implements RaftServerRpc {
     private final StalledCommits commits;
     private final DivergedReplicas diverged;
     private final ReplicaAssertions assertions;
+    private volatile @Nullable Channel listener;
 
     PeerService(RaftServer server, RpcType type, ServerTls tls, PeerPort port) {
         this.server = server;
@@ -159,27 +161,29 @@ final class PeerService implements RaftServerRpc {
     @Override
     public void start() throws IOException {
         try {
-            new ServerBootstrap()
-                    .group(loops)
-                    .channelFactory(() -> new NioServerSocketChannel(port.socket()))
-                    .childOption(ChannelOption.TCP_NODELAY, true)
-                    .childOption(ChannelOption.SO_KEEPALIVE, true)
-                    .childHandler(
-                            new ChannelInitializer<Channel>() {
-                                @Override
-                                protected void initChannel(Channel accepted) {
-                                    encrypt(accepted.pipeline());
-                                    accepted.pipeline()
-                                            .addLast(new PrefaceCheck())
-                                            .addLast(
-                                                    new PeerRequestHandler(
-                                                            server, port, blocking, writing, disk,
-                                                            failover, leaders, silent, votes,
-                                                            snapshots, entries));
-                                }
-                            })
-                    .register()
-                    .syncUninterruptibly();
+            listener =
+                    new ServerBootstrap()
+                            .group(loops)
+                            .channelFactory(() -> new NioServerSocketChannel(port.socket()))
+                            .childOption(ChannelOption.TCP_NODELAY, true)
+                            .childOption(ChannelOption.SO_KEEPALIVE, true)
+                            .childHandler(
+                                    new ChannelInitializer<Channel>() {
+                                        @Override
+                                        protected void initChannel(Channel accepted) {
+                                            encrypt(accepted.pipeline());
+                                            accepted.pipeline()
+                                                    .addLast(new PrefaceCheck())
+                                                    .addLast(
+                                                            new PeerRequestHandler(
+                                                                    server, port, blocking, writing,
+                                                                    disk, failover, leaders, silent,
+                                                                    votes, snapshots, entries));
+                                        }
+                                    })
+                            .register()
+                            .syncUninterruptibly()
+                            .channel();
             check("stalled logs", logs::tick);
             check(
                     "silent leaders",
@@ -436,6 +440,11 @@ final class PeerService implements RaftServerRpc {
 
     @Override
     public void close() throws IOException {
+        Channel listening = listener;
+        if (listening != null && listening.isOpen()) {
+            // A loop that is shutting down logs a stack trace for each connection that it accepts.
+            boolean unused = listening.close().awaitUninterruptibly(1, TimeUnit.SECONDS);
+        }
         connections.values().forEach(PeerConnection::close);
         disk.close();
         blocking.shutdown();
