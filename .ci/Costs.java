@@ -21,7 +21,8 @@ import javax.xml.parsers.DocumentBuilderFactory;
  * </pre>
  *
  * Exits with 1 if the tests have started more node processes than the file BUDGET allows. With a
- * budget, the run is a whole one, so this also writes target/durations in the format of .ci/durations.
+ * budget, the run is a whole one, so this also writes target/durations in the format of
+ * .ci/durations.
  */
 final class Costs {
     /** The order of shorter classes makes no difference to the queue. */
@@ -44,7 +45,8 @@ final class Costs {
     private static final Map<String, Double> QUEUED = new TreeMap<>();
 
     public static void main(String[] args) throws Exception {
-        BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        BufferedReader in =
+                new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String file : in.lines().toList()) {
             read(file);
         }
@@ -63,7 +65,11 @@ final class Costs {
     private static void read(String file) throws Exception {
         String module = file.replaceFirst("^\\./", "").replaceFirst("/target/.*", "");
         if (file.endsWith(".xml")) {
-            var suite = DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(Path.of(file).toFile()).getDocumentElement();
+            var suite =
+                    DocumentBuilderFactory.newInstance()
+                            .newDocumentBuilder()
+                            .parse(Path.of(file).toFile())
+                            .getDocumentElement();
             String key = module + " " + suite.getAttribute("name");
             double seconds = Double.parseDouble(suite.getAttribute("time"));
             COSTS.merge(key, new Cost(seconds, 0, 0, 0), Cost::plus);
@@ -72,18 +78,31 @@ final class Costs {
             }
         } else {
             String[] fields = Files.readString(Path.of(file)).strip().split(" ", -1);
-            Cost cost = new Cost(0, Integer.parseInt(fields[1]), Long.parseLong(fields[2]) / 1e3, Long.parseLong(fields[3]) / 1e3);
+            Cost cost =
+                    new Cost(
+                            0,
+                            Integer.parseInt(fields[1]),
+                            Long.parseLong(fields[2]) / 1e3,
+                            Long.parseLong(fields[3]) / 1e3);
             COSTS.merge(module + " " + fields[0], cost, Cost::plus);
         }
     }
 
     private static void print(Cost cost, String name) {
-        System.out.printf(Locale.ROOT, "%9.1f %12d %11.1f %15.1f  %s%n", cost.seconds, cost.starts, cost.nodeSeconds, cost.ownSeconds, name.replace(" io.nextval.", " "));
+        System.out.printf(
+                Locale.ROOT,
+                "%9.1f %12d %11.1f %15.1f  %s%n",
+                cost.seconds,
+                cost.starts,
+                cost.nodeSeconds,
+                cost.ownSeconds,
+                name.replace(" io.nextval.", " "));
     }
 
     private static void writeDurations() throws IOException {
         List<String> lines = new ArrayList<>();
-        lines.add("# SECONDS MODULE CLASS: orders the jobs of .ci/queue. To refresh it, copy target/durations after .ci/run.");
+        lines.add(
+                "# SECONDS MODULE CLASS: orders the jobs of .ci/queue. To refresh it, copy target/durations after .ci/run.");
         QUEUED.forEach(
                 (key, seconds) -> {
                     if (seconds >= LISTED_SECONDS_MIN) {
@@ -97,7 +116,8 @@ final class Costs {
         int budget = Integer.parseInt(Files.readString(file).replaceAll("(?m)^#.*", "").strip());
         System.out.println(starts + " starts of node processes; " + file + " allows " + budget);
         if (starts > budget) {
-            System.out.println("Lease clusters from the pool, or use nodes in the test's JVM: see docs/contributing.md.");
+            System.out.println(
+                    "Lease clusters from the pool, or use nodes in the test's JVM: see docs/internals/contributing.md.");
             System.exit(1);
         }
     }

@@ -1,4 +1,4 @@
-# An hourly dump of the cluster of kubernetes.yaml, on a volume of its own. See docs/backup.md.
+# An hourly dump of the cluster of kubernetes.yaml, on a volume of its own. See docs/operate/backup.md.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:

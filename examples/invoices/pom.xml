@@ -25,7 +25,7 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
-      <!-- Where Spring Boot and the root pom differ; see docs/decisions/dependencies.md. -->
+      <!-- Where Spring Boot and the root pom differ; see docs/internals/dependencies.md. -->
       <dependency>
         <groupId>org.junit</groupId>
         <artifactId>junit-bom</artifactId>

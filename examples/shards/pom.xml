@@ -25,7 +25,7 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
-      <!-- Where two libraries ask for different versions; see docs/decisions/dependencies.md. -->
+      <!-- Where two libraries ask for different versions; see docs/internals/dependencies.md. -->
       <dependency>
         <groupId>net.bytebuddy</groupId>
         <artifactId>byte-buddy</artifactId>

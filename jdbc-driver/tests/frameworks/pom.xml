@@ -18,7 +18,7 @@
     <unpublished>true</unpublished>
   </properties>
   <dependencyManagement>
-    <!-- Where two libraries ask for different versions; see docs/decisions/dependencies.md. -->
+    <!-- Where two libraries ask for different versions; see docs/internals/dependencies.md. -->
     <dependencies>
       <dependency>
         <groupId>org.springframework</groupId>
@@ -212,7 +212,7 @@
               <sources>
                 <source>src/postgres/java</source>
                 <source>src/mariadb/java</source>
-                <!-- the classes that docs/recipes.md tells users to copy -->
+                <!-- the classes that docs/develop/frameworks.md tells users to copy -->
                 <source>${maven.multiModuleProjectDirectory}/examples/recipes/src/main/java</source>
               </sources>
             </configuration>

@@ -24,7 +24,7 @@
     <ordinary.tags>every-version</ordinary.tags>
     <skipTests>${queued}</skipTests>
     <unpublished>true</unpublished>
-    <!-- Whether tests write the tables of docs/hibernate.md, instead of comparing them only. -->
+    <!-- Whether tests write the tables of docs/develop/hibernate.md, instead of comparing them only. -->
     <nextval.docs.write>false</nextval.docs.write>
   </properties>
   <dependencyManagement>
@@ -36,7 +36,7 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
-      <!-- Where two libraries ask for different versions; see docs/decisions/dependencies.md. -->
+      <!-- Where two libraries ask for different versions; see docs/internals/dependencies.md. -->
       <dependency>
         <groupId>net.bytebuddy</groupId>
         <artifactId>byte-buddy</artifactId>

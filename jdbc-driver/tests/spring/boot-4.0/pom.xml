@@ -19,7 +19,7 @@
   </properties>
   <dependencyManagement>
     <dependencies>
-      <!-- Where Spring Boot and the root pom differ; see docs/decisions/dependencies.md. -->
+      <!-- Where Spring Boot and the root pom differ; see docs/internals/dependencies.md. -->
       <dependency>
         <groupId>org.junit</groupId>
         <artifactId>junit-bom</artifactId>

@@ -16,7 +16,7 @@ groups:
           description: >-
             No client can get numbers, unless only Prometheus has lost its connection. Start at least a
             majority of the nodes. `journalctl -u nextval` shows why a node exited. If a majority is
-            permanently lost, see docs/recovery.md.
+            permanently lost, see docs/incidents/lost-quorum.md.
 
       - alert: NextvalNoLeader
         expr: >-
@@ -30,7 +30,7 @@ groups:
           description: >-
             The group's sequences are unavailable. Usually at least half of the nodes are down or cannot
             reach each other's Raft port (7651); `nextval status` shows which. If a majority is
-            permanently lost, see docs/recovery.md.
+            permanently lost, see docs/incidents/lost-quorum.md.
 
       # Long enough for a reboot.
       - alert: NextvalNodeDown
@@ -42,7 +42,7 @@ groups:
           summary: Node {{ $labels.instance }} of {{ $labels.job }} does not answer
           description: >-
             The cluster now tolerates fewer failures. Start the node; `journalctl -u nextval` shows why
-            it exited. If its disk is lost, see "Replace a lost disk" in docs/operating.md. If the node
+            it exited. If its disk is lost, see "Replace a lost disk" in docs/operate/install.md. If the node
             is running, Prometheus cannot reach its HTTP port; the Targets page of Prometheus shows why.
 
       # Only for a node that Prometheus can scrape; otherwise the alert above fires.
@@ -67,7 +67,7 @@ groups:
           description: >-
             Numbers may be issued twice. Stop the applications and keep all data directories.
             `nextval status` names the group and the nodes. See "Consistency problems" in
-            docs/operating.md.
+            docs/operate/install.md.
 
       # Only while some node has a leader for each group; otherwise NextvalNoLeader fires.
       - alert: NextvalGroupUnreachable
@@ -82,7 +82,7 @@ groups:
           summary: Node {{ $labels.instance }} of {{ $labels.job }} cannot reach a group
           description: >-
             Calls through this node may time out. `nextval status` and the node's log name the group and
-            the reason. See "Consistency problems" in docs/operating.md.
+            the reason. See "Consistency problems" in docs/operate/install.md.
 
       - alert: NextvalWrongNode
         expr: max by (job) (nextval_consistency_problems{kind="wrong_node"}) > 0
@@ -104,7 +104,7 @@ groups:
           summary: A sequence of {{ $labels.job }} is damaged, and refuses draws
           description: >-
             All other sequences keep serving. `nextval status` names the sequence and the statement that
-            repairs it. See "A damaged sequence" in docs/operating.md.
+            repairs it. See "A damaged sequence" in docs/operate/install.md.
 
       - alert: NextvalManyLeaderChanges
         expr: max by (job, group) (increase(nextval_leader_changes_total[15m])) > 10

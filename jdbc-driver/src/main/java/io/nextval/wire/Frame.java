@@ -4,7 +4,7 @@ import io.nextval.wire.codec.FrameCodec;
 
 /**
  * One message of the protocol, in either direction. Encoded and decoded by {@link FrameCodec}; the
- * bytes of each are described in docs/protocol.md.
+ * bytes of each are described in docs/reference/protocol.md.
  */
 public sealed interface Frame
         permits Hello,

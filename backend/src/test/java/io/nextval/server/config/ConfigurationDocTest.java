@@ -19,7 +19,7 @@ final class ConfigurationDocTest {
 
     @Test
     void docsPageListsEverySetting() throws IOException {
-        check(MODULE.resolve("../docs/configuration.md"), ConfigurationDoc.page());
+        check(MODULE.resolve("../docs/reference/configuration.md"), ConfigurationDoc.page());
     }
 
     @Test

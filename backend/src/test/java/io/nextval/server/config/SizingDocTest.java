@@ -19,13 +19,13 @@ import java.util.Locale;
 import java.util.function.Function;
 
 /**
- * The tables of {@code docs/sizing.md} are what the code computes; -Dnextval.docs.write rewrites
- * them.
+ * The tables of {@code docs/operate/sizing.md} are what the code computes; -Dnextval.docs.write
+ * rewrites them.
  */
 @Timeout(60)
 class SizingDocTest {
     private static final Path MODULE = Path.of(System.getProperty("basedir", "."));
-    private static final Path PAGE = MODULE.resolve("../docs/sizing.md");
+    private static final Path PAGE = MODULE.resolve("../docs/operate/sizing.md");
     private static final List<Long> HEAPS_MIB = List.of(384L, 512L, 1_024L, 2_048L, 4_096L);
     private static final int GROUPS = 4;
     private static final int NAME_CHARS = 20;

@@ -89,7 +89,7 @@ class EmbeddedFaultIT {
     @Test
     void theDocumentedOptionLeavesNoWarningOfTheJvm() throws IOException, InterruptedException {
         String option = "--sun-misc-unsafe-memory-access=allow";
-        assertThat(Path.of(System.getProperty("basedir", "."), "../docs/testing.md"))
+        assertThat(Path.of(System.getProperty("basedir", "."), "../docs/develop/testing.md"))
                 .content(StandardCharsets.UTF_8)
                 .contains(option);
         Path output = directory.resolve("output");

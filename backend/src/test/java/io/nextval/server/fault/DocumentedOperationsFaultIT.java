@@ -24,8 +24,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Follows docs/operating.md, as it stands, from the first installation to the last upgrade, on
- * machines that are directories here. A sequence is drawn from all the way, and misses no number.
+ * Follows docs/operate/install.md, as it stands, from the first installation to the last upgrade,
+ * on machines that are directories here. A sequence is drawn from all the way, and misses no
+ * number.
  */
 @Timeout(1800)
 @Tag("thorough")

@@ -27,8 +27,8 @@ class DocumentedTestsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "docs/guarantees.md",
-                "docs/decisions/raft.md",
+                "docs/concepts/guarantees.md",
+                "docs/internals/raft.md",
                 "backend/src/test/planted-bugs"
             })
     void ciRunsEveryCitedTest(String documents) throws IOException {

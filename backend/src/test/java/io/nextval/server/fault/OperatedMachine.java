@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One of the machines that docs/operating.md speaks of: a directory for its files and an address of
- * the loopback network, {@code 127.0.0.2} for {@code db2}. What the page writes is translated to
- * these. Its ports are the same on all machines.
+ * One of the machines that docs/operate/install.md speaks of: a directory for its files and an
+ * address of the loopback network, {@code 127.0.0.2} for {@code db2}. What the page writes is
+ * translated to these. Its ports are the same on all machines.
  */
 final class OperatedMachine implements AutoCloseable {
     private static final List<String> TOOLS =

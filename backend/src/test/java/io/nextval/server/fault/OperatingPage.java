@@ -14,8 +14,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The code blocks of docs/operating.md and docs/upgrading.md. A comment before each block names it:
- * {@code run NAME} for machines, or {@code kubernetes NAME}. A block without a name fails the test.
+ * The code blocks of docs/operate/install.md and docs/operate/upgrade.md. A comment before each
+ * block names it: {@code run NAME} for machines, or {@code kubernetes NAME}. A block without a name
+ * fails the test.
  */
 public final class OperatingPage {
     public static final Path DOCS = Path.of(System.getProperty("basedir", ".")).resolve("../docs");

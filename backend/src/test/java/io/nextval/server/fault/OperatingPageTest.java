@@ -19,7 +19,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What docs/operating.md says of messages, and the unit file that it installs. */
+/** What docs/operate/install.md says of messages, and the unit file that it installs. */
 @Timeout(60)
 final class OperatingPageTest {
     private static final Path MODULE = OperatingPage.DOCS.resolve("../backend");

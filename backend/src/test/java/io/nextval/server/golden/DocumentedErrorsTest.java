@@ -17,7 +17,9 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Checks that docs/errors.md lists exactly the SQLSTATEs of the server and the driver. */
+/**
+ * Checks that docs/reference/errors.md lists exactly the SQLSTATEs of the server and the driver.
+ */
 @Timeout(30)
 class DocumentedErrorsTest {
     private static final Path ROOT = Path.of(System.getProperty("basedir", ".")).resolve("..");
@@ -46,7 +48,7 @@ class DocumentedErrorsTest {
 
     /** Returns the cells of all table rows in the reference section, without the headers. */
     private static List<List<String>> rows() throws IOException {
-        return Files.readAllLines(ROOT.resolve("docs/errors.md")).stream()
+        return Files.readAllLines(ROOT.resolve("docs/reference/errors.md")).stream()
                 .dropWhile(line -> !line.equals("## SQLSTATE reference"))
                 .filter(line -> line.startsWith("| ") && !line.startsWith("| Code |"))
                 .map(line -> line.substring(1, line.length() - 1).split("\\|", -1))

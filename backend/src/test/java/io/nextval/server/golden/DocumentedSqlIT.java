@@ -19,15 +19,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Runs every {@code sql} block of docs/sql.md and docs/dates.md, from the first to the last, in one
- * session. A comment behind a statement says what comes of it, and is checked: {@code -- 1, 2} is
- * the values of the first row, {@code -- 3 rows} how many there are, {@code -- ERROR 42P01} the
- * SQLSTATE, {@code -- WARNING 01000} that of a warning. Without one the statement must succeed.
+ * Runs every {@code sql} block of docs/reference/sql.md and docs/reference/dates.md, from the first
+ * to the last, in one session. A comment behind a statement says what comes of it, and is checked:
+ * {@code -- 1, 2} is the values of the first row, {@code -- 3 rows} how many there are, {@code --
+ * ERROR 42P01} the SQLSTATE, {@code -- WARNING 01000} that of a warning. Without one the statement
+ * must succeed.
  */
 @Timeout(60)
 class DocumentedSqlIT {
     private static final Path PAGE =
-            Path.of(System.getProperty("basedir", ".")).resolve("../docs/sql.md");
+            Path.of(System.getProperty("basedir", ".")).resolve("../docs/reference/sql.md");
     private static final Pattern BLOCK = Pattern.compile("(?s)```sql\\n(.*?)```");
     private static final Pattern LAST_LINE = Pattern.compile("(.*);\\s*(?:-- (.*))?");
     private static final Pattern ERROR = Pattern.compile("ERROR (\\w{5})");

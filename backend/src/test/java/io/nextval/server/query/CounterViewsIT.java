@@ -40,7 +40,7 @@ import java.util.regex.Pattern;
 final class CounterViewsIT {
     private static final HostPort ANY = new HostPort("127.0.0.1", 0);
     private static final Path MANUAL =
-            Path.of(System.getProperty("basedir", "."), "../docs/audit.md");
+            Path.of(System.getProperty("basedir", "."), "../docs/operate/audit.md");
     private static final String OPTIONS =
             "WITH SERIES PER YEAR STARTING MONTH 4 TIME ZONE 'Asia/Kolkata' FORMAT 'it''s {YY}/{MM}/{N:3}'";
 

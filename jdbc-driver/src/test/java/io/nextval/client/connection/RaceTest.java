@@ -22,7 +22,9 @@ import java.util.stream.IntStream;
 /** When the attempts of a race start. */
 @Timeout(60)
 class RaceTest {
-    /** The delay that docs/protocol.md specifies, deliberately not taken from the code. */
+    /**
+     * The delay that docs/reference/protocol.md specifies, deliberately not taken from the code.
+     */
     private static final long STAGGER_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private static final int HOSTS = 5;

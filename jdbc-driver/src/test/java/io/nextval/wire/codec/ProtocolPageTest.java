@@ -15,8 +15,8 @@ import java.nio.file.Path;
 @Timeout(30)
 class ProtocolPageTest {
     private final String pages =
-            Files.readString(Path.of("../docs/protocol.md"))
-                    + Files.readString(Path.of("../docs/protocol-older-versions.md"));
+            Files.readString(Path.of("../docs/reference/protocol.md"))
+                    + Files.readString(Path.of("../docs/reference/protocol-older-versions.md"));
 
     ProtocolPageTest() throws IOException {}
 

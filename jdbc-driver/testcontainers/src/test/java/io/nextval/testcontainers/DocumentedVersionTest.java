@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What docs/testing.md, compose file and Dockerfile show is what is tested and built. */
+/** What docs/develop/testing.md, compose file and Dockerfile show is what is tested and built. */
 @Timeout(30)
 class DocumentedVersionTest {
     private static final Path ROOT = Path.of(System.getProperty("nextval.root", "."));
@@ -28,7 +28,7 @@ class DocumentedVersionTest {
 
     @Test
     void everyFileThatNamesTheImageNamesThisVersion() throws IOException {
-        assertNamesThisVersion("docs/testing.md");
+        assertNamesThisVersion("docs/develop/testing.md");
         assertNamesThisVersion("backend/docker/compose.yaml");
         assertNamesThisVersion("backend/docker/kubernetes.yaml");
         assertNamesThisVersion("backend/docker/kubernetes-backup.yaml");
@@ -46,7 +46,7 @@ class DocumentedVersionTest {
                                         + ".java"));
         Matcher example = EXAMPLE.matcher(source);
         assertThat(example.find()).isTrue();
-        assertThat(Files.readString(ROOT.resolve("docs/testing.md")))
+        assertThat(Files.readString(ROOT.resolve("docs/develop/testing.md")))
                 .contains("```java\n" + example.group(1).stripTrailing().stripIndent() + "\n```\n");
     }
 

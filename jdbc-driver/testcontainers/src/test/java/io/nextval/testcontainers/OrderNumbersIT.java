@@ -13,7 +13,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 
-/** The example of docs/testing.md; what stands between the marks is printed there. */
+/** The example of docs/develop/testing.md; what stands between the marks is printed there. */
 @NeedsImage
 @Timeout(180)
 // begin of the example

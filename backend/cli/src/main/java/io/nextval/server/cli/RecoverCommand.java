@@ -31,7 +31,7 @@ import java.util.concurrent.Callable;
                     + " every other surviving node and mark its directory with --retire. Never"
                     + " recover while other nodes are running or can come back: both clusters"
                     + " would issue the same numbers.",
-            "See docs/recovery.md for the procedure."
+            "See docs/incidents/lost-quorum.md for the procedure."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
@@ -98,7 +98,7 @@ final class RecoverCommand implements Callable<Integer> {
         if (retire && !with.isEmpty()) {
             throw new StartupException(
                     StartupException.EXIT_USAGE,
-                    "--retire and --with are separate steps; see docs/recovery.md");
+                    "--retire and --with are separate steps; see docs/incidents/lost-quorum.md");
         }
         requireDistinctDirectories();
         DocumentSources sources =

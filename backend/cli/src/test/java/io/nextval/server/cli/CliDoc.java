@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Renders docs/cli.md from picocli's model of the command line. */
+/** Renders docs/reference/cli.md from picocli's model of the command line. */
 final class CliDoc {
     private static final String HEAD =
             """

@@ -16,13 +16,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Checks that docs/cli.md matches the help texts. With {@code -Dnextval.docs.write=true} among the
- * JVM's options, it rewrites the page.
+ * Checks that docs/reference/cli.md matches the help texts. With {@code -Dnextval.docs.write=true}
+ * among the JVM's options, it rewrites the page.
  */
 @Timeout(30)
 final class CliDocTest {
     private static final Path PAGE =
-            Path.of(System.getProperty("basedir", "."), "../../docs/cli.md");
+            Path.of(System.getProperty("basedir", "."), "../../docs/reference/cli.md");
 
     @Test
     void docsPageListsEveryCommandAndOption() throws IOException {

@@ -1,8 +1,8 @@
 package io.nextval.server.config;
 
 /**
- * How a node divides a heap; {@code docs/sizing.md} shows the result. After a fixed part for the
- * JVM and the Raft logs, the rest goes to:
+ * How a node divides a heap; {@code docs/operate/sizing.md} shows the result. After a fixed part
+ * for the JVM and the Raft logs, the rest goes to:
  *
  * <pre>
  *   40 %  data: sequences, keys, accounts, comments, grants, users

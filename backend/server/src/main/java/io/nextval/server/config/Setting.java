@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /**
  * The settings of a node, one row each. Options of {@code nextval server}, environment variables,
- * keys of the properties file, the help text, {@code docs/configuration.md} and {@code
+ * keys of the properties file, the help text, {@code docs/reference/configuration.md} and {@code
  * conf/nextval.properties} all come from here.
  */
 public enum Setting {

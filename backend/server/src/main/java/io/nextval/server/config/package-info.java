@@ -1,8 +1,8 @@
 /**
  * The configuration and limits of a node. {@code Setting} has one row per setting, and {@code
  * ConfigLoader} reads the settings from the command line, the environment and a properties file
- * into a {@code NodeConfig}. The help text and {@code docs/configuration.md} are generated from the
- * same rows, as the table of limits is from {@code ServerLimits}.
+ * into a {@code NodeConfig}. The help text and {@code docs/reference/configuration.md} are
+ * generated from the same rows, as the table of limits is from {@code ServerLimits}.
  *
  * <p>Nothing is corrected silently. An unknown name, an invalid value, or a port that is exposed
  * without authentication causes a {@code StartupException}, whose one-line message says what to do.

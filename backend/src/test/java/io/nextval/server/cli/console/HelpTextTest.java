@@ -23,7 +23,7 @@ final class HelpTextTest {
 
     @Test
     void everyStatementOfTheManualHasHelp() throws IOException {
-        String manual = Files.readString(Path.of("../docs/sql.md"));
+        String manual = Files.readString(Path.of("../docs/reference/sql.md"));
         List<String> statements =
                 Pattern.compile("(?m)^((?:CREATE|ALTER|DROP) [A-Z]+|[A-Z]{3,})(?=[ ;]).*;")
                         .matcher(manual)

@@ -35,7 +35,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** One group loses its quorum while three of five nodes live; docs/recovery.md is followed. */
+/**
+ * One group loses its quorum while three of five nodes live; docs/incidents/lost-quorum.md is
+ * followed.
+ */
 @Timeout(400)
 @Tag("thorough")
 final class LostGroupFaultIT {
@@ -127,9 +130,10 @@ final class LostGroupFaultIT {
                         () ->
                                 assertThat(shell.output("status", status))
                                         .contains("at least one group has no quorum")
-                                        .containsPattern("group 1: .*docs/recovery.md"));
+                                        .containsPattern(
+                                                "group 1: .*docs/incidents/lost-quorum.md"));
         assertThat(Sql.failure(cluster.url(), "ALTER CLUSTER REMOVE NODE n2").getMessage())
-                .contains("docs/recovery.md");
+                .contains("docs/incidents/lost-quorum.md");
     }
 
     private void assertGoesOn(NodeAddress first, List<NodeProcess> others) {

@@ -13,13 +13,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Keeps the table in {@code docs/metrics.md} equal to {@link Metric}. With {@code
+ * Keeps the table in {@code docs/reference/metrics.md} equal to {@link Metric}. With {@code
  * -Dnextval.docs.write=true} among the JVM's options it rewrites the table.
  */
 @Timeout(30)
 class MetricsDocTest {
     private static final Path PAGE =
-            Path.of(System.getProperty("basedir", ".")).resolve("../docs/metrics.md");
+            Path.of(System.getProperty("basedir", ".")).resolve("../docs/reference/metrics.md");
     private static final String HEADER =
             "| Name | Type | Labels | Description |\n|---|---|---|---|\n";
 

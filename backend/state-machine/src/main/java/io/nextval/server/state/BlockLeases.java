@@ -2,7 +2,7 @@ package io.nextval.server.state;
 
 /**
  * Computes when the lease of a CACHE block expires, in log time, and holds answers until then; see
- * {@code docs/decisions/blocks.md}. Stateless.
+ * {@code docs/internals/blocks.md}. Stateless.
  */
 public final class BlockLeases {
     /** Clock rates may differ by one part in this many. */

@@ -13,7 +13,7 @@ import java.util.TreeSet;
  *
  * <p>The answer to a CREATE or DROP of that name is held until then, because it may come from a
  * client that dropped the object and did not wait for the answer; see {@code
- * docs/decisions/blocks.md}. When the table is full, the expiry of each further name applies to all
+ * docs/internals/blocks.md}. When the table is full, the expiry of each further name applies to all
  * names. That can delay an answer needlessly, but never releases one too early.
  */
 public final class DroppedBlocks<N extends Comparable<N>> {

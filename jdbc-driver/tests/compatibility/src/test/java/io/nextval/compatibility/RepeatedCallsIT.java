@@ -16,7 +16,10 @@ import java.util.List;
 
 import javax.sql.DataSource;
 
-/** The draws of docs/jdbc.md, repeated in one transaction of each source in docs/jdbc-pools.md. */
+/**
+ * The draws of docs/develop/jdbc.md, repeated in one transaction of each source in
+ * docs/develop/pools.md.
+ */
 @Timeout(60)
 final class RepeatedCallsIT {
     @Test

@@ -123,7 +123,7 @@ public interface DocumentSource {
                             throw new BadCell(
                                     "the column "
                                             + labels.get(i)
-                                            + " has bytes, which may be a UUID; convert them to the text that the application passes, see docs/key-types.md");
+                                            + " has bytes, which may be a UUID; convert them to the text that the application passes, see docs/reference/key-types.md");
                         }
                     }
                     table.add(cells, line, Query::number);

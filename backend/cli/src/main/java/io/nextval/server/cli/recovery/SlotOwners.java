@@ -60,7 +60,7 @@ final class SlotOwners {
                             + text(missing)
                             + ": the log of the group that owns them ends before they arrived."
                             + " Nothing was changed. Add the retired directory of another survivor"
-                            + " with --with, or restore a backup; see docs/recovery.md");
+                            + " with --with, or restore a backup; see docs/incidents/lost-quorum.md");
         }
     }
 

@@ -30,7 +30,7 @@ import java.util.regex.Pattern;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class PostgresShapesIT {
     private static final Path PAGE =
-            Path.of(System.getProperty("basedir", ""), "../../docs/migrating.md");
+            Path.of(System.getProperty("basedir", ""), "../../docs/operate/migrate.md");
 
     private static final HostPort ANY = new HostPort("127.0.0.1", 0);
 

@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 final class WrongInputIT {
     private static final String TO = "jdbc:nextval:mem:import-wrong";
     private static final Path PAGE =
-            Path.of(System.getProperty("basedir", ""), "../../docs/migrating.md");
+            Path.of(System.getProperty("basedir", ""), "../../docs/operate/migrate.md");
 
     @ParameterizedTest
     @CsvSource(

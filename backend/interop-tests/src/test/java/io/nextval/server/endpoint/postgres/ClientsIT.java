@@ -37,11 +37,11 @@ import java.util.concurrent.TimeUnit;
 /**
  * What users of PostgreSQL's clients do, with the real ones: the scripts beside this class print a
  * line for each thing. {@code .ci/clients} installs them; one that is missing is skipped loudly.
- * The table in docs/postgres.md has the results.
+ * The table in docs/develop/postgres.md has the results.
  */
 @Timeout(180)
 final class ClientsIT {
-    private static final Path DOC = Path.of("../../docs/postgres.md");
+    private static final Path DOC = Path.of("../../docs/develop/postgres.md");
     private static final String TABLE = "<!-- clients -->\n";
     private static final List<String> CHECKS =
             List.of(

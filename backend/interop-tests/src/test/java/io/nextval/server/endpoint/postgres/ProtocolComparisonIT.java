@@ -326,7 +326,8 @@ final class ProtocolComparisonIT {
                                 execute("", 1),
                                 SYNC,
                                 query("SELECT nextval('t')")));
-        String manual = Files.readString(Path.of("../../docs/postgres.md")).replaceAll("\\s+", " ");
+        String manual =
+                Files.readString(Path.of("../../docs/develop/postgres.md")).replaceAll("\\s+", " ");
         for (Map.Entry<String, List<Message>> difference : intended.entrySet()) {
             assertThat(answers(node.port(), difference.getValue()))
                     .isNotEqualTo(answers(postgres.getPort(), difference.getValue()));

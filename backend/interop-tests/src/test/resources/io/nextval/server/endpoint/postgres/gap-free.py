@@ -1,4 +1,4 @@
-# Follows the recipe of docs/gap-free.md, and crashes it after each of its statements in turn.
+# Follows the recipe of docs/develop/gap-free.md, and crashes it after each of its statements in turn.
 import sys
 
 db = psycopg.connect(port=sys.argv[1], user="postgres", dbname="postgres", autocommit=True)

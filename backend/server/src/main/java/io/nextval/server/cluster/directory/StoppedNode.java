@@ -135,7 +135,7 @@ public final class StoppedNode implements AutoCloseable {
                         + " "
                         + RETIRED
                         + ", and serving from it could issue numbers twice. Start the node with an"
-                        + " empty directory and --join, see docs/recovery.md");
+                        + " empty directory and --join, see docs/incidents/lost-quorum.md");
     }
 
     /** Whether {@link #retire} marked this directory, or the one that it is a copy of. */

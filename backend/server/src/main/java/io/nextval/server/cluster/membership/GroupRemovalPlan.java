@@ -19,7 +19,7 @@ final class GroupRemovalPlan {
     private static final int STEPS_MAX = 1_000;
 
     private static final String RECOVERY =
-            " If that is impossible, use nextval recover: see docs/recovery.md.";
+            " If that is impossible, use nextval recover: see docs/incidents/lost-quorum.md.";
 
     private final String node;
     private final NodeRemovalPlan.Group group;

@@ -28,7 +28,7 @@ public record Saturation(Map<Integer, Long> nanos, List<?> layout, long atNanos)
     /**
      * A split divides the work for clients between two leaders, but gives every node a second log,
      * whose entries cost the same whatever they carry. So it pays only if the clients take this
-     * share of the leader's time. docs/decisions/performance.md has the measurements.
+     * share of the leader's time. docs/internals/performance.md has the measurements.
      */
     private static final int CLIENTS_PERCENT_MIN = 40;
 

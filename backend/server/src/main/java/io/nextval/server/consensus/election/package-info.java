@@ -17,7 +17,7 @@
  * <p>These rules change only pre-votes and the timing of elections, so they cannot affect safety.
  * Three classes concern real votes, and can: {@code Votes} decides them, {@code Candidacies} keeps
  * them from racing with this node's own election, and {@code VoteRequest} counts voters with an
- * empty log. {@code docs/decisions/raft.md} has the arguments.
+ * empty log. {@code docs/internals/raft.md} has the arguments.
  */
 @NullMarked
 package io.nextval.server.consensus.election;

@@ -19,7 +19,7 @@ import java.util.TreeSet;
  * <p>This class must not refer to Ratis' types: another version may fail to link.
  */
 public final class RatisCheck {
-    /** Change it only after following "Upgrading Ratis" in {@code docs/decisions/raft.md}. */
+    /** Change it only after following "Upgrading Ratis" in {@code docs/internals/raft.md}. */
     public static final String TESTED_VERSION = "3.3.0";
 
     private static final List<String> ARTIFACTS =

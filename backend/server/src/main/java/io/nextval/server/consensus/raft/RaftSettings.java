@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The configuration of Ratis. {@code docs/decisions/ratis-settings.md} gives the reason for each
+ * The configuration of Ratis. {@code docs/internals/ratis-settings.md} gives the reason for each
  * setting that differs from Ratis' default.
  */
 final class RaftSettings {

@@ -140,7 +140,7 @@ final class HealthChecks {
                             + " other: "
                             + String.join(", ", group.members())
                             + "; if too many are permanently lost, use nextval recover: see"
-                            + " docs/recovery.md");
+                            + " docs/incidents/lost-quorum.md");
             return;
         }
         for (NodeReport node : nodes) {

@@ -5,7 +5,7 @@ import java.util.Locale;
 
 /**
  * The metrics of a node. Names follow Prometheus' conventions. {@code MetricsDocTest} generates the
- * table in {@code docs/metrics.md} from this enum.
+ * table in {@code docs/reference/metrics.md} from this enum.
  */
 enum Metric {
     NODE_INFO(Type.INFO, "cluster, node, version", "Identifies the node. Always 1."),

@@ -106,7 +106,7 @@ class NodeRemovalPlanTest {
                 .isEqualTo(
                         """
                         Not possible: group 1 has no quorum: n4 and n5 do not answer
-                          Start n4 or n5 again. If that is impossible, use nextval recover: see docs/recovery.md.""");
+                          Start n4 or n5 again. If that is impossible, use nextval recover: see docs/incidents/lost-quorum.md.""");
     }
 
     @Test

@@ -30,11 +30,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Runs the examples of docs/http.md as they stand, but for the name of the host. */
+/** Runs the examples of docs/reference/http.md as they stand, but for the name of the host. */
 @Timeout(240)
 final class DocumentedHttpIT {
     private static final Path PAGE =
-            Path.of(System.getProperty("basedir", ".")).resolve("../docs/http.md");
+            Path.of(System.getProperty("basedir", ".")).resolve("../docs/reference/http.md");
     private static final HostPort ANY = new HostPort("127.0.0.1", 0);
     private static final String HOST = "http://host:7652";
 

@@ -15,7 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Holds docs/recipes.md and the code that the tests run equal. */
+/** Holds docs/develop/frameworks.md and the code that the tests run equal. */
 @Timeout(60)
 final class DocumentedRecipesTest {
     private static final Path PAGE = Path.of("..", "..", "..", "docs", "recipes.md");

@@ -1,6 +1,6 @@
 /**
- * The recipes of docs/recipes.md, and their tests: ids of an application's own database that are
- * drawn over a connection to Nextval beside it.
+ * The recipes of docs/develop/frameworks.md, and their tests: ids of an application's own database
+ * that are drawn over a connection to Nextval beside it.
  */
 @NullMarked
 package io.nextval.integrations.recipes;

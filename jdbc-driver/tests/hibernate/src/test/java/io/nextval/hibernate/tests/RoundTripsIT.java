@@ -106,7 +106,7 @@ final class RoundTripsIT {
         if (Documented.WRITE) {
             Documented.write(HEAD, measured);
         }
-        assertThat(Documented.table(HEAD)).as("docs/hibernate.md").isEqualTo(measured);
+        assertThat(Documented.table(HEAD)).as("docs/develop/hibernate.md").isEqualTo(measured);
     }
 
     private String row(String generator, Supplier<Object> entity) {

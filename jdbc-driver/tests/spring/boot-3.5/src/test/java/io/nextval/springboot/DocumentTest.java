@@ -14,13 +14,13 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** What {@code docs/spring.md} shows is what is tested. */
+/** What {@code docs/develop/spring.md} shows is what is tested. */
 @Timeout(30)
 @Tag("every-version")
 final class DocumentTest {
     private static final Pattern JAVA = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
-    private static final Path DOCUMENT = Path.of("../../../../docs/spring.md");
-    private static final Path HIBERNATE = Path.of("../../../../docs/hibernate.md");
+    private static final Path DOCUMENT = Path.of("../../../../docs/develop/spring.md");
+    private static final Path HIBERNATE = Path.of("../../../../docs/develop/hibernate.md");
     private static final Path SHARED =
             Path.of("../boot-3.5/src/test/java/io/nextval/springboot/SequencesConfiguration.java");
     private static final Path VERSION =
