@@ -1004,7 +1004,7 @@
     </profile>
     <profile>
       <!-- The random fault harness and the schedule search (XSoak) instead of tests, one after the
-           other, each in its own JVM. docs/internals/contributing.md has the options. -->
+           other, each in its own JVM. docs/internals/harnesses.md has the options. -->
       <id>faults</id>
       <properties>
         <integration-test.forks>1</integration-test.forks>
@@ -1038,7 +1038,7 @@
 
     <profile>
       <!-- Fuzzing (XFuzzTest with @FuzzTest) instead of tests: -Dfuzz.seconds=60 for each, in a JVM
-           of its own, since Jazzer fuzzes one target in a JVM. See docs/internals/contributing.md. -->
+           of its own, since Jazzer fuzzes one target in a JVM. See docs/internals/tests.md. -->
       <id>fuzz</id>
       <properties>
         <fuzz.seconds>60</fuzz.seconds>

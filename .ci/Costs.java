@@ -117,7 +117,7 @@ final class Costs {
         System.out.println(starts + " starts of node processes; " + file + " allows " + budget);
         if (starts > budget) {
             System.out.println(
-                    "Lease clusters from the pool, or use nodes in the test's JVM: see docs/internals/contributing.md.");
+                    "Lease clusters from the pool, or use nodes in the test's JVM: see docs/internals/tests.md.");
             System.exit(1);
         }
     }

@@ -18,13 +18,15 @@ import java.util.Properties;
 import java.util.stream.Collectors;
 
 /**
- * Holds the property table of {@code docs/develop/jdbc.md} equal to {@link DriverProperty}. With
- * {@code -Dnextval.docs.write=true} among the JVM's options it writes it instead.
+ * Holds the property table of {@code docs/reference/jdbc-properties.md} equal to {@link
+ * DriverProperty}. With {@code -Dnextval.docs.write=true} among the JVM's options it writes it
+ * instead.
  */
 @Timeout(30)
 class JdbcPageTest {
     private static final Path PAGE =
-            Path.of(System.getProperty("basedir", ".")).resolve("../docs/develop/jdbc.md");
+            Path.of(System.getProperty("basedir", "."))
+                    .resolve("../docs/reference/jdbc-properties.md");
     private static final String HEAD = "| property | value | default | |\n|---|---|---|---|\n";
 
     private static String table() {

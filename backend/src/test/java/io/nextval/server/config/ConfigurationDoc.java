@@ -21,8 +21,9 @@ final class ConfigurationDoc {
                lists the defaults and allowed values.
 
             A node refuses to start if a name is unknown or a value is invalid.
-            [security.md](security.md) explains authentication and TLS. [operating.md](operating.md)
-            explains how to set up a cluster, and covers logging and exit codes.
+            See also [installation](../operate/install.md), [authentication](../operate/security.md),
+            [TLS](../operate/tls.md), [logging](../operate/monitor.md) and
+            [exit codes](../incidents/node-does-not-start.md).
 
             ## Settings
 
@@ -36,7 +37,7 @@ final class ConfigurationDoc {
             ## JVM options
 
             `JAVA_HOME` selects the JVM. `NEXTVAL_JAVA_OPTS` adds JVM options, which override those
-            in `conf/server.jvm.options`. See [sizing.md](sizing.md) for the heap size.
+            in `conf/server.jvm.options`. See [sizing](../operate/sizing.md) for the heap size.
 
             ## System properties
 
@@ -50,7 +51,7 @@ final class ConfigurationDoc {
             | `nextval.raft.groups` | `1` | Number of sequencer \
             groups, the Raft groups over which the sequences are sharded. \
             Applies when a cluster is bootstrapped with `peers`, and must be the same on all \
-            initial nodes. While it is set, the cluster [adds no groups](scaling.md) by itself. \
+            initial nodes. While it is set, the cluster [adds no groups](../operate/scaling.md) by itself. \
             A node that starts without `peers` or `join` creates one sequencer group. |
             | `nextval.raft.regroupSeconds` | `30` | Seconds for which a leader \
             must be saturated before the cluster moves slots or adds a group. |
@@ -65,9 +66,9 @@ final class ConfigurationDoc {
             keeps, so that a lagging follower can catch up without a snapshot. |
             | `nextval.raft.compareMillis` | `30000` | Milliseconds between two comparisons of \
             a group's replicas, for up to 16 MiB of data. The other times of the \
-            [consistency check](operating.md#consistency-problems) are in proportion. |
+            [consistency check](../incidents/consistency.md) are in proportion. |
             | `nextval.memory.graceSeconds` | `120` | Seconds for which the heap of an \
-            unreachable node still limits the [memory budget](sizing.md). |
+            unreachable node still limits the [memory budget](../operate/sizing.md). |
             | `nextval.log.level` | `INFO` | Level of Nextval's own loggers, such as `DEBUG` or \
             `WARN`. Overrides `--verbose`. |
 

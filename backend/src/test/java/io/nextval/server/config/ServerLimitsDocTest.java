@@ -17,14 +17,14 @@ import java.nio.file.Path;
 import java.util.Locale;
 
 /**
- * Holds the table of limits in docs/operate/security.md equal to {@link ServerLimits}, and its rows
+ * Holds the table of limits in docs/reference/limits.md equal to {@link ServerLimits}, and its rows
  * equal to the formats that fix some of them. With {@code -Dnextval.docs.write=true} among the
  * JVM's options it writes the table instead.
  */
 @Timeout(30)
 final class ServerLimitsDocTest {
     private static final Path PAGE =
-            Path.of(System.getProperty("basedir", ".")).resolve("../docs/operate/security.md");
+            Path.of(System.getProperty("basedir", ".")).resolve("../docs/reference/limits.md");
     private static final String BEGIN = "<!-- limits -->\n";
     private static final String END = "<!-- end of limits -->";
 
@@ -43,7 +43,7 @@ final class ServerLimitsDocTest {
     }
 
     @Test
-    void securityPageListsEveryLimit() throws IOException {
+    void pageListsEveryLimit() throws IOException {
         String page = Files.readString(PAGE);
         int begin = page.indexOf(BEGIN) + BEGIN.length();
         int end = page.indexOf(END);

@@ -236,7 +236,7 @@ class AlertsFaultIT {
     @Test
     void thePagesSettingsHaveItScrapeOverTls() throws Exception {
         Path programs = programs();
-        String page = Files.readString(OperatingPage.DOCS.resolve("metrics.md"));
+        String page = Files.readString(OperatingPage.DOCS.resolve("reference/metrics.md"));
         int begin = page.indexOf("```yaml\n") + 8;
         String settings = page.substring(begin, page.indexOf("```", begin));
         assertThat(settings).contains(PAGES_NODES);

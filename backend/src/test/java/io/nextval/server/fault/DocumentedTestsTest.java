@@ -27,7 +27,7 @@ class DocumentedTestsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "docs/concepts/guarantees.md",
+                "docs/internals/guarantee-tests.md",
                 "docs/internals/raft.md",
                 "backend/src/test/planted-bugs"
             })

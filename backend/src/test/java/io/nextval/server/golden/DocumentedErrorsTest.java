@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Checks that docs/reference/errors.md lists exactly the SQLSTATEs of the server and the driver.
+ * Checks that docs/reference/sqlstates.md lists exactly the SQLSTATEs of the server and the driver.
  */
 @Timeout(30)
 class DocumentedErrorsTest {
@@ -46,10 +46,9 @@ class DocumentedErrorsTest {
         assertThat(rows()).allSatisfy(row -> assertThat(row).hasSize(4).noneMatch(String::isEmpty));
     }
 
-    /** Returns the cells of all table rows in the reference section, without the headers. */
+    /** Returns the cells of all table rows, without the headers. */
     private static List<List<String>> rows() throws IOException {
-        return Files.readAllLines(ROOT.resolve("docs/reference/errors.md")).stream()
-                .dropWhile(line -> !line.equals("## SQLSTATE reference"))
+        return Files.readAllLines(ROOT.resolve("docs/reference/sqlstates.md")).stream()
                 .filter(line -> line.startsWith("| ") && !line.startsWith("| Code |"))
                 .map(line -> line.substring(1, line.length() - 1).split("\\|", -1))
                 .map(cells -> Stream.of(cells).map(String::strip).toList())

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -19,16 +19,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Runs every {@code sql} block of docs/reference/sql.md and docs/reference/dates.md, from the first
- * to the last, in one session. A comment behind a statement says what comes of it, and is checked:
- * {@code -- 1, 2} is the values of the first row, {@code -- 3 rows} how many there are, {@code --
- * ERROR 42P01} the SQLSTATE, {@code -- WARNING 01000} that of a warning. Without one the statement
- * must succeed.
+ * Runs every {@code sql} block of the SQL reference. Each page runs in order, in one session on an
+ * empty node. A comment after a statement gives its result, and is checked: {@code -- 1, 2} is the
+ * values of the first row, {@code -- 3 rows} how many there are, {@code -- ERROR 42P01} the
+ * SQLSTATE, {@code -- WARNING 01000} that of a warning. Without one the statement must succeed.
  */
 @Timeout(60)
 class DocumentedSqlIT {
-    private static final Path PAGE =
-            Path.of(System.getProperty("basedir", ".")).resolve("../docs/reference/sql.md");
+
     private static final Pattern BLOCK = Pattern.compile("(?s)```sql\\n(.*?)```");
     private static final Pattern LAST_LINE = Pattern.compile("(.*);\\s*(?:-- (.*))?");
     private static final Pattern ERROR = Pattern.compile("ERROR (\\w{5})");
@@ -37,16 +35,23 @@ class DocumentedSqlIT {
     private static final int STATEMENTS_MIN = 80;
 
     @Test
-    void everyExampleOfThePageDoesWhatThePageSays() throws IOException, SQLException {
-        List<String> wrong = new ArrayList<>();
+    void findsTheExamplesOfEveryPage() throws IOException {
         int statements = 0;
+        for (String page : SqlPages.NAMES) {
+            List<Example> examples = examples(SqlPages.read(page));
+            assertThat(examples).as(page).isNotEmpty();
+            statements += examples.size();
+        }
+        assertThat(statements).isGreaterThan(STATEMENTS_MIN);
+    }
+
+    @ParameterizedTest
+    @FieldSource("io.nextval.server.golden.SqlPages#NAMES")
+    void everyExampleOfThePageDoesWhatThePageSays(String page) throws IOException, SQLException {
+        List<String> wrong = new ArrayList<>();
         try (Connection connection =
-                DriverManager.getConnection("jdbc:nextval:mem:DocumentedSql")) {
-            for (Example example :
-                    examples(
-                            Files.readString(PAGE.resolveSibling("dates.md"))
-                                    + Files.readString(PAGE))) {
-                statements++;
+                DriverManager.getConnection("jdbc:nextval:mem:DocumentedSql-" + page)) {
+            for (Example example : examples(SqlPages.read(page))) {
                 String actual = outcome(connection, example);
                 if (!actual.equals(example.said())) {
                     wrong.add(
@@ -59,7 +64,6 @@ class DocumentedSqlIT {
             }
         }
         assertThat(wrong).isEmpty();
-        assertThat(statements).isGreaterThan(STATEMENTS_MIN);
     }
 
     private record Example(String sql, String said) {}

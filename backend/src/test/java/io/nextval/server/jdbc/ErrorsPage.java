@@ -10,10 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** The table of errors of {@code docs/develop/jdbc.md}. */
+/** The table of errors of {@code docs/develop/jdbc-errors.md}. */
 final class ErrorsPage {
     private static final Path PAGE =
-            Path.of(System.getProperty("basedir", ".")).resolve("../docs/develop/jdbc.md");
+            Path.of(System.getProperty("basedir", ".")).resolve("../docs/develop/jdbc-errors.md");
     private static final String HEAD = "| situation | exception | SQLSTATE | HikariCP |";
 
     /** A row: what happened, the class, the cell with the states, what the pool does. */

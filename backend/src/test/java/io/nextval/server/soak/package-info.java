@@ -1,6 +1,6 @@
 /**
  * The random fault harness: {@code mvn -Pfaults verify}, described in {@code
- * docs/internals/contributing.md}.
+ * docs/internals/harnesses.md}.
  *
  * <p>{@code RandomFaultSoak} runs {@code Round}s. Each starts a {@code testbed}, runs all {@code
  * workloads} on it while a {@code Schedule} injects {@code faults}, and hands the history to the

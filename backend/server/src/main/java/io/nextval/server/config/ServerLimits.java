@@ -4,7 +4,7 @@ import io.nextval.sql.SqlState;
 
 /**
  * What one client, or all of them, may take of a node, one row each; {@code
- * docs/operate/security.md} lists them. They hold back clients that mean harm or are broken, so
+ * docs/reference/limits.md} lists them. They hold back clients that mean harm or are broken, so
  * each is far above what a good one needs. The limits of what the log holds are part of its format,
  * and those of the wire protocol of the protocol; they are rows here as well, so that all can be
  * read in one place. {@link HeapPlan} lowers some of them for a small heap.

@@ -3,6 +3,7 @@ package io.nextval.server.cli.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.nextval.server.golden.SqlPages;
 import io.nextval.server.query.view.CatalogView;
 import io.nextval.sql.CodeFormat;
 
@@ -10,8 +11,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -23,7 +22,10 @@ final class HelpTextTest {
 
     @Test
     void everyStatementOfTheManualHasHelp() throws IOException {
-        String manual = Files.readString(Path.of("../docs/reference/sql.md"));
+        StringBuilder manual = new StringBuilder();
+        for (String page : SqlPages.NAMES) {
+            manual.append(SqlPages.read(page));
+        }
         List<String> statements =
                 Pattern.compile("(?m)^((?:CREATE|ALTER|DROP) [A-Z]+|[A-Z]{3,})(?=[ ;]).*;")
                         .matcher(manual)

@@ -41,7 +41,7 @@ import java.util.stream.Stream;
 /**
  * Searches for a schedule of message-triggered faults that breaks Raft's invariants, the clients'
  * history, or recovery. It needs a JVM of its own, because it shortens the timeouts of all nodes in
- * it. {@code docs/internals/contributing.md} lists the settings.
+ * it. {@code docs/internals/harnesses.md} lists the settings.
  */
 class ScheduleSoak {
     private static final int SPEEDUP = 5;

@@ -61,7 +61,9 @@ public final class ProbeSettings {
                     .noneMatch(known -> known.name.equals(property))) {
                 throw new StartupException(
                         StartupException.EXIT_USAGE,
-                        "unknown connection property '" + property + "'; see docs/develop/jdbc.md");
+                        "unknown connection property '"
+                                + property
+                                + "'; see docs/reference/jdbc-properties.md");
             }
         } catch (SQLException e) {
             throw new IllegalStateException("the driver does not list its properties", e);

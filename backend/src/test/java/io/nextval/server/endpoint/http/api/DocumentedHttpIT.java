@@ -30,11 +30,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Runs the examples of docs/reference/http.md as they stand, but for the name of the host. */
+/**
+ * Runs the examples of docs/reference/http.md and docs/develop/http.md as they stand, but for the
+ * name of the host.
+ */
 @Timeout(240)
 final class DocumentedHttpIT {
-    private static final Path PAGE =
-            Path.of(System.getProperty("basedir", ".")).resolve("../docs/reference/http.md");
+    private static final Path DOCS = Path.of(System.getProperty("basedir", ".")).resolve("../docs");
     private static final HostPort ANY = new HostPort("127.0.0.1", 0);
     private static final String HOST = "http://host:7652";
 
@@ -46,7 +48,9 @@ final class DocumentedHttpIT {
 
     /** The first block of a language behind a heading. */
     private String block(String heading, String language) throws IOException {
-        String page = Files.readString(PAGE);
+        String page =
+                Files.readString(DOCS.resolve("reference/http.md"))
+                        + Files.readString(DOCS.resolve("develop/http.md"));
         Matcher block =
                 Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL).matcher(page);
         assertThat(block.find(page.indexOf("# " + heading + "\n"))).as(heading).isTrue();
