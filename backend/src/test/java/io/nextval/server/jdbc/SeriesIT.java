@@ -93,17 +93,41 @@ class SeriesIT {
         return run(acme("nextcode", date, ""));
     }
 
-    /** A comment after a statement is its result. */
     @ParameterizedTest
-    @CsvSource({"series, 10", "scrambled, 4", "countries, 19"})
+    @CsvSource({
+        "concepts/keys, 2",
+        "concepts/accounts, 9",
+        "develop/formats, 3",
+        "develop/scrambled, 4",
+        "develop/countries, 19"
+    })
     void theExamplesOfTheManualGiveTheirResults(String name, int fewer)
             throws IOException, SQLException {
+        assertThat(checkResults(sqlBlocks(name))).isGreaterThan(fewer);
+    }
+
+    @Test
+    void theManualMovesTheCountersOfItsExampleSeries() throws IOException, SQLException {
+        assertThat(checkResults(sqlBlocks("develop/series"))).isGreaterThan(9);
+        List<String> moves =
+                sqlBlocks("operate/move-forward").stream()
+                        .filter(block -> block.contains("ADVANCE COUNTERS"))
+                        .toList();
+        assertThat(checkResults(moves)).isPositive();
+    }
+
+    private static List<String> sqlBlocks(String name) throws IOException {
         String page =
                 Files.readString(Path.of(System.getProperty("basedir"), "../docs/" + name + ".md"));
-        Matcher block = Pattern.compile("```sql\n(.*?)```", Pattern.DOTALL).matcher(page);
+        Matcher blocks = Pattern.compile("```sql\n(.*?)```", Pattern.DOTALL).matcher(page);
+        return blocks.results().map(block -> block.group(1)).toList();
+    }
+
+    /** A comment after a statement is its expected result. Returns how many there were. */
+    private static int checkResults(List<String> blocks) throws SQLException {
         int results = 0;
-        while (block.find()) {
-            Matcher statement = Pattern.compile("([^;]+);(?: +-- (.*))?").matcher(block.group(1));
+        for (String block : blocks) {
+            Matcher statement = Pattern.compile("([^;]+);(?: +-- (.*))?").matcher(block);
             while (statement.find()) {
                 String sql = statement.group(1);
                 String expected = Objects.requireNonNullElse(statement.group(2), "");
@@ -116,7 +140,7 @@ class SeriesIT {
                 results += statement.group(2) == null ? 0 : 1;
             }
         }
-        assertThat(results).isGreaterThan(fewer);
+        return results;
     }
 
     @Test

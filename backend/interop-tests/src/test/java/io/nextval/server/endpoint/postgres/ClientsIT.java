@@ -195,7 +195,7 @@ final class ClientsIT {
     @Test
     void theRecipeOfTheManualNumbersCommittedRows() throws Exception {
         String recipe =
-                Files.readString(DOC.resolveSibling("gap-free.md"))
+                Files.readString(DOC.resolveSibling("gap-free-jdbc.md"))
                         .replaceAll("(?s).*```python\n(.*?)```.*", "$1");
         assumeThat(run(List.of("/usr/bin/python3", "-c", "import psycopg")).code)
                 .as("psycopg is installed")

@@ -15,10 +15,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Holds docs/develop/frameworks.md and the code that the tests run equal. */
+/** Checks that the recipes in the manual are the code that the tests run. */
 @Timeout(60)
 final class DocumentedRecipesTest {
-    private static final Path PAGE = Path.of("..", "..", "..", "docs", "recipes.md");
+    private static final Path PAGES = Path.of("../../../docs/develop");
     private static final Path SOURCES = Path.of("src", "test");
     private static final Pattern BLOCK =
             Pattern.compile("^```java\\n(.*?)^```$", Pattern.MULTILINE | Pattern.DOTALL);
@@ -28,7 +28,9 @@ final class DocumentedRecipesTest {
 
     @Test
     void thePageShowsTheCodeThatTheTestsRun() throws IOException {
-        List<String> shown = found(BLOCK, Files.readString(PAGE));
+        String pages =
+                read(PAGES.resolve("frameworks.md")) + read(PAGES.resolve("gap-free-jdbc.md"));
+        List<String> shown = found(BLOCK, pages);
         assertThat(shown).containsExactlyInAnyOrderElementsOf(recipes());
     }
 

@@ -65,6 +65,6 @@ final class Documented {
     }
 
     private static Path path() {
-        return Path.of(System.getProperty("nextval.docs"), "hibernate.md");
+        return Path.of(System.getProperty("nextval.docs"), "develop", "hibernate.md");
     }
 }
