@@ -67,7 +67,7 @@ class SizingDocTest {
                                 + " plus its name; "
                                 + HeapBytes.ACCOUNT_LIST
                                 + " more WITH ACCOUNTS |",
-                        "| [counter](series.md) | "
+                        "| [counter](../develop/series.md) | "
                                 + (HeapBytes.COUNTER + HeapBytes.STRING)
                                 + " plus its series; "
                                 + HeapBytes.ACCOUNT_LIST

@@ -24,9 +24,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Follows docs/operate/install.md, as it stands, from the first installation to the last upgrade,
- * on machines that are directories here. A sequence is drawn from all the way, and misses no
- * number.
+ * Runs the blocks of {@link OperatingPage}, from the first installation to the last upgrade, on
+ * machines that are directories here. A sequence is drawn from all the way, and misses no number.
  */
 @Timeout(1800)
 @Tag("thorough")
@@ -57,8 +56,8 @@ final class DocumentedOperationsFaultIT {
         for (int number = 1; number <= 5; number++) {
             machines.add(OperatedMachine.create(number, directory, archive, ports));
         }
-        shell(OperatingPage.certificates("IP:127.0.0.2,IP:127.0.0.3,IP:127.0.0.4,IP:127.0.0.5"));
-        shell("echo secret >password");
+        String hosts = "IP:127.0.0.1,IP:127.0.0.2,IP:127.0.0.3,IP:127.0.0.4,IP:127.0.0.5";
+        shell(page.block("certificates").replace("DNS:db1,DNS:db2,DNS:db3", hosts));
     }
 
     @AfterEach

@@ -17,15 +17,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/**
- * Runs the commands of "TLS in five commands" in docs/operate/security.md, by a shell, as they
- * stand.
- */
+/** Runs the commands of "In five commands" in docs/operate/tls.md, by a shell, as they stand. */
 @Timeout(300)
 @Tag("thorough")
 class DocumentedTlsFaultIT {
     private static final Path PAGE =
-            Path.of(System.getProperty("basedir", ".")).resolve("../docs/operate/security.md");
+            Path.of(System.getProperty("basedir", ".")).resolve("../docs/operate/tls.md");
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String PORT = "7650";
 

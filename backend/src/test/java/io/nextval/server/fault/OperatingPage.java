@@ -6,17 +6,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * The code blocks of docs/operate/install.md and docs/operate/upgrade.md. A comment before each
- * block names it: {@code run NAME} for machines, or {@code kubernetes NAME}. A block without a name
- * fails the test.
+ * The code blocks of the manual's pages on operating a cluster. A comment before a block names it:
+ * {@code run NAME} for machines, or {@code kubernetes NAME}.
  */
 public final class OperatingPage {
     public static final Path DOCS = Path.of(System.getProperty("basedir", ".")).resolve("../docs");
@@ -24,30 +25,54 @@ public final class OperatingPage {
     private static final Pattern BLOCK =
             Pattern.compile("(?:<!-- (run|kubernetes) (\\w+) -->\n)?```\\w+\n(?s:(.*?))```");
 
+    /** A block without a name on one of these pages fails the test. */
+    private static final List<String> FULLY_RUN =
+            List.of(
+                    "operate/plan.md",
+                    "operate/install.md",
+                    "operate/containers.md",
+                    "operate/monitor.md",
+                    "operate/nodes.md",
+                    "operate/upgrade.md",
+                    "incidents/disk.md",
+                    "incidents/consistency.md",
+                    "incidents/damaged-sequence.md",
+                    "incidents/node-does-not-start.md");
+
+    /** These pages also have examples without a name, which are not run. */
+    private static final List<String> PARTLY_RUN =
+            List.of("operate/backup.md", "incidents/restore.md");
+
     private final Map<String, String> blocks = new LinkedHashMap<>();
     private final Set<String> used = new TreeSet<>();
 
     /** The blocks whose comment begins with this word. */
     public static OperatingPage read(String kind) throws IOException {
         OperatingPage page = new OperatingPage();
-        String text =
-                Files.readString(DOCS.resolve("operating.md"))
-                        + Files.readString(DOCS.resolve("upgrading.md"));
-        Matcher block = BLOCK.matcher(text);
-        while (block.find()) {
-            assertThat(block.group(2)).as("name of\n%s", block.group(3)).isNotNull();
-            if (block.group(1).equals(kind)) {
-                page.blocks.put(block.group(2), block.group(3));
+        for (String file : Stream.concat(FULLY_RUN.stream(), PARTLY_RUN.stream()).toList()) {
+            Matcher block = BLOCK.matcher(Files.readString(DOCS.resolve(file)));
+            while (block.find()) {
+                String name = block.group(2);
+                if (FULLY_RUN.contains(file)) {
+                    assertThat(name).as("name in %s of\n%s", file, block.group(3)).isNotNull();
+                }
+                if (kind.equals(block.group(1))) {
+                    assertThat(page.blocks).doesNotContainKey(name);
+                    page.blocks.put(name, block.group(3));
+                }
             }
         }
         return page;
     }
 
-    /** The commands of security.md that make the files of TLS, with more names for the nodes. */
+    /**
+     * The commands of docs/operate/tls.md that create the certificates, with more names for the
+     * nodes.
+     */
     public static String certificates(String names) throws IOException {
-        String security = Files.readString(DOCS.resolve("security.md"));
-        int begin = security.indexOf("openssl req");
-        return security.substring(begin, security.indexOf("nextval server", begin))
+        String text = Files.readString(DOCS.resolve("operate/tls.md"));
+        int begin = text.indexOf("openssl req");
+        return text.substring(begin, text.indexOf("nextval server", begin))
                 .replace("IP:127.0.0.1", "IP:127.0.0.1," + names);
     }
 

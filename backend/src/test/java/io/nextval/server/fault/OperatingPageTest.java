@@ -19,7 +19,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What docs/operate/install.md says of messages, and the unit file that it installs. */
+/** Checks the log messages that the manual quotes, and the systemd unit that it installs. */
 @Timeout(60)
 final class OperatingPageTest {
     private static final Path MODULE = OperatingPage.DOCS.resolve("../backend");
@@ -38,7 +38,8 @@ final class OperatingPageTest {
 
     @Test
     void eachMessageIsOneOfTheServer() throws IOException {
-        String page = Files.readString(OperatingPage.DOCS.resolve("operating.md"));
+        String page =
+                Files.readString(OperatingPage.DOCS.resolve("incidents/node-does-not-start.md"));
         List<String> messages =
                 MESSAGE.matcher(page.substring(page.indexOf("| message |")))
                         .results()

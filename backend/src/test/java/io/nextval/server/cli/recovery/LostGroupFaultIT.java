@@ -175,7 +175,9 @@ final class LostGroupFaultIT {
     private static String documented(String name) throws IOException {
         Matcher block =
                 Pattern.compile("<!-- run " + name + " -->\\s*```sh(?s:(.*?))```")
-                        .matcher(Files.readString(OperatingPage.DOCS.resolve("recovery.md")));
+                        .matcher(
+                                Files.readString(
+                                        OperatingPage.DOCS.resolve("incidents/lost-quorum.md")));
         assertThat(block.find()).as(name).isTrue();
         return block.group(1).strip();
     }
