@@ -12,7 +12,7 @@
 #
 # NEXTVAL_INSECURE lets the nodes communicate without mutual TLS, so any container in their network
 # can act as a node. Attach only fully trusted containers to it. Clients must still log in.
-# docs/operate/security.md explains how to create certificates; mount them and set
+# docs/operate/tls.md explains how to create certificates; mount them and set
 # NEXTVAL_TLS_CERT, NEXTVAL_TLS_KEY and NEXTVAL_TLS_CA instead of NEXTVAL_INSECURE.
 x-node: &node
   image: nextval/nextval:0.4.0

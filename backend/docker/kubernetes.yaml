@@ -1,4 +1,4 @@
-# Three nodes in a Kubernetes cluster, each with its own volume. docs/operate/install.md explains how to
+# Three nodes in a Kubernetes cluster, each with its own volume. docs/operate/containers.md explains how to
 # start and scale the cluster and how to replace a node. Build the image from the Dockerfile here.
 #
 # The secret `nextval` has the nodes' certificate (for *.nextval-nodes.default.svc.cluster.local and

@@ -42,7 +42,7 @@ groups:
           summary: Node {{ $labels.instance }} of {{ $labels.job }} does not answer
           description: >-
             The cluster now tolerates fewer failures. Start the node; `journalctl -u nextval` shows why
-            it exited. If its disk is lost, see "Replace a lost disk" in docs/operate/install.md. If the node
+            it exited. If its disk is lost, see docs/incidents/disk.md. If the node
             is running, Prometheus cannot reach its HTTP port; the Targets page of Prometheus shows why.
 
       # Only for a node that Prometheus can scrape; otherwise the alert above fires.
@@ -66,8 +66,7 @@ groups:
           summary: The nodes of {{ $labels.job }} disagree ({{ $labels.kind }})
           description: >-
             Numbers may be issued twice. Stop the applications and keep all data directories.
-            `nextval status` names the group and the nodes. See "Consistency problems" in
-            docs/operate/install.md.
+            `nextval status` names the group and the nodes. See docs/incidents/consistency.md.
 
       # Only while some node has a leader for each group; otherwise NextvalNoLeader fires.
       - alert: NextvalGroupUnreachable
@@ -82,7 +81,7 @@ groups:
           summary: Node {{ $labels.instance }} of {{ $labels.job }} cannot reach a group
           description: >-
             Calls through this node may time out. `nextval status` and the node's log name the group and
-            the reason. See "Consistency problems" in docs/operate/install.md.
+            the reason. See docs/incidents/consistency.md.
 
       - alert: NextvalWrongNode
         expr: max by (job) (nextval_consistency_problems{kind="wrong_node"}) > 0
@@ -104,7 +103,7 @@ groups:
           summary: A sequence of {{ $labels.job }} is damaged, and refuses draws
           description: >-
             All other sequences keep serving. `nextval status` names the sequence and the statement that
-            repairs it. See "A damaged sequence" in docs/operate/install.md.
+            repairs it. See docs/incidents/damaged-sequence.md.
 
       - alert: NextvalManyLeaderChanges
         expr: max by (job, group) (increase(nextval_leader_changes_total[15m])) > 10

@@ -47,8 +47,7 @@ class DirectoryNamesFaultIT {
         Refusal refusal = clusters.launchInVain(node, node.arguments());
 
         assertThat(refusal.exitCode()).isEqualTo(StartupException.EXIT_DATA);
-        assertThat(refusal.errors())
-                .contains(misplaced + " and Inc/raft", "docs/operate/upgrade.md");
+        assertThat(refusal.errors()).contains(misplaced + " and Inc/raft", "docs/changelog.md");
         Files.move(misplaced, data.resolve("raft"));
         cluster.restartAll();
         assertThat(Sql.next(cluster.url(), "orders")).isEqualTo(2);

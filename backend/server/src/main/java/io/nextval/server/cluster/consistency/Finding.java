@@ -9,7 +9,7 @@ import java.util.Locale;
  * @param text one line that names the nodes and the group
  */
 public record Finding(Kind kind, int group, String text) {
-    private static final String MANUAL = "see \"Consistency problems\" in docs/operate/install.md";
+    private static final String MANUAL = "see docs/incidents/consistency.md";
 
     /** The labels appear in metrics and in {@code nextval status}, and do not change. */
     public enum Kind {

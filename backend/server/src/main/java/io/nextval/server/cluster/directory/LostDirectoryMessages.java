@@ -29,7 +29,7 @@ public final class LostDirectoryMessages {
                         .map(address -> replacement(config, address))
                         .orElse(
                                 "If other nodes remain, replace this node; otherwise restore a"
-                                        + " backup into a new cluster. See docs/operate/install.md");
+                                        + " backup into a new cluster. See docs/incidents/README.md");
         return new StartupException(
                 StartupException.EXIT_DATA,
                 "the data directory "

@@ -25,6 +25,6 @@ public final class MisplacedLogs {
                 ? ""
                 : " (if a release before 0.2.0 created it, the logs are in "
                         + used.stream().map(File::getPath).collect(Collectors.joining(" and "))
-                        + ", and you only need to move them; see docs/operate/upgrade.md)";
+                        + ", and you only need to move them; see docs/changelog.md)";
     }
 }
