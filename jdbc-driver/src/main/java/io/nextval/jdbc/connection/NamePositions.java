@@ -3,6 +3,9 @@ package io.nextval.jdbc.connection;
 import io.nextval.client.ClientException;
 import io.nextval.client.PreparedProgram;
 import io.nextval.jdbc.values.Errors;
+import io.nextval.routing.text.SqlText;
+import io.nextval.routing.text.Token;
+import io.nextval.routing.text.Vendor;
 import io.nextval.wire.program.NameArgument;
 
 import org.jspecify.annotations.Nullable;
@@ -14,32 +17,28 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds where a SQL text names a sequence, for errors of servers that have no text at hand: they
- * name a sequence by its schema, unless that is {@code public}. The text has been parsed, so it is
- * well-formed; what is not understood is passed over. Used for one text.
+ * Adds the position and the written name to the error for a missing sequence. The server does not
+ * have the statement's text; it qualifies the name with its schema, unless that is {@code public}.
  */
 public final class NamePositions {
     private static final Pattern MISSING =
             Pattern.compile("(\\w+ \")(.*)(\" does not exist)", Pattern.DOTALL);
 
-    /** Of other texts PostgreSQL tells no place. */
+    /** PostgreSQL reports a position only for these statements. */
     private static final Pattern SELECT =
             Pattern.compile(
                     "\\s*(select|values|call)\\b.*", Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
+
+    /** One part of a name in a string: quoted (group 1) or not (group 2), then a dot or the end. */
+    private static final Pattern PART =
+            Pattern.compile("\\s*+(?>\"((?:[^\"]|\"\")*+)\"?|([^.\\s]*))\\s*+(?:\\.|\\z)");
 
     private static final String PUBLIC = "public";
 
     /** A name as the text has it, without quotes; the 1-based position, 0 for a parameter's. */
     record Mention(String written, int position) {}
 
-    private final String sql;
-    private final boolean string;
-    private int at;
-
-    private NamePositions(String sql, boolean string) {
-        this.sql = sql;
-        this.string = string;
-    }
+    private NamePositions() {}
 
     /** The error with the name as it was written, and with the place, if the text has it. */
     public static ClientException placed(ClientException e, PreparedProgram program) {
@@ -66,10 +65,20 @@ public final class NamePositions {
     /** The first mention of the sequence that a message shows so; null if there is none. */
     static @Nullable Mention find(
             String sql, List<NameArgument> names, String sessionSchema, String shown) {
-        NamePositions text = new NamePositions(sql, false);
-        while (text.at < sql.length()) {
-            int start = text.at;
-            String written = written(text.next(), sessionSchema, shown);
+        SqlText text = new SqlText(sql, Vendor.NEXTVAL);
+        for (int at = 0; at < text.size(); at++) {
+            int start = text.start(at);
+            List<String> parts = new ArrayList<>();
+            if (text.is(at, Token.Kind.STRING)) {
+                parts = nameIn(text.literal(at).says());
+            } else if (text.isIdentifier(at)) {
+                parts.add(identifier(sql, text, at));
+                while (text.isSymbol(at + 1, ".") && text.isIdentifier(at + 2)) {
+                    at += 2;
+                    parts.add(identifier(sql, text, at));
+                }
+            }
+            String written = written(parts, sessionSchema, shown);
             if (written != null) {
                 return new Mention(written, start + 1);
             }
@@ -81,6 +90,12 @@ public final class NamePositions {
             }
         }
         return null;
+    }
+
+    /** A sequence name in backticks is case-insensitive. */
+    private static String identifier(String sql, SqlText text, int at) {
+        String name = text.identifier(at);
+        return sql.charAt(text.start(at)) == '`' ? name.toLowerCase(Locale.ROOT) : name;
     }
 
     /** A schema may stand before the name, and Oracle's function after it. */
@@ -100,92 +115,20 @@ public final class NamePositions {
         return shown.equals(written) || shown.equals(full) ? written : null;
     }
 
-    /** The parts of the name that stands next, or none for anything else; goes past it. */
-    private List<String> next() {
-        char c = sql.charAt(at);
-        if (c == '\'') {
-            return nameIn(quoted('\''));
-        } else if (sql.startsWith("--", at)) {
-            skipPast("\n");
-        } else if (sql.startsWith("/*", at)) {
-            skipPast("*/");
-        } else if (c == '"' || isWordStart(c)) {
-            return parts();
-        } else {
-            at++;
-        }
-        return List.of();
-    }
-
-    /** The parts of the name that a string is; none if it is something else. */
+    /** Returns the case-folded parts of the name in a string; empty if it is not a name. */
     private static List<String> nameIn(String content) {
-        NamePositions name = new NamePositions(content, true);
-        List<String> parts = name.parts();
-        name.skipBlanks();
-        return name.at < content.length() ? List.of() : parts;
-    }
-
-    /** The parts of a qualified name that starts here, as they are after folding. */
-    private List<String> parts() {
         List<String> parts = new ArrayList<>();
-        do {
-            skipBlanks();
-            if (at < sql.length() && sql.charAt(at) == '"') {
-                parts.add(quoted('"'));
-            } else {
-                int start = at;
-                while (at < sql.length() && isWordPart(sql.charAt(at))) {
-                    at++;
-                }
-                parts.add(sql.substring(start, at).toLowerCase(Locale.ROOT));
+        Matcher part = PART.matcher(content);
+        for (int at = 0; at < content.length(); at = part.end()) {
+            if (!part.region(at, content.length()).lookingAt()) {
+                return List.of();
             }
-            int end = at;
-            skipBlanks();
-            if (at < sql.length() && sql.charAt(at) == '.') {
-                at++;
-            } else {
-                at = end;
-                return parts;
-            }
-        } while (at < sql.length());
+            String quoted = part.group(1);
+            parts.add(
+                    quoted == null
+                            ? part.group(2).toLowerCase(Locale.ROOT)
+                            : quoted.replace("\"\"", "\""));
+        }
         return parts;
-    }
-
-    private String quoted(char quote) {
-        StringBuilder content = new StringBuilder();
-        for (at++; at < sql.length(); at++) {
-            char c = sql.charAt(at);
-            if (c == quote) {
-                if (at + 1 == sql.length() || sql.charAt(at + 1) != quote) {
-                    break;
-                }
-                at++;
-            }
-            content.append(c);
-        }
-        at = Math.min(at + 1, sql.length());
-        return content.toString();
-    }
-
-    private void skipPast(String end) {
-        int found = sql.indexOf(end, at + 2);
-        at = found < 0 ? sql.length() : found + end.length();
-    }
-
-    private void skipBlanks() {
-        while (at < sql.length() && Character.isWhitespace(sql.charAt(at))) {
-            at++;
-        }
-    }
-
-    private static boolean isWordStart(char c) {
-        return Character.isLetter(c) || c == '_';
-    }
-
-    /** In a string, whatever stands between the dots is a name. */
-    private boolean isWordPart(char c) {
-        return string
-                ? c != '.' && !Character.isWhitespace(c)
-                : Character.isLetterOrDigit(c) || c == '_' || c == '$';
     }
 }

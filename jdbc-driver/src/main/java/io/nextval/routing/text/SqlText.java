@@ -86,7 +86,7 @@ public final class SqlText {
         return index >= 0 && index < tokens.size() && tokens.get(index).kind() == kind;
     }
 
-    int start(int index) {
+    public int start(int index) {
         return tokens.get(index).start();
     }
 

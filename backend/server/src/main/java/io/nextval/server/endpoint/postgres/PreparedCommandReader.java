@@ -1,11 +1,9 @@
 package io.nextval.server.endpoint.postgres;
 
-import io.nextval.routing.text.Token;
-import io.nextval.routing.text.Tokenizer;
-import io.nextval.routing.text.Vendor;
 import io.nextval.sql.Errors;
 import io.nextval.sql.Identifier;
 import io.nextval.sql.SqlState;
+import io.nextval.sql.text.Token;
 
 import org.jspecify.annotations.Nullable;
 
@@ -28,10 +26,7 @@ final class PreparedCommandReader {
 
     private PreparedCommandReader(SqlText text) {
         this.text = text;
-        this.tokens =
-                Tokenizer.tokens(text.sql(), Vendor.NEXTVAL).stream()
-                        .filter(Token::isSignificant)
-                        .toList();
+        this.tokens = SqlText.tokens(text.sql());
     }
 
     /**
@@ -93,7 +88,7 @@ final class PreparedCommandReader {
                     SqlState.UNDEFINED_OBJECT,
                     "type \"" + name + "\" does not exist",
                     "use a type such as text, bigint or uuid",
-                    tokens.get(first).start() + 1);
+                    tokens.get(first).position());
         }
         return type.oid();
     }
@@ -121,8 +116,8 @@ final class PreparedCommandReader {
         if (count == 2) {
             type = ValueType.named(word(first));
             literal = first + 1;
-        } else if (count == 3 && word(first + 1).equals("::")) {
-            type = ValueType.named(word(first + 2));
+        } else if (count == 4 && text.sql().startsWith("::", tokens.get(first + 1).start())) {
+            type = ValueType.named(word(first + 3));
         } else if (count == 6 && word(first).equals("cast") && word(first + 3).equals("as")) {
             type = ValueType.named(word(first + 4));
             literal = first + 2;
@@ -136,8 +131,8 @@ final class PreparedCommandReader {
 
     private @Nullable String literal(int index) {
         String written = written(index);
-        if (tokens.get(index).kind() == Token.Kind.STRING && written.startsWith("'")) {
-            return written.substring(1, written.length() - 1).replace("''", "'");
+        if (written.startsWith("'")) {
+            return tokens.get(index).unquoted();
         }
         return written.matches("0|[1-9][0-9]*") ? written : null;
     }
@@ -158,19 +153,14 @@ final class PreparedCommandReader {
     }
 
     private String name() throws SQLException {
-        Token.Kind kind = at < tokens.size() ? tokens.get(at).kind() : Token.Kind.SYMBOL;
-        if (kind == Token.Kind.WORD) {
+        if (at < tokens.size() && tokens.get(at).isName()) {
             return word(at++);
         }
         String quoted = written(at);
-        if (kind != Token.Kind.QUOTED
-                || quoted.length() < 3
-                || !quoted.startsWith("\"")
-                || !quoted.endsWith("\"")) {
+        if (quoted.length() < 3 || !quoted.startsWith("\"") || !quoted.endsWith("\"")) {
             throw unexpected("expected the name of a prepared statement");
         }
-        at++;
-        return quoted.substring(1, quoted.length() - 1).replace("\"\"", "\"");
+        return tokens.get(at++).unquoted();
     }
 
     private PreparedCommand ended(PreparedCommand command) throws SQLException {
@@ -198,15 +188,13 @@ final class PreparedCommandReader {
 
     /** Empty after the last token. */
     private String written(int index) {
-        return index < tokens.size()
-                ? text.sql().substring(tokens.get(index).start(), tokens.get(index).end())
-                : "";
+        return index < tokens.size() ? tokens.get(index).text() : "";
     }
 
     private SQLException unexpected(String hint) {
         return ProtocolErrors.of(
                 at < tokens.size()
-                        ? Errors.syntaxAt(written(at), hint, tokens.get(at).start() + 1)
+                        ? Errors.syntaxAt(written(at), hint, tokens.get(at).position())
                         : Errors.syntaxAtEnd(hint, text.sql().length() + 1),
                 0);
     }

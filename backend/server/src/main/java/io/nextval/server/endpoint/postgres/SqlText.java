@@ -1,13 +1,13 @@
 package io.nextval.server.endpoint.postgres;
 
-import io.nextval.routing.text.Token;
-import io.nextval.routing.text.Tokenizer;
-import io.nextval.routing.text.Vendor;
 import io.nextval.sql.SqlState;
+import io.nextval.sql.text.Scanner;
+import io.nextval.sql.text.Token;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * One statement of a client's text, with a {@code ?} for each {@code $1} as our own SQL has it. Its
@@ -15,10 +15,10 @@ import java.util.List;
  *
  * @param sql for the driver
  * @param start where it begins in the client's text, from 0
- * @param parameters for each {@code ?} the number behind the dollar sign
+ * @param parameters for each {@code ?} the number after the dollar sign
  */
 record SqlText(String sql, int start, List<Integer> parameters) {
-    private static final int PARAMETER_DIGITS_MAX = 9;
+    private static final Pattern PARAMETER_NUMBER = Pattern.compile("[0-9]{1,9}");
 
     SqlText {
         parameters = List.copyOf(parameters);
@@ -33,22 +33,18 @@ record SqlText(String sql, int start, List<Integer> parameters) {
         List<SqlText> statements = new ArrayList<>();
         StringBuilder sql = new StringBuilder(text);
         List<Integer> parameters = new ArrayList<>();
-        List<Token> tokens = Tokenizer.tokens(text, Vendor.NEXTVAL);
+        List<Token> tokens = tokens(text);
         int start = -1;
         int end = 0;
         for (int i = 0; i < tokens.size(); i++) {
             Token token = tokens.get(i);
-            if (!token.isSignificant() && !isOpenComment(text, token)) {
-                continue;
-            }
-            char first = text.charAt(token.start());
-            if (token.kind() == Token.Kind.PLACEHOLDER) {
+            if (token.isSymbol('?')) {
                 throw ProtocolErrors.of(
                         SqlState.SYNTAX_ERROR,
                         "syntax error at or near \"?\"",
                         "write $1",
-                        token.start() + 1);
-            } else if (token.kind() == Token.Kind.SYMBOL && first == ';') {
+                        token.position());
+            } else if (token.isSymbol(';')) {
                 if (start >= 0) {
                     statements.add(new SqlText(sql.substring(start, end), start, parameters));
                     parameters = new ArrayList<>();
@@ -59,11 +55,8 @@ record SqlText(String sql, int start, List<Integer> parameters) {
             start = start < 0 ? token.start() : start;
             end = token.end();
             Token next = i + 1 < tokens.size() ? tokens.get(i + 1) : null;
-            if (first == '$'
-                    && token.kind() == Token.Kind.SYMBOL
-                    && next != null
-                    && isNumber(text, next)) {
-                parameters.add(Integer.parseInt(text.substring(next.start(), next.end())));
+            if (token.isSymbol('$') && next != null && next.start() == end && isNumber(next)) {
+                parameters.add(Integer.parseInt(next.text()));
                 sql.setCharAt(token.start(), '?');
                 for (int at = next.start(); at < next.end(); at++) {
                     sql.setCharAt(at, ' ');
@@ -78,27 +71,44 @@ record SqlText(String sql, int start, List<Integer> parameters) {
         return statements;
     }
 
-    /** One without an end is left for the parser to refuse. */
-    private static boolean isOpenComment(String text, Token token) {
-        return token.end() == text.length()
-                && text.startsWith("/*", token.start())
-                && !text.endsWith("*/");
-    }
-
-    private static boolean isNumber(String text, Token token) {
-        if (token.kind() != Token.Kind.NUMBER
-                || token.end() - token.start() > PARAMETER_DIGITS_MAX) {
-            return false;
-        }
-        for (int at = token.start(); at < token.end(); at++) {
-            if (text.charAt(at) < '0' || text.charAt(at) > '9') {
-                return false;
+    /** Returns the tokens without spaces and comments. An open comment stays, to be rejected. */
+    static List<Token> tokens(String text) {
+        List<Token> tokens = new ArrayList<>();
+        Scanner scanner = new Scanner(lenient(text), 0);
+        while (scanner.next()) {
+            Scanner.Kind kind = scanner.kind();
+            boolean closed = scanner.terminated() || text.endsWith("*/");
+            if (kind != Scanner.Kind.SPACE && !(kind == Scanner.Kind.COMMENT && closed)) {
+                String written = text.substring(scanner.start(), scanner.end());
+                tokens.add(new Token(kind, written, scanner.start(), scanner.end()));
             }
         }
-        return true;
+        return tokens;
     }
 
-    /** How many parameters a client gives. */
+    /**
+     * Masks what this port accepts beyond PostgreSQL: Unicode spaces around a statement, and
+     * {@code @} and {@code #} in the name of a prepared statement.
+     */
+    private static String lenient(String text) {
+        char[] chars = text.toCharArray();
+        for (int i = 0; i < chars.length; i++) {
+            char c = chars[i];
+            if (Character.isWhitespace(c) && !Scanner.isSpace(c)) {
+                chars[i] = ' ';
+            } else if (c == '@'
+                    || (c == '#' && i > 0 && Character.isJavaIdentifierPart(chars[i - 1]))) {
+                chars[i] = '_';
+            }
+        }
+        return new String(chars);
+    }
+
+    private static boolean isNumber(Token token) {
+        return PARAMETER_NUMBER.matcher(token.text()).matches();
+    }
+
+    /** Returns the number of parameters that the client must bind. */
     int parameterCount() {
         int highest = 0;
         for (int parameter : parameters) {

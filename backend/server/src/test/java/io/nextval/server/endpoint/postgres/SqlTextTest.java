@@ -56,6 +56,12 @@ final class SqlTextTest {
     }
 
     @Test
+    void acceptsUnicodeSpacesAndSignsInAStatementName() throws SQLException {
+        assertThat(command("\u3000DEALLOCATE @p#1\u2003"))
+                .isEqualTo(new PreparedCommand.Deallocate("@p#1"));
+    }
+
+    @Test
     void readsOrRefusesAnyDamagedCommand() throws Exception {
         List<byte[]> seeds =
                 Stream.of(
