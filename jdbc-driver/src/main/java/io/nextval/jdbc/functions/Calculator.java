@@ -11,6 +11,7 @@ import io.nextval.jdbc.functions.value.Texts;
 import io.nextval.jdbc.functions.value.TypeNames;
 import io.nextval.jdbc.functions.value.ValueCasts;
 import io.nextval.jdbc.functions.value.ValueException;
+import io.nextval.jdbc.functions.value.ValueFunction;
 import io.nextval.jdbc.functions.value.ValueFunctions;
 import io.nextval.jdbc.functions.value.ValueOrder;
 import io.nextval.wire.WireLimits;
@@ -102,7 +103,7 @@ public final class Calculator {
                 known = false;
             }
         }
-        if (coalesce ? known : hasNull && !ValueFunctions.takesNull(call.function())) {
+        if (coalesce ? known : hasNull && !takesNull(call)) {
             return NULL;
         } else if (known) {
             return new Constant(checked(apply(call, values), call.typeName()));
@@ -167,12 +168,12 @@ public final class Calculator {
     }
 
     private @Nullable Object function(Call call, @Nullable Object[] arguments) {
-        ValueFunctions.Body body = ValueFunctions.find(call.function());
-        if (body != null) {
+        ValueFunction function = ValueFunctions.find(call.function());
+        if (function != null) {
             for (int i = 0; i < arguments.length && call.typeName().equals("text"); i++) {
                 arguments[i] = TimeCasts.shown(arguments[i], clock);
             }
-            return body.apply(arguments);
+            return function.body().apply(arguments);
         }
         TimeRoutine routine = TimeRoutines.withSignature(call.function());
         if (routine == null) {
@@ -220,6 +221,11 @@ public final class Calculator {
             return ValueCasts.integer(number, type);
         }
         return result;
+    }
+
+    private static boolean takesNull(Call call) {
+        ValueFunction function = ValueFunctions.find(call.function());
+        return function != null && function.takesNull();
     }
 
     private static Object at(@Nullable Object[] arguments, int index) {

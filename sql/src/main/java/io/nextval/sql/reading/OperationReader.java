@@ -23,6 +23,7 @@ import java.util.Set;
 
 /** Reads the operators, functions and aggregates that can stand around a sequence function. */
 final class OperationReader {
+    /** The functions that a compiled plan may call. The driver's tables have their signatures. */
     private static final Set<String> FUNCTIONS =
             Set.of(
                     "concat",

@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The operators and functions of dates, and the choice among those of one name. Any thread. */
+/** The operators and functions of dates, and the choice among those of one name. Thread-safe. */
 public final class TimeRoutines {
     /** In the place of a type: a string constant or NULL. */
     public static final String UNKNOWN = "unknown";
@@ -291,21 +291,14 @@ public final class TimeRoutines {
             String wanted = routine.parameters().get(i);
             if (type.equals(UNKNOWN)) {
                 cost += routine.name().length() == 1 && !types.contains(wanted) ? 1 : 0;
-            } else if (wanted.equals(TypeNames.wider(type, wanted))) {
+            } else if (TypeNames.isImplicit(type, wanted)) {
+                // Only the widening of a date or timestamp has a cost.
                 cost += 2 * (TypeNames.WIDENING.indexOf(wanted) - TypeNames.WIDENING.indexOf(type));
-            } else if (!type.equals(PARAMETER)
-                    && !type.equals(wanted)
-                    && !isNumberFor(type, wanted)) {
+            } else if (!type.equals(PARAMETER)) {
                 return -1;
             }
         }
         return cost;
-    }
-
-    private static boolean isNumberFor(String type, String wanted) {
-        return (type.startsWith("int") && !type.equals(TypeNames.INTERVAL))
-                ? wanted.equals("int8") || wanted.equals("float8")
-                : type.equals("numeric") && wanted.equals("float8");
     }
 
     /** Adds an interval to the sum of those before it. */

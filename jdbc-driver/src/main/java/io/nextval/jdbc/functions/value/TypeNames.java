@@ -10,15 +10,18 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.List;
 
-/** PostgreSQL's short names of types, such as {@code int8}. Stateless. */
+/** PostgreSQL's short names of types, such as {@code int8}, and their implicit casts. Stateless. */
 public final class TypeNames {
     public static final String DATE = "date";
     public static final String TIMESTAMP = "timestamp";
     public static final String TIMESTAMPTZ = "timestamptz";
     public static final String INTERVAL = "interval";
 
-    /** Each of these types is cast to those after it where they meet. */
+    /** Each of these types is cast implicitly to those after it. */
     public static final List<String> WIDENING = List.of(DATE, TIMESTAMP, TIMESTAMPTZ);
+
+    /** The numeric types; each is cast implicitly to those after it. */
+    public static final List<String> NUMBERS = List.of("int2", "int4", "int8", "numeric", "float8");
 
     private TypeNames() {}
 
@@ -61,10 +64,14 @@ public final class TypeNames {
         return typeName.equals(INTERVAL) || WIDENING.contains(typeName);
     }
 
-    /** Returns the wider of two types among {@link #WIDENING}; null for others. */
+    /** Returns whether a value of one type is accepted as the other without a CAST. */
+    public static boolean isImplicit(String from, String to) {
+        List<String> order = NUMBERS.contains(from) ? NUMBERS : WIDENING;
+        return from.equals(to) || (order.contains(from) && order.indexOf(from) < order.indexOf(to));
+    }
+
+    /** Returns the type to which the other is cast implicitly, or null if neither is. */
     public static @Nullable String wider(String left, String right) {
-        int a = WIDENING.indexOf(left);
-        int b = WIDENING.indexOf(right);
-        return a < 0 || b < 0 ? null : WIDENING.get(Math.max(a, b));
+        return isImplicit(left, right) ? right : isImplicit(right, left) ? left : null;
     }
 }

@@ -1,91 +1,124 @@
 package io.nextval.jdbc.functions.value;
 
+import static io.nextval.jdbc.functions.value.ValueFunction.COMMON;
+import static io.nextval.jdbc.functions.value.ValueFunction.FIRST;
+import static io.nextval.jdbc.functions.value.ValueFunction.ROUNDED;
+
+import io.nextval.jdbc.functions.value.ValueFunction.Body;
+
 import org.jspecify.annotations.Nullable;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/** The functions of strings and numbers, by name. Stateless. */
+/**
+ * The table of string and number functions, from which both compiled plans and catalog queries take
+ * signatures and implementations. Immutable.
+ */
 public final class ValueFunctions {
-    /** A function over values; none of the arguments is null unless {@link #takesNull}. */
-    public interface Body {
-        @Nullable Object apply(@Nullable Object[] arguments);
+    private static final Map<String, ValueFunction> BY_NAME = new HashMap<>();
+
+    static {
+        add("lower", "text", "text", a -> Texts.lower(text(a, 0)));
+        add("upper", "text", "text", a -> Texts.upper(text(a, 0)));
+        add("initcap", "text", "text", a -> Texts.initcap(text(a, 0)));
+        add("reverse", "text", "text", a -> new StringBuilder(text(a, 0)).reverse().toString());
+        add(
+                "length char_length character_length",
+                "text",
+                "int4",
+                a -> (long) Texts.length(text(a, 0)));
+        add("octet_length", "text", "int4", a -> utf8Length(text(a, 0)));
+        add("bit_length", "text", "int4", a -> 8 * utf8Length(text(a, 0)));
+        add("ltrim", "text text?", "text", a -> trim(a, true, false));
+        add("rtrim", "text text?", "text", a -> trim(a, false, true));
+        add("btrim", "text text?", "text", a -> trim(a, true, true));
+        add("substr substring", "text int4 int4?", "text", ValueFunctions::substring);
+        add("strpos", "text text", "int4", a -> Texts.position(text(a, 0), text(a, 1)));
+        add("position", "text text", "int4", a -> Texts.position(text(a, 1), text(a, 0)));
+        add(
+                "replace",
+                "text text text",
+                "text",
+                a -> Texts.replace(text(a, 0), text(a, 1), text(a, 2)));
+        add(
+                "translate",
+                "text text text",
+                "text",
+                a -> Texts.translate(text(a, 0), text(a, 1), text(a, 2)));
+        add("left", "text int4", "text", a -> Texts.leftOrAllBut(text(a, 0), number(a, 1)));
+        add("right", "text int4", "text", a -> Texts.rightOrAllBut(text(a, 0), number(a, 1)));
+        add("lpad", "text int4 text?", "text", a -> pad(a, true));
+        add("rpad", "text int4 text?", "text", a -> pad(a, false));
+        add("repeat", "text int4", "text", a -> Texts.repeat(text(a, 0), number(a, 1)));
+        add(
+                "split_part",
+                "text text int4",
+                "text",
+                a -> Texts.splitPart(text(a, 0), text(a, 1), number(a, 2)));
+        add("starts_with", "text text", "bool", a -> text(a, 0).startsWith(text(a, 1)));
+        add("||", "text text", "text", a -> Texts.concat(text(a, 0), text(a, 1)));
+        add("concat", "...", "text", ValueFunctions::concat);
+        add(
+                "concat_ws",
+                "text ...",
+                "text",
+                a -> a[0] == null ? null : joined(Arrays.asList(a).subList(1, a.length), a[0]));
+        add("format", "text ...", "text", a -> Quoting.format(a, Quoting::identifier));
+        add("to_char", "any text", "text", ValueFunctions::formatted);
+        add("greatest", "...", COMMON, a -> ValueOrder.extreme(a, 1, ValueOrder::compare));
+        add("least", "...", COMMON, a -> ValueOrder.extreme(a, -1, ValueOrder::compare));
+        add("abs", "number", FIRST, ValueFunctions::absolute);
+        add("sign", "number", ROUNDED, ValueFunctions::sign);
+        add("ceil ceiling", "number", ROUNDED, a -> rounded(a, RoundingMode.CEILING));
+        add("floor", "number", ROUNDED, a -> rounded(a, RoundingMode.FLOOR));
+        add("round", "number int4?", ROUNDED, a -> rounded(a, RoundingMode.HALF_UP));
+        add("trunc", "number int4?", ROUNDED, a -> rounded(a, RoundingMode.DOWN));
+        add("power", "number number", "float8", a -> power(real(a, 0), real(a, 1)));
+        add("sqrt", "number", "float8", a -> sqrt(real(a, 0)));
+        add("pg_size_pretty", "int8", "text", a -> NumberFormat.bytes(number(a, 0)));
     }
 
     private ValueFunctions() {}
 
-    /**
-     * Returns whether a function is called with NULL arguments; any other function returns NULL.
-     */
-    public static boolean takesNull(String name) {
-        return switch (name) {
-            case "concat", "concat_ws", "format", "greatest", "least" -> true;
-            default -> false;
-        };
+    private static void add(String names, String parameters, String result, Body body) {
+        for (String name : names.split(" ", -1)) {
+            BY_NAME.put(name, ValueFunction.of(parameters, result, body));
+        }
     }
 
     /** Returns a function by its lower-case name, or null if there is none. */
-    public static @Nullable Body find(String name) {
-        return switch (name) {
-            case "lower" -> a -> Texts.lower(text(a, 0));
-            case "upper" -> a -> Texts.upper(text(a, 0));
-            case "initcap" -> a -> Texts.initcap(text(a, 0));
-            case "reverse" -> a -> new StringBuilder(text(a, 0)).reverse().toString();
-            case "length", "char_length", "character_length" ->
-                    a -> (long) Texts.length(text(a, 0));
-            case "octet_length" -> a -> (long) text(a, 0).getBytes(StandardCharsets.UTF_8).length;
-            case "bit_length" -> a -> 8L * text(a, 0).getBytes(StandardCharsets.UTF_8).length;
-            case "ltrim" -> a -> Texts.trim(text(a, 0), characters(a), true, false);
-            case "rtrim" -> a -> Texts.trim(text(a, 0), characters(a), false, true);
-            case "btrim" -> a -> Texts.trim(text(a, 0), characters(a), true, true);
-            case "substr", "substring" ->
-                    a ->
-                            Texts.substring(
-                                    text(a, 0),
-                                    number(a, 1),
-                                    a.length > 2 ? number(a, 2) : Long.MAX_VALUE);
-            case "strpos" -> a -> Texts.position(text(a, 0), text(a, 1));
-            case "position" -> a -> Texts.position(text(a, 1), text(a, 0));
-            case "replace" -> a -> Texts.replace(text(a, 0), text(a, 1), text(a, 2));
-            case "translate" -> a -> Texts.translate(text(a, 0), text(a, 1), text(a, 2));
-            case "left" -> a -> Texts.leftOrAllBut(text(a, 0), number(a, 1));
-            case "right" -> a -> Texts.rightOrAllBut(text(a, 0), number(a, 1));
-            case "lpad" -> a -> Texts.pad(text(a, 0), number(a, 1), fill(a), true);
-            case "rpad" -> a -> Texts.pad(text(a, 0), number(a, 1), fill(a), false);
-            case "repeat" -> a -> Texts.repeat(text(a, 0), number(a, 1));
-            case "split_part" -> a -> Texts.splitPart(text(a, 0), text(a, 1), number(a, 2));
-            case "starts_with" -> a -> text(a, 0).startsWith(text(a, 1));
-            case "||" -> a -> Texts.concat(text(a, 0), text(a, 1));
-            case "concat" -> ValueFunctions::concat;
-
-            case "concat_ws" ->
-                    a -> a[0] == null ? null : joined(Arrays.asList(a).subList(1, a.length), a[0]);
-            case "format" -> a -> Quoting.format(a, Quoting::identifier);
-            case "to_char" -> ValueFunctions::formatted;
-            case "greatest" -> a -> ValueOrder.extreme(a, 1, ValueOrder::compare);
-            case "least" -> a -> ValueOrder.extreme(a, -1, ValueOrder::compare);
-            default -> numeric(name);
-        };
+    public static @Nullable ValueFunction find(String name) {
+        return BY_NAME.get(name);
     }
 
-    private static @Nullable Body numeric(String name) {
-        return switch (name) {
-            case "abs" -> ValueFunctions::absolute;
-            case "sign" -> ValueFunctions::sign;
-            case "ceil", "ceiling" -> a -> rounded(a, RoundingMode.CEILING);
-            case "floor" -> a -> rounded(a, RoundingMode.FLOOR);
-            case "round" -> a -> rounded(a, RoundingMode.HALF_UP);
-            case "trunc" -> a -> rounded(a, RoundingMode.DOWN);
-            case "power" -> a -> power(real(a, 0), real(a, 1));
-            case "sqrt" -> a -> sqrt(real(a, 0));
-            case "pg_size_pretty" -> a -> NumberFormat.bytes(number(a, 0));
-            default -> null;
-        };
+    public static Map<String, ValueFunction> all() {
+        return Collections.unmodifiableMap(BY_NAME);
+    }
+
+    private static long utf8Length(String text) {
+        return text.getBytes(StandardCharsets.UTF_8).length;
+    }
+
+    private static String substring(@Nullable Object[] a) {
+        long length = a.length > 2 ? number(a, 2) : Long.MAX_VALUE;
+        return Texts.substring(text(a, 0), number(a, 1), length);
+    }
+
+    private static String trim(@Nullable Object[] a, boolean leading, boolean trailing) {
+        return Texts.trim(text(a, 0), a.length > 1 ? text(a, 1) : " ", leading, trailing);
+    }
+
+    private static String pad(@Nullable Object[] a, boolean left) {
+        return Texts.pad(text(a, 0), number(a, 1), a.length > 2 ? text(a, 2) : " ", left);
     }
 
     private static String concat(@Nullable Object[] arguments) {
@@ -205,14 +238,6 @@ public final class ValueFunctions {
 
     private static double real(@Nullable Object[] arguments, int index) {
         return ((Number) argument(arguments, index)).doubleValue();
-    }
-
-    private static String characters(@Nullable Object[] arguments) {
-        return arguments.length > 1 ? text(arguments, 1) : " ";
-    }
-
-    private static String fill(@Nullable Object[] arguments) {
-        return arguments.length > 2 ? text(arguments, 2) : " ";
     }
 
     public static Object argument(@Nullable Object[] arguments, int index) {

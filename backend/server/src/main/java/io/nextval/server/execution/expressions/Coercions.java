@@ -29,7 +29,7 @@ final class Coercions {
 
     /** Returns whether a value is cast to the type without a CAST. */
     static boolean isImplicit(Typed value, String type) {
-        return value.isUnknown() || type.equals(wider(value.type(), type));
+        return value.isUnknown() || TypeNames.isImplicit(value.type(), type);
     }
 
     /** Returns the type to which all values are cast implicitly; null if there is none. */
@@ -37,22 +37,16 @@ final class Coercions {
         String common = Typed.UNKNOWN;
         for (Typed value : values) {
             if (!value.isUnknown()) {
-                common = common.equals(Typed.UNKNOWN) ? value.type() : wider(common, value.type());
+                common =
+                        common.equals(Typed.UNKNOWN)
+                                ? value.type()
+                                : TypeNames.wider(common, value.type());
                 if (common == null || value.isArray()) {
                     return null;
                 }
             }
         }
         return common.equals(Typed.UNKNOWN) ? "text" : common;
-    }
-
-    private static @Nullable String wider(String left, String right) {
-        int a = Typed.NUMBERS.indexOf(left);
-        int b = Typed.NUMBERS.indexOf(right);
-        if (a >= 0 && b >= 0) {
-            return Typed.NUMBERS.get(Math.max(a, b));
-        }
-        return left.equals(right) ? left : TypeNames.wider(left, right);
     }
 
     /** Casts a value that the caller has found to fit the type. */
@@ -84,7 +78,7 @@ final class Coercions {
                 value.isUnknown()
                         || from.equals("text")
                         || type.equals("text")
-                        || wider(from, type) != null
+                        || TypeNames.wider(from, type) != null
                         || (from.equals("int4") && type.equals("bool"))
                         || (from.equals("bool") && type.equals("int4"));
         if (!exists) {

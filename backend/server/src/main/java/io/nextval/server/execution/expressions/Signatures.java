@@ -2,6 +2,9 @@ package io.nextval.server.execution.expressions;
 
 import io.nextval.jdbc.functions.time.TimeRoutine;
 import io.nextval.jdbc.functions.time.TimeRoutines;
+import io.nextval.jdbc.functions.value.TypeNames;
+import io.nextval.jdbc.functions.value.ValueFunction;
+import io.nextval.jdbc.functions.value.ValueFunctions;
 import io.nextval.sql.Errors;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
@@ -13,31 +16,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Chooses the operator or function that takes given argument types, as PostgreSQL does. */
 final class Signatures {
-    /** The result type, then the parameter types; a parameter with {@code ?} is optional. */
-    private static final Map<String, String> FIXED =
-            Map.ofEntries(
-                    Map.entry("lpad", "text text int4 text?"),
-                    Map.entry("rpad", "text text int4 text?"),
-                    Map.entry("left", "text text int4"),
-                    Map.entry("right", "text text int4"),
-                    Map.entry("substr", "text text int4 int4?"),
-                    Map.entry("btrim", "text text text?"),
-                    Map.entry("ltrim", "text text text?"),
-                    Map.entry("rtrim", "text text text?"),
-                    Map.entry("upper", "text text"),
-                    Map.entry("lower", "text text"),
-                    Map.entry("reverse", "text text"),
-                    Map.entry("repeat", "text text int4"),
-                    Map.entry("replace", "text text text text"),
-                    Map.entry("split_part", "text text text int4"),
-                    Map.entry("length", "int4 text"),
-                    Map.entry("char_length", "int4 text"));
-
     private final Coercions casts;
 
     Signatures(Coercions casts) {
@@ -59,17 +41,9 @@ final class Signatures {
                                     ? ofTime(name, arguments)
                                     : arithmetic(name, arguments);
                     case "mod" -> arguments.size() == 2 ? arithmetic("%", arguments) : null;
-                    case "abs" -> arguments.size() == 1 ? arithmetic(name, arguments) : null;
                     case "=", "<>", "<", "<=", ">", ">=" -> comparison(name, arguments);
-                    case "greatest", "least", "coalesce" -> choice(name, arguments);
-                    case "concat", "concat_ws", "format" -> variadic(name, arguments);
-                    case "round", "trunc", "floor", "ceil" -> rounding(name, arguments);
-                    case "to_char" -> toChar(arguments);
-                    case "substring" -> substring(arguments);
-                    default ->
-                            FIXED.containsKey(name)
-                                    ? fixed(name, FIXED.get(name), arguments)
-                                    : ofTime(name, arguments);
+                    case "coalesce" -> choice(name, arguments);
+                    default -> function(name, arguments);
                 };
         if (typed == null) {
             throw undefined(call, arguments);
@@ -98,6 +72,23 @@ final class Signatures {
                 0);
     }
 
+    private @Nullable Typed function(String name, List<Typed> arguments) throws SqlException {
+        ValueFunction function = ValueFunctions.find(name);
+        if (function == null || (name.equals("to_char") && !formatsNumber(arguments))) {
+            return ofTime(name, arguments);
+        } else if (name.equals("substring")) {
+            rejectPattern(arguments);
+        }
+        return switch (function.result()) {
+            case ValueFunction.FIRST -> arguments.size() == 1 ? arithmetic(name, arguments) : null;
+            case ValueFunction.COMMON -> choice(name, arguments);
+            default ->
+                    function.isVariadic()
+                            ? variadic(name, function, arguments)
+                            : fixed(name, function, arguments);
+        };
+    }
+
     private @Nullable Typed concatenation(List<Typed> operands) {
         boolean text = operands.stream().anyMatch(operand -> Coercions.isImplicit(operand, "text"));
         return text && operands.stream().noneMatch(Typed::isArray)
@@ -108,7 +99,7 @@ final class Signatures {
     private @Nullable Typed arithmetic(String name, List<Typed> operands) {
         String type = Coercions.common(operands);
         if (type == null
-                || !Typed.NUMBERS.contains(type)
+                || !TypeNames.NUMBERS.contains(type)
                 || (name.equals("%") && type.equals("float8"))) {
             return null;
         }
@@ -140,30 +131,20 @@ final class Signatures {
     }
 
     /** These functions print values of any type, so a parameter keeps the type of its value. */
-    private @Nullable Typed variadic(String name, List<Typed> arguments) {
+    private @Nullable Typed variadic(String name, ValueFunction function, List<Typed> arguments) {
         List<ColumnSource> sources =
                 new ArrayList<>(arguments.stream().map(Typed::source).toList());
-        if (!name.equals("concat")) {
+        if (function.parameters().get(0).equals("text")) {
             if (!Coercions.isImplicit(arguments.get(0), "text")) {
                 return null;
             }
             sources.set(0, casts.to(arguments.get(0), "text"));
         }
-        return Typed.call(name, "text", sources);
-    }
-
-    private @Nullable Typed rounding(String name, List<Typed> arguments) {
-        if (arguments.size() == 2 && (name.equals("round") || name.equals("trunc"))) {
-            return fixed(name, "numeric numeric int4", arguments);
-        }
-        return fixed(
-                name,
-                arguments.get(0).type().equals("numeric") ? "numeric numeric" : "float8 float8",
-                arguments);
+        return Typed.call(name, function.result(), sources);
     }
 
     /** PostgreSQL reads {@code substring(text, text [, text])} as a search for a pattern. */
-    private @Nullable Typed substring(List<Typed> arguments) throws SqlException {
+    private static void rejectPattern(List<Typed> arguments) throws SqlException {
         List<Typed> bounds = arguments.subList(1, arguments.size());
         if (!bounds.isEmpty() && bounds.stream().allMatch(Signatures::isText)) {
             throw Errors.error(
@@ -172,7 +153,6 @@ final class Signatures {
                     "write positions as integers, without quotes",
                     0);
         }
-        return fixed("substring", "text text int4 int4?", arguments);
     }
 
     private static boolean isText(Typed value) {
@@ -182,36 +162,38 @@ final class Signatures {
     }
 
     /** A value without a type is a number if the pattern has a place for a digit. */
-    private @Nullable Typed toChar(List<Typed> arguments) {
+    private static boolean formatsNumber(List<Typed> arguments) {
         Typed value = arguments.get(0);
         boolean digits =
                 arguments.get(arguments.size() - 1).source()
                                 instanceof ColumnSource.Constant pattern
                         && String.valueOf(pattern.value()).matches("(?s).*[09].*");
-        if (value.isNumber() || (value.isUnknown() && digits)) {
-            return fixed(
-                    "to_char",
-                    "text " + (value.isUnknown() ? "numeric" : value.type()) + " text",
-                    arguments);
-        }
-        return ofTime("to_char", arguments);
+        return value.isNumber() || (value.isUnknown() && digits);
     }
 
-    private @Nullable Typed fixed(String name, String signature, List<Typed> arguments) {
-        String[] types = signature.replace("?", "").split(" ", -1);
-        int missing = types.length - 1 - arguments.size();
-        if (missing < 0 || missing > (signature.endsWith("?") ? 1 : 0)) {
+    private @Nullable Typed fixed(String name, ValueFunction function, List<Typed> arguments) {
+        List<String> parameters = function.parameters();
+        if (arguments.size() < function.required() || arguments.size() > parameters.size()) {
             return null;
         }
+        boolean exact = arguments.size() > 1 || arguments.get(0).type().equals("numeric");
+        String number = exact ? "numeric" : "float8";
         List<ColumnSource> sources = new ArrayList<>();
         for (Typed argument : arguments) {
-            String type = types[sources.size() + 1];
+            String declared = parameters.get(sources.size());
+            String type =
+                    switch (declared) {
+                        case "number" -> number;
+                        case "any" -> argument.isUnknown() ? "numeric" : argument.type();
+                        default -> declared;
+                    };
             if (!Coercions.isImplicit(argument, type)) {
                 return null;
             }
             sources.add(casts.to(argument, type));
         }
-        return Typed.call(name, types[0], sources);
+        boolean rounds = function.result().equals(ValueFunction.ROUNDED);
+        return Typed.call(name, rounds ? number : function.result(), sources);
     }
 
     private @Nullable Typed ofTime(String name, List<Typed> arguments) {

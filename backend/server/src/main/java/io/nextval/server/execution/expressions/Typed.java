@@ -20,9 +20,6 @@ public record Typed(ColumnSource source, String type) {
     /** The type of a string literal, NULL or a parameter, until its context gives it one. */
     public static final String UNKNOWN = ProgramColumn.UNTYPED;
 
-    /** Each of these types is cast implicitly to those after it. */
-    static final List<String> NUMBERS = List.of("int2", "int4", "int8", "numeric", "float8");
-
     private static final int NODES_MAX = 10_000;
 
     static Typed call(String function, String type, List<ColumnSource> arguments) {
@@ -34,7 +31,7 @@ public record Typed(ColumnSource source, String type) {
     }
 
     boolean isNumber() {
-        return NUMBERS.contains(type);
+        return TypeNames.NUMBERS.contains(type);
     }
 
     boolean isTime() {

@@ -1,6 +1,7 @@
 package io.nextval.server.query.function;
 
 import io.nextval.jdbc.functions.time.TimeRoutines;
+import io.nextval.jdbc.functions.value.ValueFunction;
 import io.nextval.server.query.pattern.RegexFunctions;
 import io.nextval.server.query.value.QueryException;
 import io.nextval.server.query.value.Types;
@@ -51,10 +52,10 @@ public final class Functions implements SqlOperatorTable {
 
     public static final Functions TABLE = new Functions();
 
-    /** {@code ARRAY(SELECT …)}, of what array_agg has collected; nobody can write this name. */
+    /** {@code ARRAY(SELECT …)}, of what array_agg has collected; the name is internal. */
     public static final String ARRAY_OF_QUERY = "array()";
 
-    /** {@code array[index]}; nobody can write this name. */
+    /** {@code array[index]}; the name is internal. */
     public static final String ELEMENT = "[]";
 
     /** What to do without the type {@code time}. */
@@ -62,6 +63,9 @@ public final class Functions implements SqlOperatorTable {
 
     /** Pools call it; there are no locks that a session could have left. */
     static final String NO_LOCKS = "pg_advisory_unlock_all";
+
+    /** Always false, because every node serves requests. */
+    static final String STANDBY = "pg_is_in_recovery";
 
     private static final String SYSTEM_SCHEMA = "pg_catalog";
 
@@ -101,57 +105,43 @@ public final class Functions implements SqlOperatorTable {
                         SqlLibraryOperators.NOT_ILIKE,
                         SqlLibraryOperators.ARRAY_AGG,
                         SqlLibraryOperators.STRING_AGG,
-                        new RowFunction(RowFunction.SERIES, arguments("ii[i]")),
+                        new RowFunction(
+                                RowFunction.SERIES, arguments(2, List.of("int8", "int8", "int8"))),
                         new RowFunction(RowFunction.UNNEST, anyArguments(1, 1)))
                 .forEach(this::add);
+        ScalarFunctions.all().forEach(this::addScalar);
         addOwn();
         addTimes();
     }
 
+    private void addScalar(String name, ValueFunction function) {
+        if (List.of("||", "position", "substring").contains(name)) {
+            return; // these have their own syntax, so Calcite's operators declare them
+        }
+        SqlReturnTypeInference result =
+                switch (function.result()) {
+                    case "text" -> ReturnTypes.VARCHAR_NULLABLE;
+                    case "int4" -> ReturnTypes.INTEGER_NULLABLE;
+                    case "int8" -> ReturnTypes.BIGINT_NULLABLE;
+                    case "float8" -> ReturnTypes.DOUBLE_NULLABLE;
+                    case "bool" -> ReturnTypes.BOOLEAN_NULLABLE;
+                    case ValueFunction.FIRST -> ReturnTypes.ARG0_NULLABLE;
+                    case ValueFunction.COMMON -> common();
+                    case ValueFunction.ROUNDED -> Functions::roundedType;
+                    default -> throw new IllegalArgumentException(function.result());
+                };
+        if (function.isVariadic()) {
+            boolean sameType = function.result().equals(ValueFunction.COMMON);
+            own(name, result, sameType ? OperandTypes.SAME_VARIADIC : OperandTypes.ONE_OR_MORE);
+        } else {
+            own(name, result, arguments(function.required(), function.parameters()));
+        }
+    }
+
     private void addOwn() {
         SqlReturnTypeInference text = ReturnTypes.VARCHAR_NULLABLE;
-        SqlReturnTypeInference integer = ReturnTypes.INTEGER_NULLABLE;
-
-        for (String name : List.of("lower", "upper", "initcap", "reverse")) {
-            own(name, text, arguments("s"));
-        }
-        for (String name :
-                List.of(
-                        "length",
-                        "char_length",
-                        "character_length",
-                        "octet_length",
-                        "bit_length")) {
-            own(name, integer, arguments("s"));
-        }
-        for (String name : List.of("ltrim", "rtrim", "btrim")) {
-            own(name, text, arguments("s[s]"));
-        }
-        own("substr", text, arguments("si[i]"));
-        own("strpos", integer, arguments("ss"));
-        own("replace", text, arguments("sss"));
-        own("translate", text, arguments("sss"));
-        own("left", text, arguments("si"));
-        own("right", text, arguments("si"));
-        own("lpad", text, arguments("si[s]"));
-        own("rpad", text, arguments("si[s]"));
-        own("repeat", text, arguments("si"));
-        own("split_part", text, arguments("ssi"));
-        own("starts_with", ReturnTypes.BOOLEAN_NULLABLE, arguments("ss"));
-        own("concat", text, OperandTypes.ONE_OR_MORE);
-        own("greatest", common(), OperandTypes.SAME_VARIADIC);
-        own("least", common(), OperandTypes.SAME_VARIADIC);
-        own("abs", ReturnTypes.ARG0_NULLABLE, arguments("n"));
-        for (String name : List.of("sign", "floor", "ceil", "ceiling")) {
-            own(name, Functions::roundedType, arguments("n"));
-        }
-        own("round", Functions::roundedType, arguments("n[i]"));
-        own("trunc", Functions::roundedType, arguments("n[i]"));
-        own("power", ReturnTypes.DOUBLE_NULLABLE, arguments("nn"));
-        own("sqrt", ReturnTypes.DOUBLE_NULLABLE, arguments("n"));
-        SqlReturnTypeInference name = ReturnTypes.VARCHAR_NULLABLE;
         for (String function : List.of("version", "current_database", "current_schema")) {
-            own(function, name, OperandTypes.NILADIC);
+            own(function, text, OperandTypes.NILADIC);
         }
         own(NO_LOCKS, text, OperandTypes.NILADIC);
         for (String function : PgFunctions.NAMES_OF_BOOLEANS) {
@@ -167,34 +157,11 @@ public final class Functions implements SqlOperatorTable {
                     anyArguments(1, 1));
         }
         own(PgFunctions.LAST_VALUE, ReturnTypes.BIGINT_NULLABLE, anyArguments(1, 1));
-        own("format", text, OperandTypes.ONE_OR_MORE);
-        for (String function : List.of("quote_ident", "quote_literal", "quote_nullable")) {
-            own(function, text, anyArguments(1, 1));
-        }
-        own("array", text, OperandTypes.ONE_OR_MORE);
-        own(ARRAY_OF_QUERY, text, anyArguments(1, 1));
-        own("to_char", text, OperandTypes.family(SqlTypeFamily.ANY, SqlTypeFamily.CHARACTER));
-        own("concat_ws", text, OperandTypes.ONE_OR_MORE);
-        own("array_to_string", text, anyArguments(2, 3));
-        own("string_to_array", text, arguments("ss"));
-        own(RegexFunctions.REPLACE, text, arguments("sss[s]"));
-        own(RegexFunctions.FIND, text, arguments("ss"));
-        own(RegexFunctions.SUBSTRING, text, arguments("ss"));
+        own(RegexFunctions.REPLACE, text, arguments(3, List.of("text", "text", "text", "text")));
+        own(RegexFunctions.FIND, text, arguments(2, List.of("text", "text")));
+        own(RegexFunctions.SUBSTRING, text, arguments(2, List.of("text", "text")));
         own("= any", ReturnTypes.BOOLEAN_NULLABLE, anyArguments(4, 4));
-        own("array_length", integer, arguments("si"));
-        own("array_upper", integer, arguments("si"));
-        own(ELEMENT, text, arguments("si"));
-        own("pg_size_pretty", text, arguments("i"));
-        own(FixedAnswers.STANDBY, ReturnTypes.BOOLEAN_NULLABLE, OperandTypes.NILADIC);
-        for (String function : FixedAnswers.SIZES) {
-            own(function, ReturnTypes.BIGINT_NULLABLE, anyArguments(1, 2));
-        }
-        for (String function : FixedAnswers.NULL_TEXTS) {
-            own(function, text, anyArguments(1, 2));
-        }
-        for (String function : FixedAnswers.VISIBLE) {
-            own(function, ReturnTypes.BOOLEAN_NULLABLE, anyArguments(1, 1));
-        }
+        own(STANDBY, ReturnTypes.BOOLEAN_NULLABLE, OperandTypes.NILADIC);
         own("pg_table_is_visible", ReturnTypes.BOOLEAN_NULLABLE, anyArguments(1, 1));
     }
 
@@ -273,23 +240,26 @@ public final class Functions implements SqlOperatorTable {
         return ReturnTypes.LEAST_RESTRICTIVE.andThen(SqlTypeTransforms.TO_NULLABLE);
     }
 
-    /** Reads {@code s} string, {@code n} number, {@code i} integer; what is in [ ] is optional. */
-    private static SqlOperandTypeChecker arguments(String pattern) {
-        int bracket = pattern.indexOf('[');
-        List<SqlTypeFamily> families = new ArrayList<>();
-        for (char c : pattern.replaceAll("[\\[\\]]", "").toCharArray()) {
-            families.add(
-                    switch (c) {
-                        case 's' -> SqlTypeFamily.CHARACTER;
-                        case 'n' -> SqlTypeFamily.NUMERIC;
-                        default -> SqlTypeFamily.INTEGER;
-                    });
+    private static SqlOperandTypeChecker arguments(int required, List<String> types) {
+        List<SqlTypeFamily> families = types.stream().map(Functions::family).toList();
+        if (families.stream().allMatch(SqlTypeFamily.ANY::equals)) {
+            return anyArguments(required, types.size());
         }
         // Calcite checks no types at all in a call that omits an optional argument.
-        return bracket < 0
+        return required == types.size()
                 ? OperandTypes.family(families)
-                : OperandTypes.family(families.subList(0, bracket))
+                : OperandTypes.family(families.subList(0, required))
                         .or(OperandTypes.family(families));
+    }
+
+    private static SqlTypeFamily family(String type) {
+        return switch (type) {
+            case "text" -> SqlTypeFamily.CHARACTER;
+            case "int4", "int8" -> SqlTypeFamily.INTEGER;
+            case "number" -> SqlTypeFamily.NUMERIC;
+            case "any", "nullable" -> SqlTypeFamily.ANY;
+            default -> throw new IllegalArgumentException(type);
+        };
     }
 
     /** Arguments of whatever type, since an object is named by a text or by its oid. */

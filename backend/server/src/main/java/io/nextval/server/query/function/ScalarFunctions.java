@@ -8,8 +8,9 @@ import static io.nextval.jdbc.functions.value.ValueFunctions.text;
 import io.nextval.jdbc.functions.value.ArrayTexts;
 import io.nextval.jdbc.functions.value.Quoting;
 import io.nextval.jdbc.functions.value.ValueCasts;
+import io.nextval.jdbc.functions.value.ValueFunction;
+import io.nextval.jdbc.functions.value.ValueFunction.Body;
 import io.nextval.jdbc.functions.value.ValueFunctions;
-import io.nextval.jdbc.functions.value.ValueFunctions.Body;
 import io.nextval.jdbc.functions.value.ValueOrder;
 import io.nextval.server.config.ServerVersion;
 import io.nextval.server.query.run.Execution;
@@ -18,26 +19,63 @@ import io.nextval.sql.Identifier;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 
-/** The functions of {@link Functions} over values; each gives NULL for a NULL but where said. */
+/** The table of {@link ValueFunctions}, extended with those that only catalog queries have. */
 public final class ScalarFunctions {
+    private static final Map<String, ValueFunction> BY_NAME = new HashMap<>(ValueFunctions.all());
 
-    /** These compute in the type of their result, to which the first argument is cast. */
-    public static final Set<String> NUMERIC =
-            Set.of("abs", "sign", "floor", "ceil", "ceiling", "round", "trunc");
+    static {
+        // Unlike the driver, the server knows the parser's keywords and can compare OIDs.
+        override("format", a -> Quoting.format(a, Identifier::quoteIfNeeded));
+        override("greatest", a -> ValueOrder.extreme(a, 1, Values::compare));
+        override("least", a -> ValueOrder.extreme(a, -1, Values::compare));
+
+        add(
+                "quote_ident",
+                "any",
+                "text",
+                a -> Identifier.quoteIfNeeded(ValueCasts.text(argument(a, 0))));
+        add("quote_literal", "any", "text", ScalarFunctions::literal);
+        add("quote_nullable", "nullable", "text", ScalarFunctions::literal);
+        add("array", "...", "text", ArrayTexts::of);
+        add(Functions.ARRAY_OF_QUERY, "nullable", "text", a -> a[0] == null ? "{}" : a[0]);
+        add(Functions.ELEMENT, "text int4", "text", ScalarFunctions::element);
+        add("array_length array_upper", "text int4", "int4", ScalarFunctions::arrayLength);
+        add("array_to_string", "any any any?", "text", ScalarFunctions::arrayText);
+        add("string_to_array", "text text", "text", a -> arrayOf(text(a, 0), text(a, 1)));
+
+        // Sequences have no files, and all tablespaces, types and functions are built in.
+        add("pg_relation_size pg_table_size pg_total_relation_size", "any any?", "int8", a -> 0L);
+        add("pg_function_is_visible pg_type_is_visible", "any", "bool", a -> true);
+        add("pg_get_function_arguments pg_get_function_result", "any any?", "text", a -> null);
+        add("pg_tablespace_location shobj_description", "any any?", "text", a -> null);
+    }
 
     private ScalarFunctions() {}
 
-    /** True for functions that are called with NULL among their arguments. */
-    public static boolean takesNull(String name) {
-        return switch (name) {
-            case "quote_nullable", "array", Functions.ARRAY_OF_QUERY -> true;
-            default -> ValueFunctions.takesNull(name);
-        };
+    private static void override(String name, Body body) {
+        BY_NAME.computeIfPresent(name, (key, shared) -> shared.withBody(body));
+    }
+
+    private static void add(String names, String parameters, String result, Body body) {
+        for (String name : names.split(" ", -1)) {
+            BY_NAME.put(name, ValueFunction.of(parameters, result, body));
+        }
+    }
+
+    /** Returns a function by its lower-case name, or null if there is none. */
+    public static @Nullable ValueFunction find(String name) {
+        return BY_NAME.get(name);
+    }
+
+    static Map<String, ValueFunction> all() {
+        return Collections.unmodifiableMap(BY_NAME);
     }
 
     /** Returns the value that the session gives for a function without arguments, or null. */
@@ -51,45 +89,25 @@ public final class ScalarFunctions {
             case "localtimestamp" -> run.clock().local(run.clock().now());
             case "current_date" -> run.clock().local(run.clock().now()).toLocalDate();
             case Functions.NO_LOCKS -> "";
-            case FixedAnswers.STANDBY -> false;
+            case Functions.STANDBY -> false;
             case "version" -> "Nextval " + ServerVersion.current();
             default -> null;
         };
     }
 
-    /** Returns a function by its lower-case name, or null if there is none. */
-    public static @Nullable Body find(String name) {
-        return switch (name) {
-            case "format" -> a -> Quoting.format(a, Identifier::quoteIfNeeded);
-            case "quote_ident" -> a -> Identifier.quoteIfNeeded(ValueCasts.text(argument(a, 0)));
-            case "quote_literal" -> a -> Quoting.literal(ValueCasts.text(argument(a, 0)));
-            case "quote_nullable" ->
-                    a -> a[0] == null ? "NULL" : Quoting.literal(ValueCasts.text(argument(a, 0)));
-            case "array" -> ArrayTexts::of;
-            case Functions.ARRAY_OF_QUERY ->
-                    a -> a[0] == null ? ArrayTexts.of(new String[0]) : a[0];
-            case "array_to_string" -> ScalarFunctions::arrayText;
-            case Functions.ELEMENT ->
-                    a -> {
-                        List<@Nullable String> elements = ArrayTexts.elements(text(a, 0));
-                        long index = number(a, 1);
-                        return index < 1 || index > elements.size()
-                                ? null
-                                : elements.get((int) index - 1);
-                    };
-            case "array_length", "array_upper" ->
-                    a -> {
-                        int length = ArrayTexts.elements(text(a, 0)).size();
-                        return length > 0 && number(a, 1) == 1 ? (Long) (long) length : null;
-                    };
-            case "string_to_array" -> a -> arrayOf(text(a, 0), text(a, 1));
-            case "greatest" -> a -> ValueOrder.extreme(a, 1, Values::compare);
-            case "least" -> a -> ValueOrder.extreme(a, -1, Values::compare);
-            default -> {
-                Body shared = ValueFunctions.find(name);
-                yield shared == null ? FixedAnswers.find(name) : shared;
-            }
-        };
+    private static String literal(@Nullable Object[] a) {
+        return a[0] == null ? "NULL" : Quoting.literal(ValueCasts.text(argument(a, 0)));
+    }
+
+    private static @Nullable String element(@Nullable Object[] a) {
+        List<@Nullable String> elements = ArrayTexts.elements(text(a, 0));
+        long index = number(a, 1);
+        return index < 1 || index > elements.size() ? null : elements.get((int) index - 1);
+    }
+
+    private static @Nullable Long arrayLength(@Nullable Object[] a) {
+        long length = ArrayTexts.elements(text(a, 0)).size();
+        return length > 0 && number(a, 1) == 1 ? length : null;
     }
 
     private static String arrayOf(String text, String separator) {

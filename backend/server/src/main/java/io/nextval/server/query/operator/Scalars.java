@@ -4,7 +4,7 @@ import io.nextval.jdbc.functions.time.TimeCasts;
 import io.nextval.jdbc.functions.value.Arithmetic;
 import io.nextval.jdbc.functions.value.Texts;
 import io.nextval.jdbc.functions.value.TypeNames;
-import io.nextval.jdbc.functions.value.ValueFunctions;
+import io.nextval.jdbc.functions.value.ValueFunction;
 import io.nextval.server.query.function.ObjectNames;
 import io.nextval.server.query.function.PgFunctions;
 import io.nextval.server.query.function.ScalarFunctions;
@@ -360,15 +360,18 @@ final class Scalars {
         if (RegexFunctions.NAMES.contains(name)) {
             return expression(name, build(call.getOperands()));
         }
-        ValueFunctions.Body body = ScalarFunctions.find(name);
-        if (body == null) {
+        ValueFunction function = ScalarFunctions.find(name);
+        if (function == null) {
             throw QueryException.notSupported("the function or operator " + name);
         }
-        boolean takesNull = ScalarFunctions.takesNull(name);
+        boolean takesNull = function.takesNull();
         boolean takesNames = takesNull || name.startsWith("quote_");
         List<Scalar> operands = build(call.getOperands());
         String type = Types.nameOf(call.getType());
-        boolean ofNumber = ScalarFunctions.NUMERIC.contains(name);
+        // These functions compute in the type of their result.
+        boolean ofNumber =
+                function.result().equals(ValueFunction.FIRST)
+                        || function.result().equals(ValueFunction.ROUNDED);
         return (run, row) -> {
             @Nullable Object[] arguments = new @Nullable Object[operands.size()];
             for (int i = 0; i < arguments.length; i++) {
@@ -383,9 +386,9 @@ final class Scalars {
             }
             if (ofNumber) {
                 arguments[0] = QueryCasts.cast(arguments[0], type);
-                return QueryCasts.cast(body.apply(arguments), type);
+                return QueryCasts.cast(function.body().apply(arguments), type);
             }
-            return body.apply(arguments);
+            return function.body().apply(arguments);
         };
     }
 

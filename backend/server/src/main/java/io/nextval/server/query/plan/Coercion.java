@@ -186,10 +186,8 @@ final class Coercion extends TypeCoercionImpl {
                 || right.getSqlTypeName() == SqlTypeName.NULL) {
             return true;
         }
-        return (Types.isNumber(left) && Types.isNumber(right))
-                || (Types.isOid(left) && Types.isInteger(right))
+        return (Types.isOid(left) && Types.isInteger(right))
                 || (Types.isInteger(left) && Types.isOid(right))
-                || Types.nameOf(left).equals(Types.nameOf(right))
                 || TypeNames.wider(Types.nameOf(left), Types.nameOf(right)) != null;
     }
 

@@ -121,8 +121,7 @@ public final class Types {
     }
 
     public static boolean isNumber(RelDataType type) {
-        String name = nameOf(type);
-        return isInteger(type) || name.equals("numeric") || name.equals("float8");
+        return TypeNames.NUMBERS.contains(nameOf(type));
     }
 
     /** True if this is a numeric with a precision that somebody gave. */
@@ -286,10 +285,7 @@ public final class Types {
             for (RelDataType type : types) {
                 if (type.getSqlTypeName() != SqlTypeName.NULL) {
                     String name = nameOf(type);
-                    widest =
-                            widest == null || widest.equals(name)
-                                    ? name
-                                    : TypeNames.wider(widest, name);
+                    widest = widest == null ? name : TypeNames.wider(widest, name);
                     if (widest == null) {
                         return null;
                     }
