@@ -5,21 +5,21 @@ import java.sql.DriverPropertyInfo;
 import java.sql.SQLException;
 import java.util.Properties;
 
-/** The driver of Nextval, as the wrapping one uses it. Any thread. */
+/** The Nextval driver, as the wrapping driver uses it. Thread-safe. */
 public interface ClusterDriver {
     /**
-     * Opens a connection for an application that has a database beside the cluster.
+     * Opens a cluster connection on behalf of a database connection.
      *
-     * @param database what the cluster calls the database and tells it from others by
-     * @param owner whether the application may drop and restart what others draw from
+     * @param database the label by which the cluster identifies the database
+     * @param owner whether the application may drop and restart sequences that other databases use
      */
     Connection connect(String url, Properties info, String database, boolean owner)
             throws SQLException;
 
     /**
-     * All properties of a connection.
+     * Returns all connection properties.
      *
-     * @throws SQLException if the URL or a property is wrong, as connecting would say
+     * @throws SQLException the error that connecting would raise for an invalid URL or property
      */
     DriverPropertyInfo[] properties(String url, Properties info) throws SQLException;
 }

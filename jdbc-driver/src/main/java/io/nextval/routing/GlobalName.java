@@ -2,12 +2,12 @@ package io.nextval.routing;
 
 /** A sequence of the cluster. */
 public record GlobalName(String schema, String name) {
-    /** Returns schema and name as SQL has them, in quotes. */
+    /** Returns the qualified name as quoted SQL identifiers. */
     public String quoted() {
         return quoted(schema) + '.' + quoted(name);
     }
 
-    /** The name as the text that a function takes, with its quotes. */
+    /** Returns the qualified name as a string literal, for a sequence function. */
     public String literal() {
         return '\'' + quoted().replace("'", "''") + '\'';
     }

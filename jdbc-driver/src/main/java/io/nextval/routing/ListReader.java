@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Reads {@code orders, shop.*, "Mixed"}: names and schema.name, with commas between them. A name in
- * double quotes is taken as it is, a quote in it written twice; others are folded to lower case.
+ * Parses a comma-separated list of optionally qualified names, such as {@code orders, shop.*,
+ * "Mixed"}. A quoted name keeps its case and doubles its quotes; others are folded to lower case.
  */
 final class ListReader {
-    /** What a name without quotes has not, and where it is found people meant something else. */
+    /** Characters that are rejected in an unquoted name, because they indicate a mistake. */
     private static final String NEVER_PLAIN = "\"'`[](){}<>;:=?%/\\";
 
     private final String list;
@@ -20,9 +20,9 @@ final class ListReader {
     }
 
     /**
-     * The items, each of one part or two.
+     * Returns the items, each as a name or as a schema and a name.
      *
-     * @throws IllegalArgumentException with what is wrong
+     * @throws IllegalArgumentException if the list is malformed
      */
     List<List<String>> items() {
         List<List<String>> items = new ArrayList<>();

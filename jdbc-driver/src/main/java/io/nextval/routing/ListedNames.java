@@ -7,11 +7,12 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The names that are global: {@code orders,invoice_*,shop.*}. The case of letters makes no
- * difference here, since people write a list without the quotes that a statement has; the cluster
- * knows each name as the statement says it. A pattern without a schema takes the name in whatever
- * schema the database has it, and means the cluster's own schema of the URL; one with a schema
- * takes names with that schema, which is the cluster's too.
+ * The patterns of global sequence names, such as {@code orders,invoice_*,shop.*}.
+ *
+ * <p>Matching ignores case, because users omit the quotes in this list. The cluster receives the
+ * name as the statement spells it. An unqualified pattern matches in any schema of the database and
+ * maps to {@code nextval.schema}. A qualified pattern matches in its schema only and maps to the
+ * same schema in the cluster.
  */
 public final class ListedNames {
     private record Pattern(@Nullable String schema, String name) {}
@@ -29,9 +30,9 @@ public final class ListedNames {
     }
 
     /**
-     * Reads a list.
+     * Parses a list of patterns.
      *
-     * @throws IllegalArgumentException with what is wrong with it
+     * @throws IllegalArgumentException if the list is malformed
      */
     public static ListedNames parse(String list, String clusterSchema) {
         List<Pattern> qualified = new ArrayList<>();
@@ -47,10 +48,7 @@ public final class ListedNames {
         return new ListedNames(qualified, clusterSchema, clusterSchema);
     }
 
-    /**
-     * The same list for a database session, in which names without a schema are in this one; a star
-     * is any.
-     */
+    /** Returns this list for a session with the given current schema; {@code *} means any. */
     public ListedNames in(String schema) {
         return new ListedNames(patterns, clusterSchema, schema);
     }
@@ -59,12 +57,12 @@ public final class ListedNames {
         return hasSchemas;
     }
 
-    /** Where the sequences are whose patterns have no schema. */
+    /** Returns the cluster schema to which unqualified patterns map. */
     public String clusterSchema() {
         return clusterSchema;
     }
 
-    /** The sequence of the cluster that a name in a statement means, or null for a local one. */
+    /** Resolves a name to a global sequence; returns null for a local one. */
     public @Nullable GlobalName find(@Nullable String qualifier, String name) {
         for (Pattern pattern : patterns) {
             if (!matches(pattern.name, name)) {
@@ -77,7 +75,7 @@ public final class ListedNames {
             if (matches(pattern.schema, schema)) {
                 return new GlobalName(schema, name);
             }
-            if (qualifier == null && canMeet(lower(pattern.schema), lower(currentSchema))) {
+            if (qualifier == null && overlaps(lower(pattern.schema), lower(currentSchema))) {
                 return new GlobalName(currentSchema, name);
             }
         }
@@ -85,8 +83,8 @@ public final class ListedNames {
     }
 
     /**
-     * Whether a text may name a listed sequence; a star stands for what is not known of it, which
-     * is taken to have no dot behind a known beginning.
+     * Returns whether a partly known name may be listed. A {@code *} marks an unknown part, which
+     * is assumed to contain no dot if it follows a known prefix.
      */
     public boolean mayBe(String text) {
         StringBuilder plain = new StringBuilder();
@@ -107,13 +105,13 @@ public final class ListedNames {
         return patterns.stream()
                 .anyMatch(
                         pattern ->
-                                canMeet(name, lower(pattern.name))
+                                overlaps(name, lower(pattern.name))
                                         && (pattern.schema == null
-                                                || canMeetOne(schemas, lower(pattern.schema))));
+                                                || overlapsAny(schemas, lower(pattern.schema))));
     }
 
-    private static boolean canMeetOne(List<String> schemas, String pattern) {
-        return schemas.stream().anyMatch(schema -> canMeet(schema, pattern));
+    private static boolean overlapsAny(List<String> schemas, String pattern) {
+        return schemas.stream().anyMatch(schema -> overlaps(schema, pattern));
     }
 
     /**
@@ -127,9 +125,9 @@ public final class ListedNames {
                 .toList();
     }
 
-    /** Whether one name is like both patterns. */
-    private static boolean canMeet(String a, String b) {
-        boolean[] row = new boolean[b.length() + 1]; // the rest of a, and each rest of b
+    /** Returns whether some name matches both patterns. */
+    private static boolean overlaps(String a, String b) {
+        boolean[] row = new boolean[b.length() + 1]; // row[j]: the suffixes at i and j overlap
         for (int i = a.length(); i >= 0; i--) {
             boolean[] next = row;
             row = new boolean[b.length() + 1];
@@ -145,7 +143,7 @@ public final class ListedNames {
         return row[0];
     }
 
-    /** Whether a statement could mean this sequence of the cluster. */
+    /** Returns whether a statement can refer to this sequence of the cluster. */
     public boolean contains(GlobalName sequence) {
         return sequence.equals(find(sequence.schema(), sequence.name()));
     }
@@ -154,7 +152,7 @@ public final class ListedNames {
         return text.toLowerCase(Locale.ROOT);
     }
 
-    /** Whether the name is like the pattern, in which a star stands for any characters. */
+    /** Returns whether the name matches the pattern, in which {@code *} is a wildcard. */
     static boolean matches(String anyPattern, String anyName) {
         String pattern = lower(anyPattern);
         String name = lower(anyName);

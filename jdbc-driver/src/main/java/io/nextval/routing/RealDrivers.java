@@ -13,13 +13,13 @@ import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 
 /**
- * The drivers of databases that are there: those that registered with DriverManager, then those
- * that the thread's class loader finds as services. None is ever named by a URL.
+ * Finds the database's JDBC driver in DriverManager, or else among the services of the context
+ * class loader. A URL never names a driver class.
  */
 final class RealDrivers {
     private RealDrivers() {}
 
-    /** Connects by the first driver that takes the URL and succeeds. */
+    /** Connects through the first driver that accepts the URL and succeeds. */
     static Connection connect(RoutingUrl url) throws SQLException {
         SQLException failure = null;
         for (Driver driver : accepting(url.realUrl())) {
@@ -37,7 +37,7 @@ final class RealDrivers {
         throw failure != null ? failure : none(url);
     }
 
-    /** The first driver that takes the URL, or null. */
+    /** Returns the first driver that accepts the URL, or null. */
     static @Nullable Driver find(RoutingUrl url) {
         List<Driver> accepting = accepting(url.realUrl());
         return accepting.isEmpty() ? null : accepting.get(0);
@@ -66,7 +66,7 @@ final class RealDrivers {
                 add(services.next(), realUrl, found);
             }
         } catch (ServiceConfigurationError e) {
-            // a broken driver of another database, or no class path to look on
+            // Another database's driver is broken, or the class path is unreadable.
         }
     }
 
@@ -76,7 +76,7 @@ final class RealDrivers {
                 found.add(driver);
             }
         } catch (SQLException e) {
-            // one that cannot read the URL is not its driver
+            // A driver that cannot parse the URL does not accept it.
         }
     }
 }

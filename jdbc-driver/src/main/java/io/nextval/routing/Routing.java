@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The way into the wrapping driver, for the driver of Nextval. Any thread. */
+/** The entry point of the wrapping driver. Thread-safe. */
 public final class Routing {
     private static final int ROUTERS_MAX = 64;
     private static final Map<RouterKey, Router> ROUTERS = new ConcurrentHashMap<>();
@@ -29,21 +29,21 @@ public final class Routing {
 
     private Routing() {}
 
-    /** Whether a URL is a wrapping one. */
+    /** Returns whether a URL is a wrapping URL. */
     public static boolean isOurs(@Nullable String url) {
         return RoutingUrl.isOurs(url);
     }
 
-    /** A wrapping URL as it may be shown: the vendor, and nothing that may be secret. */
+    /** Redacts a wrapping URL, leaving only the vendor. */
     public static String shown(String url) {
         return RoutingUrl.shown(url);
     }
 
     /**
-     * Connects to the database; to the cluster only when a statement needs it.
+     * Connects to the database. The cluster connection opens on first use.
      *
      * @param nextval opens connections to the cluster
-     * @throws SQLException 08001 or 22023 for a URL that cannot be read, or the database's error
+     * @throws SQLException 08001 or 22023 for an invalid URL, or the database's error
      */
     public static Connection connect(ClusterDriver nextval, String url, @Nullable Properties info)
             throws SQLException {
@@ -56,7 +56,7 @@ public final class Routing {
         return new ConnectionHandler(real, router, cluster, warning).proxy();
     }
 
-    /** The properties of the database's driver, and ours; never a password. */
+    /** Returns the properties of both drivers, without the values of passwords. */
     public static DriverPropertyInfo[] propertyInfo(
             ClusterDriver nextval, String url, @Nullable Properties info) throws SQLException {
         RoutingUrl parsed = parse(nextval, url, info);
@@ -104,9 +104,7 @@ public final class Routing {
     private static RoutingUrl parse(ClusterDriver nextval, String url, @Nullable Properties info)
             throws SQLException {
         RoutingUrl parsed = RoutingUrl.parse(url, info);
-        cluster(
-                nextval,
-                parsed); // a bad address of the cluster is told now, and not at its first use
+        cluster(nextval, parsed); // validates the cluster's address before its first use
         return parsed;
     }
 

@@ -13,10 +13,12 @@ import java.sql.SQLTransientException;
 import java.util.Objects;
 
 /**
- * Errors of the wrapping driver. One of the cluster must not look like one of the database's
- * connection, which a pool would throw away: 08xxx becomes NV8xx, and 57Pxx becomes NV5xx. A
- * timeout keeps its state but not its class, which HikariCP up to 6.0 takes for a lost connection.
- * That the connection is closed (08003) is said as it is: closing it closes both sides.
+ * The errors of the wrapping driver.
+ *
+ * <p>A cluster error must not look like a failed database connection, which a pool would discard.
+ * So 08xxx becomes NV8xx, and 57Pxx becomes NV5xx. A timeout keeps its SQLSTATE but not its
+ * exception class, which HikariCP up to 6.0 treats as a lost connection. 08003 (connection closed)
+ * is unchanged, because both connections close together.
  */
 public final class RoutingErrors {
     private static final String CLOSED = "08003";
@@ -80,7 +82,7 @@ public final class RoutingErrors {
                         + " statement)");
     }
 
-    /** What the cluster reports, for who holds a connection of a database. */
+    /** Translates a cluster error so that a pool keeps the database connection. */
     public static SQLException ofCluster(SQLException e) {
         if (e instanceof BatchUpdateException batch) {
             return ofBatch(batch);
@@ -114,7 +116,7 @@ public final class RoutingErrors {
         return batch;
     }
 
-    /** Another state that pools take no notice of, or null if it is none of theirs. */
+    /** Returns a substitute SQLSTATE that pools ignore, or null if none is needed. */
     private static @Nullable String state(@Nullable String state) {
         if (state == null || state.length() != 5 || state.equals(CLOSED)) {
             return null;

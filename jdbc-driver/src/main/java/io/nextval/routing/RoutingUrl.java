@@ -11,11 +11,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A wrapping URL taken apart: the database's own URL and properties, and those of the cluster.
+ * A wrapping URL, split into the URL and properties of the database and those of the cluster.
  *
- * @param clusterUrl the cluster's, for the driver of Nextval
- * @param clusterProperties everything that was {@code nextval.NAME}, by NAME
- * @param owner whether the application may drop and restart sequences that others draw from
+ * @param clusterUrl the URL for the Nextval driver
+ * @param clusterProperties the remaining {@code nextval.NAME} properties, keyed by NAME
+ * @param owner whether the application may drop and restart sequences that other databases use
  */
 public record RoutingUrl(
         String realUrl,
@@ -34,7 +34,7 @@ public record RoutingUrl(
                             .replace("HOST", HOST));
     private static final int URL_CHARS_MAX = 16_384;
 
-    /** Whether it is one, with a good address or a bad one. */
+    /** Returns whether a URL is a wrapping URL, valid or not. */
     static boolean isOurs(@Nullable String url) {
         if (url == null || !url.startsWith(PREFIX) || url.length() == PREFIX.length()) {
             return false;
@@ -43,13 +43,13 @@ public record RoutingUrl(
         return !rest.startsWith("//") && !rest.startsWith("mem:") && !rest.startsWith("embedded:");
     }
 
-    /** A URL without anything that may be secret; some vendors have passwords before the host. */
+    /** Redacts all that follows the vendor, because a password may precede the host. */
     static String shown(String url) {
         int colon = url.indexOf(':', PREFIX.length());
         return (colon < 0 ? PREFIX : url.substring(0, colon + 1)) + "…";
     }
 
-    /** Reads a wrapping URL, which comes before the Properties where both say something. */
+    /** Parses a wrapping URL. Its parameters override the properties. */
     static RoutingUrl parse(String url, @Nullable Properties info) throws SQLException {
         if (url.length() > URL_CHARS_MAX) {
             throw RoutingErrors.badUrl("it is longer than " + URL_CHARS_MAX + " characters");
@@ -104,7 +104,7 @@ public record RoutingUrl(
         }
     }
 
-    /** Without parameters, where a password may be. */
+    /** Shows only the vendor, because the rest may contain a password. */
     @Override
     public String toString() {
         int colon = realUrl.indexOf(':', "jdbc:".length());
@@ -125,7 +125,7 @@ public record RoutingUrl(
         }
     }
 
-    /** Takes our parameters out of the text, whichever way the vendor separates them. */
+    /** Moves the {@code nextval.*} parameters to {@code own} and returns the remaining URL. */
     private static String take(String url, Properties own) throws SQLException {
         StringBuilder rest = new StringBuilder(url);
         int from = 0;
@@ -177,8 +177,8 @@ public record RoutingUrl(
     }
 
     /**
-     * Returns what a URL may have meant that is a cluster's without its slashes; shows hosts and a
-     * schema only.
+     * Returns a hint if this looks like a cluster URL without its slashes. The hint shows only the
+     * hosts and the schema.
      */
     private static String question(String url) {
         Matcher hosts = HOSTS.matcher(url.substring(PREFIX.length()));

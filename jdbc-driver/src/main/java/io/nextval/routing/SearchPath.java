@@ -12,14 +12,14 @@ import java.util.Locale;
 
 /** Reads lists of schemas as PostgreSQL does. Stateless. */
 public final class SearchPath {
-    /** The word for the schema of the user's name, which clusters do not have. */
+    /** PostgreSQL's placeholder for the user's own schema, which a cluster does not have. */
     private static final String USER = "$user";
 
     private SearchPath() {}
 
     /**
-     * The names of a setting such as {@code app, "My Schema", public}. A single one without quotes
-     * is taken as it is, whatever its letters are. Null if the list cannot be read.
+     * Parses a setting such as {@code app, "My Schema", public}. A single unquoted name is returned
+     * verbatim. Returns null if the list is malformed.
      */
     public static @Nullable List<String> of(String setting) {
         if (setting.indexOf(',') < 0 && !setting.stripLeading().startsWith("\"")) {
@@ -45,7 +45,7 @@ public final class SearchPath {
         }
     }
 
-    /** The names in a statement that sets {@code search_path}; empty if it says none. */
+    /** Returns the schemas in a statement that sets {@code search_path}; empty if it has none. */
     public static List<String> ofSet(String sql) {
         SqlText text = new SqlText(sql, Vendor.NEXTVAL);
         int at = 0;
@@ -57,7 +57,7 @@ public final class SearchPath {
             at++;
             String name = text.isIdentifier(at + 1) ? text.identifier(at + 1) : null;
             if (name == null && text.is(at + 1, Token.Kind.STRING)) {
-                name = text.literal(at + 1).says();
+                name = text.literal(at + 1).value();
             }
             if (name == null) {
                 return List.of();
@@ -81,10 +81,7 @@ public final class SearchPath {
         return at;
     }
 
-    /**
-     * Returns where the name that starts here ends, which may have quotes; the start if there is
-     * none.
-     */
+    /** Returns the end of the optionally quoted name at {@code start}, or {@code start} if none. */
     private static int nameEnd(String text, int start) {
         int at = start;
         if (at < text.length() && text.charAt(at) == '"') {

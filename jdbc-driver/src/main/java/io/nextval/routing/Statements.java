@@ -7,13 +7,13 @@ import io.nextval.routing.text.Vendor;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A text for the cluster as the statements in it, which semicolons separate. Immutable. */
+/** An SQL string for the cluster, split into statements at its semicolons. Immutable. */
 public final class Statements {
     /**
      * One statement, without its semicolon.
      *
-     * @param start where it begins in the whole text
-     * @param parameters how many bind parameters it has
+     * @param start its offset in the whole string
+     * @param parameters the number of its bind parameters
      */
     public record Part(String sql, int start, int parameters) {}
 
@@ -26,8 +26,8 @@ public final class Statements {
     }
 
     /**
-     * Semicolons in quotes, dollar quotes and comments do not separate, and what has only space and
-     * comments is no statement. A quote or comment that does not end goes to the text's end.
+     * Splits at semicolons outside quotes, dollar quotes and comments, and drops empty statements.
+     * An unterminated quote or comment extends to the end of the string.
      */
     public static Statements of(String text) {
         List<Part> parts = new ArrayList<>();
@@ -58,7 +58,7 @@ public final class Statements {
         return new Statements(parts, plain && parts.size() == 1);
     }
 
-    /** Whether the token is a comment without an end, which is left for the server to refuse. */
+    /** Returns whether the token is an unterminated comment, which the server must reject. */
     private static boolean isOpenComment(String text, Token token) {
         return token.end() == text.length()
                 && text.startsWith("/*", token.start())
@@ -66,7 +66,7 @@ public final class Statements {
                         == 1;
     }
 
-    /** Whether the text as it is can be taken for one statement. */
+    /** Returns whether the string can be sent unchanged as one statement. */
     public boolean isOne() {
         return plain;
     }
@@ -75,7 +75,7 @@ public final class Statements {
         return parts;
     }
 
-    /** How many bind parameters all of them have. */
+    /** Returns the total number of bind parameters. */
     public int parameters() {
         return parts.stream().mapToInt(Part::parameters).sum();
     }

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.sql.SQLException;
 import java.util.Properties;
 
-/** Which URLs are wrapping ones, and what is taken out of them. */
+/** Recognition and parsing of wrapping URLs. */
 @Timeout(60)
 class RoutingUrlTest {
     @ParameterizedTest
@@ -47,7 +47,7 @@ class RoutingUrlTest {
     }
 
     @Test
-    void keepsTheClustersPropertiesFromTheDatabases() throws SQLException {
+    void separatesClusterPropertiesFromDatabaseProperties() throws SQLException {
         Properties info = new Properties();
         info.setProperty("user", "scott");
         info.setProperty("nextval.user", "app");
@@ -75,7 +75,7 @@ class RoutingUrlTest {
                 "jdbc:nextval:",
                 "jdbc:postgresql://db/app"
             })
-    void leavesOtherUrlsToOthers(String url) {
+    void doesNotClaimOtherUrls(String url) {
         assertThat(RoutingUrl.isOurs(url)).isFalse();
     }
 
@@ -89,7 +89,7 @@ class RoutingUrlTest {
                 "jdbc:nextval:h2:mem:x;nextval.cluster=h | nextval.sequences is missing",
                 "jdbc:nextval:h2:mem:x;nextval.cluster=h%;nextval.sequences=* | invalid percent-encoding"
             })
-    void saysWhatIsWrong(String url, String reason) {
+    void explainsAnInvalidUrl(String url, String reason) {
         assertThatThrownBy(() -> RoutingUrl.parse(url, null))
                 .isInstanceOf(SQLException.class)
                 .hasMessageContaining(reason)
@@ -108,7 +108,7 @@ class RoutingUrlTest {
                 "localhost:s3cret@db | ''",
                 "h2:mem:x | ''",
             })
-    void missesTheSlashesBeforeAHost(String rest, String meant) {
+    void suggestsMissingSlashesBeforeAHost(String rest, String meant) {
         String question = "; did you mean jdbc:nextval://";
         assertThatThrownBy(() -> RoutingUrl.parse("jdbc:nextval:" + rest, null))
                 .isInstanceOf(SQLException.class)

@@ -19,12 +19,12 @@ final class StatementsTest {
                 "SELECT ' ; SELECT 2",
                 "/* open",
             })
-    void leaveATextWithOneStatementAsItIs(String text) {
+    void recognizesASingleStatement(String text) {
         assertThat(Statements.of(text).isOne()).isTrue();
     }
 
     @Test
-    void areCutAtSemicolonsWithTheirPlacesAndParameters() {
+    void splitsAtSemicolonsWithOffsetsAndParameterCounts() {
         Statements text = Statements.of("; SELECT ?, '?' ;;\n/* ? */ SET a = $x$;$x$; SELECT ?, ?");
         assertThat(text.isOne()).isFalse();
         assertThat(text.parameters()).isEqualTo(3);
@@ -38,13 +38,13 @@ final class StatementsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", " ", ";", "-- nothing", "/* a /* b */ */ ; ;"})
-    void areNoneInATextOfSpaceAndComments(String text) {
+    void findsNoStatementInSpacesAndComments(String text) {
         assertThat(Statements.of(text).parts()).isEmpty();
         assertThat(Statements.of(text).isOne()).isFalse();
     }
 
     @Test
-    void keepAnOpenCommentForTheServerToRefuse() {
+    void keepsAnUnterminatedCommentForTheServerToReject() {
         assertThat(Statements.of("SELECT 1; SELECT 2 /* open").parts().get(1).sql())
                 .isEqualTo("SELECT 2 /* open");
     }

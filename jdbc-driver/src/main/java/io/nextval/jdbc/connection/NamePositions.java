@@ -70,7 +70,7 @@ public final class NamePositions {
             int start = text.start(at);
             List<String> parts = new ArrayList<>();
             if (text.is(at, Token.Kind.STRING)) {
-                parts = nameIn(text.literal(at).says());
+                parts = nameIn(text.literal(at).value());
             } else if (text.isIdentifier(at)) {
                 parts.add(identifier(sql, text, at));
                 while (text.isSymbol(at + 1, ".") && text.isIdentifier(at + 2)) {

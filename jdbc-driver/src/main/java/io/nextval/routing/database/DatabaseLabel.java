@@ -24,10 +24,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What the cluster calls a database: {@code db:5432/app #3f9a1c22b04e}, its server and name, and a
- * hash of these, its schema, and what the server is known by to itself. Two databases that are
- * taken for one may get the same numbers twice, and one that is taken for two costs a warning; so
- * every difference counts. It shows no user and no password.
+ * The label by which the cluster identifies a database, such as {@code db:5432/app #3f9a1c22b04e}.
+ * The hash covers the server address, the database name, the schema and the server's own
+ * identifier. The label contains no user name or password.
+ *
+ * <p>Two databases with one label may receive duplicate numbers, while one database with two labels
+ * only causes a warning. So any difference yields a different label.
  */
 public final class DatabaseLabel {
     private static final Logger LOG = Logger.getLogger("io.nextval.routing");
@@ -36,27 +38,27 @@ public final class DatabaseLabel {
     private static final int SERVER_CHARS_MAX = 100;
     private static final int QUERY_SECONDS = 5;
 
-    /** A server and a path, behind a user and a password that some drivers take there. */
+    /** Matches the server and path, after the credentials that some drivers accept there. */
     private static final Pattern SERVER =
             Pattern.compile(
                     "^[^/?;]*//(?:[^/?;]*@)?([\\w.:,\\[\\]%-]+(?:/[\\w.$%-]+)?)(?:[/:?;].*)?$");
 
-    /** Oracle's server and service, behind the last at sign before them. */
+    /** Matches Oracle's server and service after an {@code @}. */
     private static final Pattern SERVICE =
             Pattern.compile("@(?://)?([\\w.-]+(?::\\d+)?(?:[:/][\\w.$-]+)*)(?:\\?.*)?$");
 
     private static final Pattern THIS_MACHINE =
             Pattern.compile("(^|,)(?:localhost|127(?:\\.\\d+){3}|\\[[0:]*:0*1])(?=[:,/]|$)");
 
-    /** Tells this process's databases in memory from those of others. */
+    /** Distinguishes this process's in-memory databases from those of other processes. */
     private static final String PROCESS = UUID.randomUUID().toString();
 
-    /** Labels by a hash of URL and properties, as these may have passwords. */
+    /** Cached labels. The key is a hash, because the URL and properties may contain passwords. */
     private static final Map<String, String> KNOWN = new ConcurrentHashMap<>();
 
     private DatabaseLabel() {}
 
-    /** Asks the database once in the JVM for each URL, on a connection that was just opened. */
+    /** Returns the label. Queries the newly opened connection unless the label is cached. */
     public static String of(RoutingUrl url, Vendor vendor, Connection opened) {
         String key = hash(url.realUrl() + url.realProperties());
         String known = KNOWN.get(key);
@@ -82,7 +84,7 @@ public final class DatabaseLabel {
         return (named ? shown : shown + '/' + name).replaceAll("\\p{Cntrl}", " ") + " #" + hash;
     }
 
-    /** The part of a URL that says where the database is, and nothing that may be secret. */
+    /** Returns the database's address from a URL, without credentials or parameters. */
     static String server(String url) {
         Matcher service = SERVICE.matcher(url);
         Matcher server = SERVER.matcher(url);
@@ -95,7 +97,7 @@ public final class DatabaseLabel {
         return url.substring("jdbc:".length(), end).replaceFirst("[?;].*", "");
     }
 
-    /** What a server that does not say who it is may be told from others by. */
+    /** Identifies this process or host, for a server that reports no identifier. */
     private static String place(String server) {
         if (server.contains(":mem:")) {
             return PROCESS;
@@ -111,9 +113,7 @@ public final class DatabaseLabel {
         @Nullable String ask() throws SQLException;
     }
 
-    /**
-     * Returns the answer, or nothing if asking fails: the application is to have its connection.
-     */
+    /** Returns the answer, or an empty string on failure, which must not prevent connecting. */
     private static String asked(Question question) {
         try {
             String answer = question.ask();
@@ -124,7 +124,7 @@ public final class DatabaseLabel {
         }
     }
 
-    /** What the server has drawn or was given to be known by, if every user may read it. */
+    /** Returns the server's unique identifier, if the vendor has one that every user may read. */
     private static @Nullable String identity(Vendor vendor, Connection opened) throws SQLException {
         String query =
                 switch (vendor) {

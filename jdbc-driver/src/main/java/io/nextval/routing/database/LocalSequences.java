@@ -20,9 +20,9 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Says, once for each URL and JVM, which sequences of the database have listed names: the database
- * goes on drawing from them in defaults, triggers and functions. It is one query of the catalog by
- * the first connection; if that fails or takes long, nothing is said.
+ * Warns about local sequences with listed names, because defaults, triggers and functions still
+ * draw from them. The first connection for each URL in a JVM runs one catalog query. If that query
+ * fails or times out, there is no warning.
  */
 public final class LocalSequences {
     private static final Logger LOG = Logger.getLogger("io.nextval.routing");
@@ -32,12 +32,12 @@ public final class LocalSequences {
     private static final int PATTERNS_MAX = 50;
     private static final int TIMEOUT_SECONDS = 1;
 
-    /** The URLs that were looked at, as hash codes, since they may have passwords. */
+    /** The URLs already checked, as hash codes because they may contain passwords. */
     private static final Set<Integer> LOOKED = ConcurrentHashMap.newKeySet();
 
     private LocalSequences() {}
 
-    /** What there is to say of the database that was connected to, or null. */
+    /** Returns a warning if the database has sequences with listed names, otherwise null. */
     public static @Nullable SQLWarning warning(Connection database, Router router, RoutingUrl url) {
         int key = 31 * url.realUrl().hashCode() + url.sequences().hashCode();
         if (LOOKED.size() >= URLS_MAX || !LOOKED.add(key)) {
@@ -111,7 +111,7 @@ public final class LocalSequences {
         return router.listed().find(vendor.fold(schema, true), vendor.fold(name, true)) != null;
     }
 
-    /** A query for schemas and names, and how the name is called in it. */
+    /** A query for the schemas and names of sequences, and its name column. */
     private record Catalog(String query, String name) {
         static Catalog of(Vendor vendor) {
             return switch (vendor) {

@@ -15,9 +15,9 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 
-/** Asks PostgreSQL for what it knows of its tables. */
+/** Looks up tables and their sequences in PostgreSQL's catalog. */
 public final class PostgresTables implements Tables {
-    /** PostgreSQL's names have 63 bytes, here with {@code _} and {@code _seq}. */
+    /** PostgreSQL's limit of 63 bytes for a name, minus {@code _} and {@code _seq}. */
     private static final int PARTS_MAX = 58;
 
     private final Connection database;
@@ -29,8 +29,8 @@ public final class PostgresTables implements Tables {
     }
 
     /**
-     * If the column's sequence is not a listed one, but the name that PostgreSQL gives such
-     * sequences is, it is this: the database's was dropped or renamed when the cluster took over.
+     * Falls back to the default name {@code table_column_seq} if only that name is listed. The
+     * local sequence may have been dropped or renamed when the cluster took over.
      */
     @Override
     public @Nullable String sequenceOf(String table, String column) throws SQLException {

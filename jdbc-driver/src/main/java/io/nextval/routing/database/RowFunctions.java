@@ -14,14 +14,14 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The functions that return several rows in the place of one value, as PostgreSQL's unnest does:
- * what stands beside them is in each of these rows. Which they are is known to PostgreSQL, which is
- * asked once by each connection for each name, when a statement runs that has it beside a call.
+ * Detects set-returning functions such as {@code unnest}, which would copy a drawn number into
+ * several rows. Each connection looks up a function in PostgreSQL's catalog when it first appears
+ * next to a sequence call.
  */
 public final class RowFunctions {
     private static final int KNOWN_MAX = 1_000;
 
-    /** The functions that return several rows in other databases, which are not asked. */
+    /** Common set-returning functions, for databases whose catalog is not queried. */
     private static final Set<String> USUAL =
             Set.of("unnest", "generate_series", "explode", "posexplode", "flatten");
 
@@ -32,7 +32,7 @@ public final class RowFunctions {
         this.vendor = vendor;
     }
 
-    /** Refuses a statement in which such a function would repeat a number. */
+    /** Rejects a statement in which a set-returning function would repeat a number. */
     public void check(NumberedText text, Connection database) throws SQLException {
         if (ofOneRow.containsAll(text.beside())) {
             return;

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * What the application bound to its parameters, so that it can be bound again for each row of a
- * batch. Streams are bound only when the row is run, since they can be read once.
+ * Records the application's parameter bindings, to replay them for each row of a batch. A stream is
+ * bound only at execution, because it can be read only once.
  */
 final class BoundRow {
     private static final class Setter {
@@ -57,7 +57,7 @@ final class BoundRow {
         }
     }
 
-    /** The texts among what is bound. */
+    /** Returns the bound values that are strings. */
     Set<String> texts() {
         Set<String> texts = new HashSet<>();
         for (Setter setter : setters.values()) {
@@ -81,7 +81,7 @@ final class BoundRow {
         return value instanceof InputStream || value instanceof Reader;
     }
 
-    /** What the application may change before the batch is run. */
+    /** Copies a mutable value, which the application may change before the batch runs. */
     @SuppressWarnings("JavaUtilDate") // the class of JDBC's times
     private static Object copied(Object value) {
         if (value instanceof byte[] bytes) {

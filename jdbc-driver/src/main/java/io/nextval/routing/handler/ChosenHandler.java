@@ -14,8 +14,8 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * A prepared query in which database and cluster both have a part: lastval() of either, setval with
- * an argument that the database knows, a catalog of both.
+ * A prepared query that involves both the database and the cluster: {@code lastval()}, {@code
+ * setval} with arguments that the database computes, or a merged catalog query.
  */
 final class ChosenHandler extends StatementHandler {
     private final Route route;
@@ -181,7 +181,7 @@ final class ChosenHandler extends StatementHandler {
         }
     }
 
-    /** Whether the cluster's catalog does not have what was asked for. */
+    /** Returns whether the SQLSTATE means that the cluster does not support the query. */
     private static boolean isSyntax(String state) {
         return state.startsWith("42") || state.startsWith("0A");
     }

@@ -15,8 +15,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The cluster's side of a connection: a session of Nextval's driver, which is light, opened when a
- * statement first needs it. Its errors are such that no pool throws the database's connection away.
+ * The cluster side of a wrapped connection: a lightweight Nextval session that opens on first use.
+ * Its errors are translated so that a pool keeps the database connection.
  */
 public final class ClusterSession {
     private static final int DRAWN_MAX = 100_000;
@@ -32,7 +32,7 @@ public final class ClusterSession {
     private volatile int networkTimeoutMillis = -1;
 
     /**
-     * @param database the label of the database that the connection is of
+     * @param database the label of the wrapped database
      */
     public ClusterSession(ClusterDriver driver, RoutingUrl url, String database) {
         this.driver = driver;
@@ -52,7 +52,7 @@ public final class ClusterSession {
                 known = connect();
                 connection = known;
             }
-            if (known == null || closed) { // perhaps while it was opened
+            if (known == null || closed) { // another thread may have closed it meanwhile
                 close();
                 throw RoutingErrors.closed();
             }
@@ -79,7 +79,7 @@ public final class ClusterSession {
         }
     }
 
-    /** Draws so many numbers of a sequence, in one round trip for each hundred thousand. */
+    /** Draws {@code count} numbers, in one round trip per 100,000. */
     long[] next(GlobalName sequence, int count, Interruptible by) throws SQLException {
         String one = "SELECT nextval(" + sequence.literal() + ')';
         long[] numbers = new long[count];
@@ -125,7 +125,7 @@ public final class ClusterSession {
         }
     }
 
-    /** Whether the last number that this connection is known to have drawn is the cluster's. */
+    /** Returns whether this connection's last known draw came from the cluster. */
     boolean drewLast() {
         return drewLast;
     }
@@ -150,7 +150,7 @@ public final class ClusterSession {
         }
     }
 
-    /** Forgets what was drawn, as the database's session does. */
+    /** Discards the session's sequence state, after a DISCARD in the database. */
     void discard() throws SQLException {
         drewLast = false;
         Connection known = connection;

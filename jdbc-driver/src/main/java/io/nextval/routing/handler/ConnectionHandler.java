@@ -24,8 +24,8 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 
 /**
- * The application's connection: the database's, with the cluster's session beside it. Whether it is
- * closed or valid is said by the database's alone: the cluster's session has nothing to lose.
+ * The application's connection: a database connection plus a cluster session. {@code isClosed} and
+ * {@code isValid} consult only the database.
  */
 public final class ConnectionHandler extends Handler {
     private final Connection real;
@@ -64,19 +64,17 @@ public final class ConnectionHandler extends Handler {
         return cluster;
     }
 
-    /**
-     * The route of a statement. The session's schema is asked for only if it makes a difference.
-     */
+    /** Routes a statement. Fetches the current schema only if the route depends on it. */
     Route route(String sql) throws SQLException {
         Route route = router.route(sql, tables);
         boolean depends =
                 router.listed().hasSchemas()
-                        && Hints.maySpeakOfSequences(sql)
+                        && Hints.mayUseSequences(sql)
                         && !router.in("*").route(sql, tables).equals(route);
         return depends ? router.in(schema()).route(sql, tables) : route;
     }
 
-    /** Returns the list of names as this session's schema reads it. */
+    /** Returns the listed names for this session's current schema. */
     ListedNames listed() throws SQLException {
         return router.listed().hasSchemas() ? router.in(schema()).listed() : router.listed();
     }
@@ -91,8 +89,9 @@ public final class ConnectionHandler extends Handler {
     }
 
     /**
-     * Whether the database's driver guesses the keys of several rows: MySQL's counts on from the
-     * one that the server tells, which is right for keys that the server made itself.
+     * Returns whether the database's driver guesses the generated keys of several rows. MySQL's
+     * driver counts up from the one key that the server reports, which is correct only for
+     * AUTO_INCREMENT values.
      */
     boolean guessesKeys() throws SQLException {
         return router.vendor() == Vendor.MARIADB
@@ -183,7 +182,7 @@ public final class ConnectionHandler extends Handler {
         return prepared(type, route);
     }
 
-    /** A statement that the cluster runs, or runs a part of. */
+    /** Prepares a statement that runs wholly or partly on the cluster. */
     PreparedStatement prepared(Class<? extends PreparedStatement> type, Route route)
             throws SQLException {
         if (route instanceof Route.ToCluster to) {
@@ -195,7 +194,7 @@ public final class ConnectionHandler extends Handler {
         return ChosenHandler.of(this, type, route);
     }
 
-    /** Where tools look for sequences in a catalog of both. */
+    /** Returns the catalog and schema under which a merged result shows global sequences. */
     MergedRows.View view(Set<String> schemas) throws SQLException {
         return new MergedRows.View(router, real.getCatalog(), real.getSchema(), schemas);
     }

@@ -7,8 +7,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 
 /**
- * A result that was moved to its first row, to see whether there is another, before the application
- * has it; to who reads it, it is still before the first row.
+ * A result set that the driver advanced to check for a second row. To the application, its cursor
+ * is still before the first row.
  */
 final class CountedRows extends Handler {
     private final ResultSet real;
@@ -20,7 +20,7 @@ final class CountedRows extends Handler {
         this.first = first;
     }
 
-    /** The result, to be read from its start, or null if it has several rows. */
+    /** Returns the result set positioned before its first row, or null if it has several rows. */
     static @Nullable ResultSet ofOne(ResultSet rows) throws SQLException {
         boolean first = rows.next();
         if (first && !rows.isLast()) {

@@ -13,16 +13,16 @@ import java.sql.Wrapper;
 import java.util.Objects;
 
 /**
- * A JDBC object of the application, behind which is one of the database's driver. What a subclass
- * does not handle goes there, and errors come back as they are.
+ * The base of the JDBC proxies. Subclasses delegate the methods that they do not handle to the
+ * wrapped object, and pass on its errors unchanged.
  */
 abstract class Handler implements InvocationHandler {
     private static final ClassLoader LOADER = Handler.class.getClassLoader();
 
-    /** What is behind. */
+    /** Returns the wrapped object. */
     abstract Object real();
 
-    /** Any method but those of Object and Wrapper. */
+    /** Handles any method except those of Object and Wrapper. */
     abstract @Nullable Object handle(Object proxy, Method method, Object @Nullable [] args)
             throws Throwable;
 
@@ -52,7 +52,7 @@ abstract class Handler implements InvocationHandler {
         }
     }
 
-    /** A call that never returns null. */
+    /** Invokes a method that never returns null. */
     static <T> T made(Class<T> type, Object target, Method method, Object @Nullable [] args)
             throws Throwable {
         return type.cast(Objects.requireNonNull(call(target, method, args)));

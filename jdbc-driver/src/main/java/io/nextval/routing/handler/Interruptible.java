@@ -6,9 +6,9 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 
-/** Who draws numbers, beside a database, and may be cancelled meanwhile by another thread. */
+/** The callbacks of a statement that draws numbers, so that another thread can cancel the draw. */
 interface Interruptible {
-    /** Told of the statement that draws before it is run; returns it. */
+    /** Registers the cluster statement before it runs, and returns it. */
     PreparedStatement started(PreparedStatement statement) throws SQLException;
 
     /** Receives the warnings of that statement, or null if it has none. */

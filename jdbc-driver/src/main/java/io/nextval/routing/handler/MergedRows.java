@@ -17,17 +17,17 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Rows of the database's catalog, and behind them the cluster's about listed sequences, read
- * forward only. The columns are the database's; one that the cluster does not have is null in its
- * rows.
+ * A forward-only result set with the database's catalog rows, followed by the cluster's rows for
+ * listed sequences. It has the database's columns; those that the cluster lacks are NULL in the
+ * cluster's rows.
  */
 final class MergedRows extends Handler {
     /**
-     * What the rows are for.
+     * Determines how the cluster's rows are filtered and shown.
      *
-     * @param catalog of the database, in which tools look for the cluster's sequences too
-     * @param schema of the database's connection, for sequences of the cluster's own schema
-     * @param wanted the cluster's rows only of these schemas; none means all
+     * @param catalog the database's catalog, which replaces the cluster's
+     * @param schema the connection's current schema, which replaces {@code nextval.schema}
+     * @param wanted the schemas whose cluster rows are included; empty for all
      */
     record View(
             Router router, @Nullable String catalog, @Nullable String schema, Set<String> wanted) {}
@@ -125,7 +125,7 @@ final class MergedRows extends Handler {
         return false;
     }
 
-    /** Whether a row of the database is of a sequence that the cluster serves. */
+    /** Returns whether a database row describes a sequence that the cluster serves. */
     private boolean isReplaced(ResultSet rows) throws SQLException {
         Map<String, Integer> columns = labels(rows);
         Integer name = nameColumn(columns);
@@ -176,7 +176,7 @@ final class MergedRows extends Handler {
         return null;
     }
 
-    /** A value of the cluster's row, by the column of the database's. */
+    /** Reads the cluster's value for a column of the database's result. */
     private @Nullable Object global(Method method, Object[] args, String label) throws Throwable {
         Integer column = globalColumns.get(label);
         missing = column == null;
@@ -196,7 +196,7 @@ final class MergedRows extends Handler {
         return changed;
     }
 
-    /** What the cluster calls the column. */
+    /** Returns the cluster's label for a column. */
     private String label(Object column) throws SQLException {
         String label =
                 column instanceof Integer index
@@ -212,7 +212,7 @@ final class MergedRows extends Handler {
         };
     }
 
-    /** Returns a name of the cluster's rows as the database would have it. */
+    /** Translates a catalog, schema or sequence name in a cluster row to the database's form. */
     private @Nullable Object named(@Nullable Object value, String label) {
         if (!inGlobal || !(value instanceof String text)) {
             return value;

@@ -13,8 +13,8 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * The database's metadata, of the application's connection. URL, names and versions are the
- * database's, since tools choose their dialect by these.
+ * The metadata of a wrapped connection. The URL, product names and versions are the database's,
+ * because tools choose their dialect from them.
  */
 final class MetaDataHandler extends Handler {
     private final ConnectionHandler connection;
@@ -76,7 +76,7 @@ final class MetaDataHandler extends Handler {
         }
     }
 
-    /** A pattern for names that the database has in upper case. */
+    /** Folds a name pattern to the cluster's lower case, unless the database is PostgreSQL. */
     private @Nullable String lower(@Nullable String pattern) {
         return pattern == null || connection.router().vendor() == Vendor.POSTGRESQL
                 ? pattern

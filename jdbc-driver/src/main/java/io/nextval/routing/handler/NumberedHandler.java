@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A prepared statement with bind parameters where its calls were. They are filled when it is
- * executed; a batch's rows are kept until then, so that their numbers come in one round trip.
+ * A prepared statement whose sequence calls were replaced by bind parameters, which are set at
+ * execution. Batch rows are buffered until then, so that their numbers are drawn together.
  */
 final class NumberedHandler extends StatementHandler {
     private final PreparedStatement prepared;
@@ -85,7 +85,7 @@ final class NumberedHandler extends StatementHandler {
         }
     }
 
-    /** Where the application's parameter is in the statement that is run. */
+    /** Maps the application's parameter index to its index in the rewritten statement. */
     int position(int user) throws SQLException {
         List<Integer> positions = text.userPositions();
         if (user < 1 || user > positions.size()) {
@@ -127,7 +127,7 @@ final class NumberedHandler extends StatementHandler {
         }
     }
 
-    /** Metadata of the parameters that the application knows. */
+    /** Parameter metadata that hides the parameters added by the driver. */
     private static final class ParametersHandler extends Handler {
         private final ParameterMetaData real;
         private final NumberedHandler statement;

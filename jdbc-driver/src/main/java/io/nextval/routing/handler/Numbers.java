@@ -13,15 +13,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** The numbers that a statement with calls in it needs. */
+/** Obtains the values for the sequence calls of a rewritten statement. */
 final class Numbers {
     private Numbers() {}
 
     /**
-     * Draws for so many rows of bind parameters: one round trip for each sequence, however many
-     * rows and calls.
+     * Draws the numbers for all rows of a batch together, one sequence at a time.
      *
-     * @return for each row, for each of the text's numbers, its value
+     * @return the values, indexed by row and then by call
      */
     static long[][] draw(NumberedText text, int rows, ClusterSession cluster, Interruptible by)
             throws SQLException {
@@ -76,7 +75,7 @@ final class Numbers {
         }
     }
 
-    /** The current values of sequences: those of before, and those that were drawn on the way. */
+    /** Tracks currval and lastval while the rows are filled, starting from the session's values. */
     private static final class Session {
         private final Map<GlobalName, Long> current = new HashMap<>();
         private long last;
@@ -115,8 +114,8 @@ final class Numbers {
         }
 
         /**
-         * Returns the number for currval or lastval; the standard's currval sees one that is drawn
-         * beside it.
+         * Returns the value of currval or lastval. In the standard syntax, the current value
+         * reflects a draw anywhere in the same row.
          */
         long value(List<NumberedText.Place> numbers, int index, long[] row) {
             SequenceCall call = numbers.get(index).call();

@@ -13,7 +13,7 @@ import java.lang.reflect.Method;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 
-/** A prepared statement that the database runs as it is. */
+/** A prepared statement that the database runs unchanged. */
 class PreparedHandler extends StatementHandler {
     private final Route.Local local;
     private final String sql;
@@ -42,7 +42,7 @@ class PreparedHandler extends StatementHandler {
         return super.handle(self, method, args);
     }
 
-    /** A sequence whose name is a bind parameter must be the database's. */
+    /** Rejects a bind parameter that may name a global sequence. */
     private void checkName(Method method, Object @Nullable [] args) throws SQLException {
         if (args == null
                 || !local.nameParameters().contains((Integer) args[0])
@@ -51,7 +51,7 @@ class PreparedHandler extends StatementHandler {
             return;
         }
         boolean read = args[1] instanceof Reader || args[1] instanceof InputStream;
-        String name = read ? "" : args[1].toString(); // the drivers' own kinds of text too
+        String name = read ? "" : args[1].toString(); // also covers vendor string types
         Named named = Names.of(name, connection.router().vendor(), connection.listed());
         if (read || !named.equals(Named.LOCAL)) {
             throw RoutingErrors.refused(
@@ -61,7 +61,7 @@ class PreparedHandler extends StatementHandler {
         }
     }
 
-    /** Whether it sets a bind parameter by its number. */
+    /** Returns whether the method sets a bind parameter by index. */
     static boolean isSetter(Method method, Object @Nullable [] args) {
         return args != null
                 && args.length >= 2

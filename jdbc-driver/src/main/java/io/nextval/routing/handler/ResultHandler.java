@@ -6,7 +6,7 @@ import java.lang.reflect.Method;
 import java.sql.ResultSet;
 import java.sql.Statement;
 
-/** A result whose statement is the application's. */
+/** A result set whose {@code getStatement} returns the application's proxy. */
 final class ResultHandler extends Handler {
     private final ResultSet real;
     private final Statement statement;
@@ -16,7 +16,7 @@ final class ResultHandler extends Handler {
         this.statement = statement;
     }
 
-    /** The result if it is one, and otherwise what it is. */
+    /** Wraps a result set; returns any other value unchanged. */
     static @Nullable Object wrap(@Nullable Object result, Statement statement) {
         return result instanceof ResultSet rows
                 ? proxy(ResultSet.class, new ResultHandler(rows, statement))

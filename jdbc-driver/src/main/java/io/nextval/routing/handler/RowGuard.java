@@ -14,8 +14,8 @@ import java.sql.Savepoint;
 import java.sql.Statement;
 
 /**
- * Undoes a statement that gave one number to several rows: it runs in a transaction of its own, or
- * behind a savepoint of the application's.
+ * Rolls back a statement that gave one number to several rows. The statement runs in its own
+ * transaction, or after a savepoint in the application's transaction.
  */
 final class RowGuard {
     /** Runs the statement. */
@@ -40,15 +40,15 @@ final class RowGuard {
         return rows;
     }
 
-    /** What the statement returned, if it did. */
+    /** Returns the statement's result set, or null if it has none. */
     @Nullable ResultSet returned() {
         return returned;
     }
 
     @Nullable Object run(NumberedText text, Action action) throws Throwable {
-        boolean alone = connection.getAutoCommit();
+        boolean autoCommit = connection.getAutoCommit();
         Savepoint before = null;
-        if (alone) {
+        if (autoCommit) {
             connection.setAutoCommit(false);
         } else {
             before = connection.setSavepoint();
@@ -63,11 +63,11 @@ final class RowGuard {
             done = true;
             return result instanceof ResultSet ? returned : result;
         } finally {
-            end(alone, before, done);
+            end(autoCommit, before, done);
         }
     }
 
-    /** Returns how many rows a statement was about, or nothing if one at most. */
+    /** Returns the row count for the error message; empty if there was at most one row. */
     private String several(@Nullable Object result) throws SQLException {
         if (result instanceof ResultSet || Boolean.TRUE.equals(result)) {
             returned =
@@ -82,8 +82,9 @@ final class RowGuard {
         return rows > 1 ? Long.toString(rows) : "";
     }
 
-    private void end(boolean alone, @Nullable Savepoint before, boolean done) throws SQLException {
-        if (alone) {
+    private void end(boolean autoCommit, @Nullable Savepoint before, boolean done)
+            throws SQLException {
+        if (autoCommit) {
             try {
                 if (done) {
                     connection.commit();
@@ -101,18 +102,18 @@ final class RowGuard {
         release(before);
     }
 
-    /** Gives up the savepoint: in PostgreSQL, each that stays is one more nested transaction. */
+    /** Releases the savepoint, because each one is a nested transaction in PostgreSQL. */
     private void release(@Nullable Savepoint before) throws SQLException {
         if (vendor.releasesSavepoints()) {
             try {
                 connection.releaseSavepoint(before);
             } catch (SQLFeatureNotSupportedException e) {
-                return; // the transaction's end does it
+                return; // the end of the transaction releases it
             }
         }
     }
 
-    /** Whether a statement, or one of a batch, changed several rows, or does not say how many. */
+    /** Returns whether any update count is greater than one or unknown. */
     static boolean isOfSeveralRows(Statement statement, @Nullable Object result)
             throws SQLException {
         if (result instanceof ResultSet || Boolean.TRUE.equals(result)) {
@@ -122,7 +123,7 @@ final class RowGuard {
         return most < 0 || most > 1;
     }
 
-    /** The most rows that one statement of a batch changed; -1 if it cannot be known. */
+    /** Returns the largest update count, or -1 if any is unknown. */
     private static long most(Statement statement, @Nullable Object result) throws SQLException {
         if (result instanceof Number count) {
             return count.longValue();

@@ -14,8 +14,8 @@ import java.sql.SQLWarning;
 import java.sql.Statement;
 
 /**
- * A statement of the application. What runs is decided by each text: the database's statement, with
- * numbers in its text if need be, or one of the cluster, whose results are then the current ones.
+ * The application's statement. Each SQL string is routed either to the database, with drawn numbers
+ * inserted where needed, or to a cluster statement, which then supplies the results.
  */
 class StatementHandler extends Handler implements Interruptible {
     final ConnectionHandler connection;
@@ -107,7 +107,7 @@ class StatementHandler extends Handler implements Interruptible {
         }
     }
 
-    /** Runs a text, by the method that the application called. */
+    /** Executes an SQL string with the method that the application called. */
     private @Nullable Object run(String sql, Method method, Object[] args) throws Throwable {
         changedRows = -1;
         returned = null;
@@ -140,7 +140,7 @@ class StatementHandler extends Handler implements Interruptible {
         return ResultHandler.wrap(result, proxy);
     }
 
-    /** The arguments of addBatch, with numbers in the text. */
+    /** Returns the arguments for {@code addBatch}, with drawn numbers in place of the calls. */
     private Object[] batched(Object[] args) throws SQLException {
         if (!(first(args) instanceof String sql)) {
             return args;
@@ -162,7 +162,7 @@ class StatementHandler extends Handler implements Interruptible {
                         + " statement separately");
     }
 
-    /** Draws the numbers for so many rows of the execution that begins. */
+    /** Draws the numbers for the current execution and publishes their warnings. */
     final long[][] draw(NumberedText text, int rows) throws SQLException {
         try {
             return drawAhead(text, rows);
@@ -177,7 +177,7 @@ class StatementHandler extends Handler implements Interruptible {
         return Numbers.draw(text, rows, connection.cluster(), this);
     }
 
-    /** Runs a statement that is undone if it changes several rows. */
+    /** Runs a statement, under a {@link RowGuard} if it must change at most one row. */
     final @Nullable Object guarded(NumberedText text, RowGuard.Action action) throws Throwable {
         if (!text.oneRow()) {
             Object result = action.run();

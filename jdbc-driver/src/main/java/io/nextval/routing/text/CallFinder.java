@@ -7,9 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Finds the sequence functions in a statement, of all vendors' forms. */
+/** Finds the sequence calls in a statement, in the syntax of any vendor. */
 final class CallFinder {
-    /** Words behind which a name with parentheses is no call. */
+    /** Keywords after which a name with parentheses is not a call. */
     private static final Set<String> DEFINING =
             Set.of(
                     "function",
@@ -47,7 +47,7 @@ final class CallFinder {
         return finder.calls;
     }
 
-    /** Looks at the token and returns the one to go on with. */
+    /** Records the call at this token, if any, and returns the index of the next token to read. */
     private int step(int index) throws SQLException {
         if (!sql.isIdentifier(index)) {
             return index + 1;
@@ -108,7 +108,7 @@ final class CallFinder {
         if (sql.isSymbol(name.next(), "(")) {
             return null;
         }
-        if (last == index) { // the name may be what another text ends with
+        if (last == index) { // the name may be at the end of another fragment
             boolean cut = sql.isPiece() && index == 1 && sql.isSymbol(0, ".");
             return cut && sql.vendor().hasPseudoColumns()
                     ? standard(kind, index, last, names.like("*"))
@@ -128,16 +128,15 @@ final class CallFinder {
     }
 
     /**
-     * Whether {@code x.nextval} is a column, where databases have no such call: then x is a table
-     * or an alias, which is in the statement once more, or a row that has its name from the
-     * database.
+     * Returns whether {@code x.nextval} is a column, for a vendor without pseudocolumns. It is if x
+     * appears elsewhere as a table or alias, or is a built-in row name such as {@code excluded}.
      */
     private boolean isColumn(int last) {
         String table = sql.identifier(last - 2);
         if (isOne(table, "excluded", "new", "old", "inserted", "deleted")) {
             return true;
         }
-        boolean ofChangedRow = false; // an INSERT has its table's columns behind these words only
+        boolean ofChangedRow = false; // an INSERT can read its table only after these keywords
         for (int i = 0; i < last; i++) {
             ofChangedRow |= sql.isWord(i, "returning") || sql.isWord(i, "conflict");
         }
@@ -210,7 +209,7 @@ final class CallFinder {
                         ? schemaAndName(index + 2, comma, close)
                         : name(index + 2, comma > 0 ? comma : close);
         int last = Math.min(close, sql.size() - 1);
-        int arguments = !set ? 0 : comma > 0 ? comma + 1 : last + 1; // of a piece there may be none
+        int arguments = !set ? 0 : comma > 0 ? comma + 1 : last + 1; // a fragment may have none
         return name == null ? null : new SequenceCall(kind, first, last, name, false, arguments);
     }
 
@@ -272,11 +271,11 @@ final class CallFinder {
         }
         Vendor vendor = sql.vendor();
         return names.identifier(
-                vendor.fold(sql.literal(from).says(), false),
-                vendor.fold(sql.literal(comma + 1).says(), false));
+                vendor.fold(sql.literal(from).value(), false),
+                vendor.fold(sql.literal(comma + 1).value(), false));
     }
 
-    /** What the first argument names; null if this is no function of the database's sequences. */
+    /** Resolves the first argument; returns null if the call is not a sequence function. */
     private @Nullable Named name(int from, int to) throws SQLException {
         if (from >= to) {
             return sql.isPiece() ? names.like("*") : null;
@@ -292,7 +291,7 @@ final class CallFinder {
         return unknown && !sql.vendor().namesSequencesInTexts() ? null : named;
     }
 
-    /** Whether something of this name is made, or meant without a call. */
+    /** Returns whether the name at this token is defined or referenced rather than called. */
     private boolean isDefined(int index) {
         String before = sql.word(index - 1);
         return DEFINING.contains(before) || (before.equals("on") && sql.isWord(0, "create"));

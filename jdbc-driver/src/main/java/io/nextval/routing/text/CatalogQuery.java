@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Queries of tools for the sequences that there are: of one catalog table, or MariaDB's one for
- * each sequence.
+ * Routes the queries with which tools list sequences: those on one catalog table, and MariaDB's
+ * union with one SELECT per sequence.
  */
 final class CatalogQuery {
     private static final String ALL =
@@ -89,7 +89,7 @@ final class CatalogQuery {
         };
     }
 
-    /** Names of sequences from the list of tables, or the sequences' own rows, put together. */
+    /** Routes a search for sequences in the list of tables, or a union of the sequences' rows. */
     private @Nullable Route ofMariaDb() {
         int from = from(sql, 0);
         SqlText.Name table = from < 0 ? null : sql.name(from + 1);
@@ -100,7 +100,7 @@ final class CatalogQuery {
             boolean sequences = false;
             for (int i = table.next(); i < sql.size(); i++) {
                 sequences |=
-                        sql.is(i, Token.Kind.STRING) && "SEQUENCE".equals(sql.literal(i).says());
+                        sql.is(i, Token.Kind.STRING) && "SEQUENCE".equals(sql.literal(i).value());
             }
             return sequences
                     ? new Route.Merged(
@@ -151,7 +151,7 @@ final class CatalogQuery {
                         false);
     }
 
-    /** The first FROM at the query's own level from here on, or -1. */
+    /** Returns the index of the next FROM outside parentheses, or -1. */
     static int from(SqlText sql, int start) {
         int depth = 0;
         for (int i = start; i < sql.size(); i++) {

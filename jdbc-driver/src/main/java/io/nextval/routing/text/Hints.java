@@ -1,13 +1,13 @@
 package io.nextval.routing.text;
 
 /**
- * Whether a text could be about sequences: one look at each of its characters, for the statements
- * that are not. It may say yes too often, never no wrongly.
+ * A fast filter that spares most statements from being tokenized. It may report false positives,
+ * but never misses a use of a sequence.
  */
 public final class Hints {
     private Hints() {}
 
-    public static boolean maySpeakOfSequences(String sql) {
+    public static boolean mayUseSequences(String sql) {
         boolean hasNamedArgument = false;
 
         int last = sql.length() - 3; // the last place where three letters begin

@@ -3,14 +3,14 @@ package io.nextval.routing.text;
 import java.util.Locale;
 
 /**
- * What a text literal says, in the forms of all vendors.
+ * The decoded value of a string literal or quoted identifier, in the syntax of any vendor.
  *
- * @param ends whether its last quote is there; a piece of code may be cut off within a text
+ * @param terminated whether it has its closing quote; a code fragment may end inside a string
  */
-public record Literal(String says, boolean ends) {
+public record Literal(String value, boolean terminated) {
     private enum Escapes {
         NONE,
-        /** {@code \n}, and any other character for itself. */
+        /** Escapes such as {@code \n}; an unknown escape yields the character itself. */
         MARIADB,
         /** The same, with {@code \x6f}, {@code \157} and {@code \U0000006f}. */
         POSTGRESQL,
@@ -18,7 +18,7 @@ public record Literal(String says, boolean ends) {
         UNICODE
     }
 
-    /** Reads a token that the {@link Tokenizer} took for a text, or an identifier in quotes. */
+    /** Decodes a STRING or QUOTED token of the {@link Tokenizer}. */
     static Literal of(String quoted, Vendor vendor) {
         if (quoted.charAt(0) == '$') {
             return dollarQuoted(quoted);
@@ -48,22 +48,22 @@ public record Literal(String says, boolean ends) {
     private static Literal dollarQuoted(String quoted) {
         int start = quoted.indexOf('$', 1) + 1;
         String tag = quoted.substring(0, start);
-        boolean ends = quoted.length() >= 2 * start && quoted.endsWith(tag);
-        int end = quoted.length() - (ends ? start : 0);
-        return new Literal(quoted.substring(start, end), ends);
+        boolean terminated = quoted.length() >= 2 * start && quoted.endsWith(tag);
+        int end = quoted.length() - (terminated ? start : 0);
+        return new Literal(quoted.substring(start, end), terminated);
     }
 
-    /** {@code q'[ … ]'}, whose text begins here. */
+    /** Decodes {@code q'[ … ]'}, whose content begins at {@code start}. */
     private static Literal ofOracle(String quoted, int start) {
-        boolean ends = quoted.length() >= start + 2 && quoted.endsWith("'");
-        int end = quoted.length() - (ends ? 2 : 0);
-        return new Literal(quoted.substring(Math.min(start, end), end), ends);
+        boolean terminated = quoted.length() >= start + 2 && quoted.endsWith("'");
+        int end = quoted.length() - (terminated ? 2 : 0);
+        return new Literal(quoted.substring(Math.min(start, end), end), terminated);
     }
 
     private static final class Reader {
         private final String quoted;
         private final Escapes escapes;
-        private final StringBuilder says = new StringBuilder();
+        private final StringBuilder value = new StringBuilder();
         private int at;
 
         Reader(String quoted, Escapes escapes) {
@@ -78,15 +78,15 @@ public record Literal(String says, boolean ends) {
                 if (c == '\\' && escapes != Escapes.NONE && at < quoted.length()) {
                     escaped();
                 } else if (c != quote) {
-                    says.append(c);
+                    value.append(c);
                 } else if (at < quoted.length() && quoted.charAt(at) == quote) {
-                    says.append(c);
+                    value.append(c);
                     at++;
                 } else {
-                    return new Literal(says.toString(), true);
+                    return new Literal(value.toString(), true);
                 }
             }
-            return new Literal(says.toString(), false);
+            return new Literal(value.toString(), false);
         }
 
         private void escaped() {
@@ -104,22 +104,22 @@ public record Literal(String says, boolean ends) {
             }
             at++;
             switch (c) {
-                case 'n' -> says.append('\n');
-                case 'r' -> says.append('\r');
-                case 't' -> says.append('\t');
-                case 'b' -> says.append('\b');
+                case 'n' -> value.append('\n');
+                case 'r' -> value.append('\r');
+                case 't' -> value.append('\t');
+                case 'b' -> value.append('\b');
                 case 'x', 'u', 'U' -> {
                     if (codes) {
                         code(16, c == 'x' ? 2 : c == 'u' ? 4 : 8);
                     } else {
-                        says.append(c);
+                        value.append(c);
                     }
                 }
-                default -> says.append(c);
+                default -> value.append(c);
             }
         }
 
-        /** A character by its number, of so many digits at most; none is the next one itself. */
+        /** Decodes a numeric escape. Without digits, it copies the next character. */
         private void code(int radix, int digitsMax) {
             int code = 0;
             int end = Math.min(quoted.length(), at + digitsMax);
@@ -128,9 +128,9 @@ public record Literal(String says, boolean ends) {
                 code = code * radix + Character.digit(quoted.charAt(at++), radix);
             }
             if (at == start && at < quoted.length()) {
-                says.append(quoted.charAt(at++));
+                value.append(quoted.charAt(at++));
             } else if (Character.isValidCodePoint(code)) {
-                says.appendCodePoint(code);
+                value.appendCodePoint(code);
             }
         }
     }

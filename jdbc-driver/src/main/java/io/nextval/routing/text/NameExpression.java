@@ -5,18 +5,18 @@ import org.jspecify.annotations.Nullable;
 import java.sql.SQLException;
 
 /**
- * Reads the argument of {@code nextval} and the like as far as the statement says it: a text with
- * parentheses, casts and {@code ||}. A star stands for what only the database knows.
+ * Evaluates the name argument of a sequence function: string literals with parentheses, casts and
+ * {@code ||}. A {@code *} replaces each part that only the database can compute.
  */
 final class NameExpression {
     private static final int DEPTH_MAX = 50;
 
-    /** Characters that stand for something else in a text that is filled in later. */
+    /** Characters that begin a placeholder in a template for dynamic SQL. */
     private static final String PLACES = "%$:?#{";
 
     private final SqlText sql;
     private final Names names;
-    private final StringBuilder says = new StringBuilder();
+    private final StringBuilder name = new StringBuilder();
     private boolean known = true;
     private int parameter;
     private int depth;
@@ -26,22 +26,22 @@ final class NameExpression {
         this.names = names;
     }
 
-    /** What the tokens from here to before there name. */
+    /** Resolves the name in the tokens from {@code from} up to, but excluding, {@code to}. */
     static Named read(SqlText sql, int from, int to, Names names) throws SQLException {
         NameExpression expression = new NameExpression(sql, names);
         expression.expression(from, to);
-        String says = expression.says.toString();
+        String name = expression.name.toString();
         if (expression.known) {
-            return names.text(says);
+            return names.text(name);
         }
-        return expression.parameter > 0 && says.equals("*")
+        return expression.parameter > 0 && name.equals("*")
                 ? new Named(null, false, expression.parameter)
-                : names.like(says);
+                : names.like(name);
     }
 
-    private void expression(int first, int behind) throws SQLException {
+    private void expression(int first, int end) throws SQLException {
         int from = first;
-        int to = behind;
+        int to = end;
         while (depth < DEPTH_MAX && sql.isSymbol(from, "(") && sql.closing(from) == to - 1) {
             from++;
             to--;
@@ -82,9 +82,9 @@ final class NameExpression {
                 return;
             }
             Literal literal = sql.literal(i);
-            int place = sql.isPiece() ? place(literal.says()) : -1;
-            says.append(place < 0 ? literal.says() : literal.says().substring(0, place));
-            if (place >= 0 || !literal.ends()) {
+            int place = sql.isPiece() ? place(literal.value()) : -1;
+            name.append(place < 0 ? literal.value() : literal.value().substring(0, place));
+            if (place >= 0 || !literal.terminated()) {
                 unknown();
             }
         }
@@ -139,7 +139,7 @@ final class NameExpression {
         if (table == null || column == null) {
             unknown();
         } else if (sequence != null) {
-            says.append(sequence);
+            name.append(sequence);
         }
     }
 
@@ -147,11 +147,11 @@ final class NameExpression {
         NameExpression expression = new NameExpression(sql, names);
         expression.depth = depth;
         expression.expression(from, to);
-        return expression.known ? expression.says.toString() : null;
+        return expression.known ? expression.name.toString() : null;
     }
 
     private void unknown() {
         known = false;
-        says.append('*');
+        name.append('*');
     }
 }

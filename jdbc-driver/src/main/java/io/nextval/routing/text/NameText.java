@@ -3,8 +3,8 @@ package io.nextval.routing.text;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a text that names a sequence, like {@code shop."Orders"}, as the databases' functions do: a
- * part without quotes goes to the next dot, whatever its characters.
+ * Parses a sequence name in a string, such as {@code shop."Orders"}. As in the databases' own
+ * functions, an unquoted part extends to the next dot and may contain any character.
  */
 public final class NameText {
     private final String text;
@@ -16,7 +16,7 @@ public final class NameText {
         this.vendor = vendor;
     }
 
-    /** Returns the name in a text, or null if it has another form. */
+    /** Returns the name in a string, or null if it is malformed. */
     public static SqlText.@Nullable Name read(String text, Vendor vendor) {
         return new NameText(text, vendor).read();
     }

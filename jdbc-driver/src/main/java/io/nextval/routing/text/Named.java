@@ -5,11 +5,11 @@ import io.nextval.routing.GlobalName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the name in a sequence call means.
+ * The resolved name of a sequence call.
  *
- * @param sequence the cluster's sequence, or null
- * @param isUnclear whether only the database knows the name, and it may be a listed one
- * @param parameter the bind parameter that is the name, from 1; else 0
+ * @param sequence the global sequence, or null
+ * @param isUnclear whether the database computes the name and the result may be listed
+ * @param parameter the 1-based index of the bind parameter that holds the name, or 0
  */
 public record Named(@Nullable GlobalName sequence, boolean isUnclear, int parameter) {
     public static final Named LOCAL = new Named(null, false, 0);

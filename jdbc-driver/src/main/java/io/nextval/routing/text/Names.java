@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
 
-/** Finds out which sequences the names in one statement mean. */
+/** Resolves the sequence names of one statement. */
 public final class Names {
     private final Vendor vendor;
     private final ListedNames listed;
@@ -19,15 +19,15 @@ public final class Names {
         this.tables = tables;
     }
 
-    /** Whether the database was asked, which may answer something else the next time. */
+    /** Returns whether the database was queried, in which case the route must not be cached. */
     boolean asked() {
         return asked;
     }
 
-    /** What a text like {@code shop."Orders"} names. */
+    /** Resolves a name in a string, such as {@code shop."Orders"}. */
     public static Named of(String text, Vendor vendor, ListedNames listed) {
         if (vendor == Vendor.POSTGRESQL && isNumber(text)) {
-            return listed.mayBe("*") ? Named.UNCLEAR : Named.LOCAL; // an object's number
+            return listed.mayBe("*") ? Named.UNCLEAR : Named.LOCAL; // an OID
         }
         SqlText.Name name = NameText.read(text, vendor);
         return name == null ? Named.LOCAL : Named.of(listed.find(name.qualifier(), name.name()));
@@ -47,8 +47,8 @@ public final class Names {
     }
 
     /**
-     * What the name at this token means. In a piece of code it may go on in another one, or a place
-     * for it may be there.
+     * Resolves the name at this token. In a code fragment, the name may continue in another
+     * fragment or contain a placeholder.
      */
     Named written(SqlText sql, int index) {
         SqlText.Name name = sql.name(index);
@@ -60,7 +60,7 @@ public final class Names {
         return cut && named.equals(Named.LOCAL) ? like(name.name() + '*') : named;
     }
 
-    /** What a name may mean of which stars stand for the parts that are not in the statement. */
+    /** Resolves a partly known name, in which {@code *} marks the unknown parts. */
     Named like(String pattern) {
         return listed.mayBe(pattern) ? Named.UNCLEAR : Named.LOCAL;
     }

@@ -9,15 +9,14 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * A statement in which numbers of the cluster stand where its calls were.
+ * A statement rewritten to take drawn numbers in place of its sequence calls.
  *
- * @param pieces the text before, between and behind the numbers
- * @param numbers where each comes from
- * @param marker what stands for a bind parameter; with a number behind it if it is a name
- * @param userPositions of each bind parameter that the application knows, its place in {@link
- *     #prepared()}, from 1
- * @param oneRow whether it is right only if it changes one row
- * @param beside functions beside its calls; it is right only if each returns one row
+ * @param pieces the text before, between and after the numbers
+ * @param numbers the replaced calls
+ * @param marker {@code ?}, or the prefix of a named parameter
+ * @param userPositions the 1-based index in {@link #prepared()} of each application parameter
+ * @param oneRow whether the statement must change at most one row
+ * @param beside the functions next to the calls, none of which may return several rows
  */
 public record NumberedText(
         List<String> pieces,
@@ -27,10 +26,10 @@ public record NumberedText(
         boolean oneRow,
         Set<String> beside) {
     /**
-     * One number.
+     * One replaced call.
      *
-     * @param slot numbers of the same slot are one and the same
-     * @param position its place among the bind parameters of {@link #prepared()}, from 1
+     * @param slot calls with the same slot receive the same number
+     * @param position its 1-based parameter index in {@link #prepared()}
      */
     public record Place(SequenceCall call, int slot, int position) {}
 
@@ -41,7 +40,7 @@ public record NumberedText(
         List<Integer> users = new ArrayList<>();
         boolean oneRow = false;
         Set<String> beside = new LinkedHashSet<>();
-        String behind = "";
+        String after = "";
         int token = 0;
         int parameters = 0;
         for (Occurrence occurrence : occurrences) {
@@ -53,9 +52,9 @@ public record NumberedText(
             }
             token = call.last() + 1;
             boolean cast = !occurrence.direct() && sql.vendor() != Vendor.MARIADB;
-            pieces.add(behind + splice.cut(call.first(), call.last()) + (cast ? "CAST(" : ""));
-            behind = cast ? " AS " + sql.vendor().castType() + ')' : "";
-            behind += occurrence.label() ? " AS " + call.kind().label() : "";
+            pieces.add(after + splice.cut(call.first(), call.last()) + (cast ? "CAST(" : ""));
+            after = cast ? " AS " + sql.vendor().castType() + ')' : "";
+            after += occurrence.label() ? " AS " + call.kind().label() : "";
             numbers.add(new Place(call, slot(sql.vendor(), numbers, occurrences), ++parameters));
             oneRow |= occurrence.oneRow();
             beside.addAll(occurrence.beside());
@@ -65,14 +64,11 @@ public record NumberedText(
                 users.add(++parameters);
             }
         }
-        pieces.add(behind + splice.rest());
+        pieces.add(after + splice.rest());
         return new NumberedText(pieces, numbers, marker(sql), users, oneRow, beside);
     }
 
-    /**
-     * Returns what stands for a bind parameter: a name if the text's own have names, as Oracle's
-     * need not mix both kinds.
-     */
+    /** Uses named parameters if the statement does, to avoid mixing both kinds in Oracle. */
     private static String marker(SqlText sql) {
         for (int i = 0; i < sql.size(); i++) {
             if (sql.is(i, Token.Kind.PLACEHOLDER) && sql.text(i).startsWith(":")) {
@@ -82,7 +78,7 @@ public record NumberedText(
         return "?";
     }
 
-    /** The slot of the next occurrence: that of an earlier one if both are one value. */
+    /** Returns the next occurrence's slot, which is an earlier one's if they share a value. */
     private static int slot(Vendor vendor, List<Place> before, List<Occurrence> occurrences) {
         Occurrence next = occurrences.get(before.size());
         if (vendor.drawsOncePerRow() && next.call().standardForm()) {
@@ -111,7 +107,7 @@ public record NumberedText(
         return new GlobalName("", "lastval()");
     }
 
-    /** With a bind parameter for each number. */
+    /** Returns the statement with a bind parameter for each number. */
     public String prepared() {
         StringBuilder text = new StringBuilder(pieces.get(0));
         for (int i = 1; i < pieces.size(); i++) {
@@ -120,7 +116,7 @@ public record NumberedText(
         return text.toString();
     }
 
-    /** With the numbers themselves. */
+    /** Returns the statement with the numbers as literals. */
     public String literal(long[] values) {
         StringBuilder text = new StringBuilder(pieces.get(0));
         for (int i = 0; i < values.length; i++) {

@@ -3,14 +3,14 @@ package io.nextval.routing.text;
 import java.util.Set;
 
 /**
- * Where a call of a listed sequence is.
+ * The context of a call to a global sequence.
  *
- * @param refusal why it cannot be there; empty if it can
- * @param row which of the rows of VALUES, from 1; 0 if it is not in one
- * @param direct whether it is a whole value of VALUES or SET, where a bind parameter has a type
- * @param label whether it is a column of the result that the call gives its name
- * @param oneRow whether it is right only if the statement changes one row
- * @param beside functions that must not make several rows of the call's one
+ * @param refusal why the call is rejected here; empty if it is allowed
+ * @param row the 1-based row of VALUES, or 0 outside one
+ * @param direct whether the call is a whole value of VALUES or SET, so that it needs no cast
+ * @param label whether a result column takes its label from the call
+ * @param oneRow whether the statement must change at most one row
+ * @param beside the functions next to the call, none of which may return several rows
  */
 record Occurrence(
         SequenceCall call,

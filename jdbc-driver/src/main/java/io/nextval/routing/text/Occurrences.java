@@ -11,18 +11,16 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds out whether each call in a statement is evaluated once, so that a number can take its
- * place.
+ * Determines whether each call is evaluated exactly once, so that a number can replace it.
  *
- * <p>Parentheses are levels, and a level may be a query or another statement of its own. A call is
- * evaluated once if no query around it has a FROM, and if the statement around it is an INSERT with
- * VALUES, or calls something, or is a query itself. In an UPDATE it is evaluated once for each row
- * that is changed: right as long as it is one, which only the database knows. In doubt it is
- * refused: a number too many is only a gap, but a number in two rows is a duplicate. A current
- * value is the same however often it is looked at.
+ * <p>Each pair of parentheses is a level, which may hold a query or another statement. A call is
+ * evaluated once if no enclosing query has a FROM and the statement is an INSERT with VALUES, a
+ * procedure call or a query. An UPDATE evaluates it once per changed row, so the row count is
+ * checked at execution. Doubtful cases are rejected: an unused number is only a gap, but a number
+ * in two rows is a duplicate. A current value may be read any number of times.
  *
- * <p>Without a FROM there is one row, unless a function beside the call makes several of it; which
- * ones do is not in the text, so that their names are handed on to who asks the database.
+ * <p>A query without FROM has one row unless it calls a set-returning function. Only the database
+ * knows those, so the names of adjacent functions are collected for a later check.
  */
 final class Occurrences {
     private enum Phase {
@@ -49,7 +47,7 @@ final class Occurrences {
         boolean recursive;
         boolean output;
         int rows;
-        final Map<Level, String> functions = new LinkedHashMap<>(); // those in its rows
+        final Map<Level, String> functions = new LinkedHashMap<>(); // called in its rows
 
         Level(@Nullable Level parent, boolean isCommonTable) {
             this.parent = parent;
@@ -58,7 +56,7 @@ final class Occurrences {
             this.row = parent == null ? 0 : parent.row;
         }
 
-        /** The statement or query that this is a part of. */
+        /** Returns the enclosing statement or query. */
         Level statement() {
             Level at = this;
             while (at.parent != null && (at.verb.isEmpty() || at.verb.equals("-"))) {
@@ -137,7 +135,10 @@ final class Occurrences {
         }
         Level statement = level.statement();
         boolean inRow = statement.phase == Phase.VALUES || statement.phase == Phase.SELECT;
-        if (inRow && !row && sql.vendor().hasFunctionsOfRows() && sql.isIdentifier(index - 1)) {
+        if (inRow
+                && !row
+                && sql.vendor().hasSetReturningFunctions()
+                && sql.isIdentifier(index - 1)) {
             statement.functions.put(inner, sql.identifier(index - 1));
         }
         level = inner;
@@ -175,7 +176,7 @@ final class Occurrences {
             }
             case "all", "first" -> {
                 if (level.verb.equals("insert") && sql.isWord(index - 1, "insert")) {
-                    level.verb = "insert all"; // Oracle's, of several tables
+                    level.verb = "insert all"; // Oracle's multi-table insert
                 }
             }
             case "set" -> {
@@ -238,14 +239,14 @@ final class Occurrences {
                 && (sql.isWord(index - 2, "is") || sql.isWord(index - 2, "not"));
     }
 
-    /** Whether this FROM begins a list of tables that are more than one row. */
+    /** Returns whether this FROM begins a table list that may yield several rows. */
     private boolean isClause(int index) {
-        int behind = OneRow.behind(sql, index + 1);
-        boolean oneRow = behind > index + 1 && isEndOfTables(behind);
+        int after = OneRow.after(sql, index + 1);
+        boolean oneRow = after > index + 1 && isEndOfTables(after);
         return !isDistinctFrom(index) && !oneRow;
     }
 
-    /** Whether no join, comma or alias goes on with the list of tables. */
+    /** Returns whether the table list ends here, without a join, comma or alias. */
     private boolean isEndOfTables(int index) {
         return switch (sql.word(index)) {
             case "where", "union", "except", "intersect", "minus" -> true;
@@ -301,7 +302,7 @@ final class Occurrences {
         return verb.equals("create") || verb.equals("alter");
     }
 
-    /** Why a call cannot be at this level, in this part of it; or empty. */
+    /** Returns why a call is rejected in this clause of this level; empty if it is allowed. */
     private String refusal(Level at, Phase phase) {
         if (at.query && at.from) {
             return many();
@@ -343,7 +344,7 @@ final class Occurrences {
                 + " the number first with SELECT nextval('s'), and bind it";
     }
 
-    /** Whether the call is all there is between two commas or parentheses, or behind an equals. */
+    /** Returns whether the call is a whole list item or the whole right side of {@code =}. */
     private boolean isValue(SequenceCall call) {
         int before = call.first() - 1;
         int after = call.last() + 1;

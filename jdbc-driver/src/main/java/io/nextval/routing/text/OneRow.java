@@ -1,15 +1,15 @@
 package io.nextval.routing.text;
 
-/** The tables that have one row and that vendors want where there is nothing to select from. */
+/** The one-row dummy tables, such as DUAL, of vendors that require a FROM clause. */
 final class OneRow {
     private OneRow() {}
 
     static boolean isNamed(SqlText sql, int index) {
-        return behind(sql, index) > index;
+        return after(sql, index) > index;
     }
 
-    /** The token behind the table, or the same one if there is none. */
-    static int behind(SqlText sql, int index) {
+    /** Returns the index after the dummy table, or {@code index} if there is none. */
+    static int after(SqlText sql, int index) {
         if (sql.isWord(index, "dual")) {
             return index + 1;
         }

@@ -6,42 +6,42 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/** What becomes of a statement. */
+/** Where and how a statement is executed. */
 public sealed interface Route {
     /**
-     * It goes to the database as it is.
+     * The database executes the statement unchanged.
      *
-     * @param draws whether it draws from a sequence of the database, by what it says
-     * @param nameParameters bind parameters, from 1, that name a sequence, which must be local
+     * @param draws whether its text draws from or sets a local sequence
+     * @param nameParameters the 1-based bind parameters that name a sequence, which must be local
      */
     record Local(boolean draws, List<Integer> nameParameters) implements Route {}
 
     /**
-     * It goes to the cluster, in these words.
+     * The cluster executes {@code sql}.
      *
      * @param draws whether it draws or sets a number
      */
     record ToCluster(String sql, boolean draws) implements Route {}
 
-    /** The statement goes to where this connection drew last. */
+    /** The statement goes to the side from which this connection last drew. */
     record LastDrawn(String clusterSql) implements Route {}
 
     /**
-     * Its arguments are asked from the database, and the sequence is set to them.
+     * The database computes the arguments of setval, and the cluster executes it.
      *
-     * @param query a query for one row, the arguments
+     * @param query returns the arguments as one row
      */
     record SetFromQuery(GlobalName sequence, String query) implements Route {}
 
-    /** The statement goes to the database with numbers of the cluster in it. */
+    /** The database executes the statement with drawn numbers in place of the calls. */
     record WithNumbers(NumberedText text) implements Route {}
 
     /**
-     * It asks the database's catalog, and rows about listed sequences come from the cluster.
+     * A catalog query whose rows for listed sequences come from the cluster.
      *
-     * @param localSql what the database is asked; null for nothing
-     * @param clusterSql what the cluster is asked for its rows
-     * @param fallback whether the database's rows alone will do if the cluster cannot read it
+     * @param localSql the query for the database, or null
+     * @param clusterSql the query for the cluster
+     * @param fallback whether to return only the database's rows if the cluster rejects its query
      */
     record Merged(@Nullable String localSql, String clusterSql, boolean fallback)
             implements Route {}

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Finds the route of each statement of one URL's connections. Any thread. */
+/** Chooses and caches the routes of statements for one vendor and list of names. Thread-safe. */
 public final class Router {
     private static final int REMEMBERED_MAX = 1_000;
     private static final int REMEMBERED_CHARS_MAX = 8_192;
@@ -35,7 +35,7 @@ public final class Router {
         return listed;
     }
 
-    /** Returns the router for sessions in which names without a schema are in this one. */
+    /** Returns the router for sessions with the given current schema. */
     public Router in(String schema) {
         if (bySchema.size() >= SCHEMAS_MAX) {
             bySchema.clear();
@@ -44,13 +44,13 @@ public final class Router {
     }
 
     /**
-     * Finds it.
+     * Returns the route of a statement.
      *
-     * @param tables asked if the statement does not say what is meant
-     * @throws SQLException if the database cannot answer
+     * @param tables resolves names that the statement alone does not determine
+     * @throws SQLException if a lookup in the database fails
      */
     public Route route(@Nullable String sql, Tables tables) throws SQLException {
-        if (sql == null || !Hints.maySpeakOfSequences(sql)) {
+        if (sql == null || !Hints.mayUseSequences(sql)) {
             return Route.UNTOUCHED;
         }
         Route route = known.get(sql);

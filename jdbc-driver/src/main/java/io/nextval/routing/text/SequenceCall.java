@@ -5,12 +5,12 @@ import io.nextval.routing.GlobalName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sequence function in a statement, from its first to its last token.
+ * A sequence call in a statement, from its first to its last token.
  *
- * @param name what its name means; for lastval() nothing
- * @param standardForm whether it is NEXT VALUE FOR s, s.NEXTVAL or the like and not a function
- * @param arguments the first token behind the name and its comma, for setval and for calls that
- *     only the cluster can execute; else 0
+ * @param name the resolved name; {@link Named#LOCAL} for lastval()
+ * @param standardForm whether it has a form such as NEXT VALUE FOR s or s.NEXTVAL
+ * @param arguments the first token after the name and its comma, for setval and for calls that only
+ *     the cluster can execute; otherwise 0
  */
 public record SequenceCall(
         Kind kind, int first, int last, Named name, boolean standardForm, int arguments) {
@@ -25,7 +25,7 @@ public record SequenceCall(
          */
         CLUSTER_ONLY;
 
-        /** What a column of it is called. */
+        /** Returns the default label of the call's result column. */
         String label() {
             return switch (this) {
                 case NEXT -> "nextval";

@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * CREATE, ALTER, DROP and COMMENT ON SEQUENCE, and GRANT and REVOKE on one: for the cluster if all
- * its sequences are listed.
+ * Routes CREATE, ALTER, DROP, COMMENT, GRANT and REVOKE for sequences. A command goes to the
+ * cluster if all its sequences are listed.
  */
 final class SequenceCommand {
     private final SqlText sql;
@@ -40,10 +40,10 @@ final class SequenceCommand {
                     next++;
                 }
                 boolean sequence = sql.isWord(next, "sequence");
-                return sequence && isSequencePrefix(next) ? behindIf(next + 1) : -1;
+                return sequence && isSequencePrefix(next) ? afterIfExists(next + 1) : -1;
             }
             case "alter", "drop" -> {
-                return sql.isWord(1, "sequence") ? behindIf(2) : -1;
+                return sql.isWord(1, "sequence") ? afterIfExists(2) : -1;
             }
             case "comment" -> {
                 return sql.areWords(1, "on", "sequence") ? 3 : -1;
@@ -62,7 +62,7 @@ final class SequenceCommand {
         }
     }
 
-    /** Whether between CREATE and SEQUENCE there is nothing but what may be there. */
+    /** Returns whether only modifiers such as TEMPORARY are between CREATE and SEQUENCE. */
     private boolean isSequencePrefix(int sequence) {
         for (int i = 1; i < sequence; i++) {
             switch (sql.word(i)) {
@@ -75,7 +75,7 @@ final class SequenceCommand {
         return true;
     }
 
-    private int behindIf(int index) {
+    private int afterIfExists(int index) {
         if (sql.areWords(index, "if", "not", "exists")) {
             return index + 3;
         }
@@ -164,8 +164,8 @@ final class SequenceCommand {
     }
 
     /**
-     * Returns a text that begins with DROP SEQUENCE [IF EXISTS] and nothing else, for the driver,
-     * which drops the names one by one.
+     * Normalizes the start to DROP SEQUENCE [IF EXISTS], so that the Nextval driver recognizes the
+     * command and drops the sequences one by one.
      */
     private String dropOfSeveral(String text, int names) {
         boolean ifExists = false;

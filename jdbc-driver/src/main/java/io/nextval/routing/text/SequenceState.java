@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 import java.sql.SQLException;
 
 /**
- * {@code SELECT last_value, is_called FROM s}: how PostgreSQL's sequences are read, as if they were
- * tables. A table may well have such a column, and the name of a listed sequence.
+ * Routes {@code SELECT last_value, is_called FROM s}, which reads a PostgreSQL sequence as a table.
+ * A real table may have the same name and column, so the database is asked first.
  */
 final class SequenceState {
     private SequenceState() {}
@@ -43,7 +43,7 @@ final class SequenceState {
         return false;
     }
 
-    private static boolean isAlone(SqlText sql, int from, int behind) {
+    private static boolean isAlone(SqlText sql, int from, int after) {
         int at = 1;
         while (at < from
                 && (sql.isWord(at, "last_value")
@@ -51,8 +51,7 @@ final class SequenceState {
                         || sql.isWord(at, "log_cnt"))) {
             at += sql.isSymbol(at + 1, ",") ? 2 : 1;
         }
-        boolean ends =
-                behind >= sql.size() || (behind == sql.size() - 1 && sql.isSymbol(behind, ";"));
+        boolean ends = after >= sql.size() || (after == sql.size() - 1 && sql.isSymbol(after, ";"));
         return at == from && ends;
     }
 }

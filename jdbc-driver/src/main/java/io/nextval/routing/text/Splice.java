@@ -10,14 +10,14 @@ final class Splice {
         this.sql = sql;
     }
 
-    /** Puts a text where the tokens from first to last are. */
+    /** Replaces the tokens from {@code first} through {@code last}. */
     Splice replace(int first, int last, String text) {
         out.append(sql.whole(), copied, sql.start(first)).append(text);
         copied = sql.end(last);
         return this;
     }
 
-    /** Copies up to the start of a token and returns what there is since the last call. */
+    /** Skips the given tokens and returns the text between the previous cut and them. */
     String cut(int first, int last) {
         out.append(sql.whole(), copied, sql.start(first));
         copied = sql.end(last);

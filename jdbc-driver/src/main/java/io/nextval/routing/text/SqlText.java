@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A statement's tokens without spaces and comments. Questions about a place before the first or
- * behind the last one are answered with no.
+ * A statement's tokens without spaces and comments. Tests of a token return false for an index that
+ * is out of range.
  */
 public final class SqlText {
-    /** An identifier, or two or three with dots; {@code next} is the token behind. */
+    /** An optionally qualified name; {@code next} is the index of the token after it. */
     public record Name(@Nullable String qualifier, String name, int next) {}
 
     private final String text;
@@ -33,7 +33,7 @@ public final class SqlText {
                 all.stream().anyMatch(each -> Tokenizer.opensCode(text, each, vendor));
     }
 
-    /** Code out of a text, which may begin and end anywhere. */
+    /** Tokenizes a code fragment from a string literal, which may begin and end anywhere. */
     static SqlText piece(String code, Vendor vendor) {
         return new SqlText(code, vendor, true);
     }
@@ -42,12 +42,12 @@ public final class SqlText {
         return piece;
     }
 
-    /** Whether there is something like {@code /*!50003 … }, which some servers run. */
+    /** Returns whether there is an executable comment, such as {@code /*!50003 … }. */
     boolean hasCodeInComments() {
         return codeInComments;
     }
 
-    /** Whether the token before this one may go on behind the text's end, or in a place's text. */
+    /** Returns whether the previous word may continue in another fragment or a placeholder. */
     boolean isCut(int index) {
         boolean open = is(index - 1, Token.Kind.WORD);
         return open
@@ -98,7 +98,7 @@ public final class SqlText {
         return text.substring(start(index), end(index));
     }
 
-    /** The text from a token's start to before the start of another, or the end. */
+    /** Returns the text of the tokens from {@code from} up to, but excluding, {@code to}. */
     String text(int from, int to) {
         return from >= to ? "" : text.substring(start(from), end(to - 1));
     }
@@ -134,10 +134,10 @@ public final class SqlText {
         return is(index, Token.Kind.WORD) || is(index, Token.Kind.QUOTED);
     }
 
-    /** The identifier as the cluster has it. */
+    /** Returns the identifier, unquoted and case-folded for the cluster. */
     public String identifier(int index) {
         boolean quoted = is(index, Token.Kind.QUOTED);
-        return vendor.fold(quoted ? literal(index).says() : text(index), quoted);
+        return vendor.fold(quoted ? literal(index).value() : text(index), quoted);
     }
 
     /** The name that starts here, or null. */
@@ -156,12 +156,12 @@ public final class SqlText {
         return new Name(qualifier, name, next);
     }
 
-    /** What the text literal, or identifier in quotes, says. */
+    /** Decodes a string literal or quoted identifier. */
     public Literal literal(int index) {
         return Literal.of(text(index), vendor);
     }
 
-    /** The first such symbol from here to before there, in no parentheses of their own; or -1. */
+    /** Returns the first index of the symbol in the range, outside parentheses, or -1. */
     int find(int from, int to, String symbol) {
         int depth = 0;
         for (int i = from; i < to; i++) {
@@ -176,7 +176,7 @@ public final class SqlText {
         return -1;
     }
 
-    /** The index of the parenthesis that closes the one here, or of the text's end. */
+    /** Returns the index of the matching closing parenthesis, or {@link #size} if there is none. */
     int closing(int open) {
         int depth = 0;
         for (int i = open; i < size(); i++) {

@@ -9,8 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A statement that does nothing but call functions of listed sequences, in any vendor's form; it is
- * said again in the words that the server has.
+ * Translates a statement that only calls global sequences from any vendor's syntax to Nextval's.
  */
 final class Standalone {
     private final SqlText sql;
@@ -26,7 +25,7 @@ final class Standalone {
         }
     }
 
-    /** The statement for the server, or null if it is something else. */
+    /** Returns the translated statement, or null if it does more than call sequences. */
     static @Nullable String read(SqlText sql, List<SequenceCall> calls) {
         Standalone statement = new Standalone(sql, calls);
         return statement.statement() && statement.found == calls.size()
@@ -125,7 +124,7 @@ final class Standalone {
                 : sql.text(at);
     }
 
-    /** A call, with a cast around it or without, or a constant. */
+    /** Reads a call or a constant, with an optional CAST. */
     private boolean value() {
         boolean cast = sql.isWord(index, "cast") && sql.isSymbol(index + 1, "(");
         if (cast) {
@@ -209,7 +208,7 @@ final class Standalone {
         return legal ? sql.text(at) : "";
     }
 
-    /** A truth value, which MariaDB has as a number. */
+    /** Reads a boolean, which MariaDB writes as a number. */
     private String flag(int at) {
         String text = at < sql.size() ? sql.text(at) : "";
         return switch (sql.is(at, Token.Kind.WORD) ? sql.word(at) : text) {
@@ -219,10 +218,10 @@ final class Standalone {
         };
     }
 
-    /** One row from DUAL and the like, or as many as a series has. */
+    /** Reads a FROM clause with a dummy table or a generated series. */
     private boolean from() {
         if (OneRow.isNamed(sql, index + 1)) {
-            index = OneRow.behind(sql, index + 1);
+            index = OneRow.after(sql, index + 1);
             return true;
         }
         boolean series =

@@ -4,15 +4,15 @@ import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
 
-/** What only the database knows of its tables; each answer is a query. */
+/** Looks up facts about the database's tables. Each call runs a query. */
 public interface Tables {
     /**
-     * The sequence of a column, by the words of {@code pg_get_serial_sequence}; null for none.
+     * Returns a column's sequence as {@code pg_get_serial_sequence} does, or null.
      *
-     * @throws SQLException the database's error, of a table that is not there and the like
+     * @throws SQLException the database's error, for example for a missing table
      */
     @Nullable String sequenceOf(String table, String column) throws SQLException;
 
-    /** Whether there is a table or view of this name, as a statement has it. */
+    /** Returns whether a table or view exists; the name is in SQL syntax. */
     boolean isTable(String name) throws SQLException;
 }

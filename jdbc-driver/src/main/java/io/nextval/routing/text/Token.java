@@ -1,6 +1,6 @@
 package io.nextval.routing.text;
 
-/** A piece of a statement's text, from {@code start} to before {@code end}. */
+/** A token, from offset {@code start} (inclusive) to {@code end} (exclusive). */
 public record Token(Kind kind, int start, int end) {
     public enum Kind {
         SPACE,
@@ -9,7 +9,7 @@ public record Token(Kind kind, int start, int end) {
         WORD,
         /** An identifier in the vendor's quotes. */
         QUOTED,
-        /** A text, with its prefix and quotes. */
+        /** A string literal, including its prefix and quotes. */
         STRING,
         NUMBER,
         /** A bind parameter. */

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Cuts a statement into tokens by a vendor's rules of quoting. Total: whatever the text, its tokens
- * put together are the text again; a quote or comment that does not end goes to the text's end.
+ * Splits a statement into tokens by a vendor's quoting rules. It accepts any input, and every
+ * character belongs to one token. An unterminated quote or comment extends to the end.
  */
 public final class Tokenizer {
     private final String text;
@@ -36,7 +36,7 @@ public final class Tokenizer {
         }
         if (isCodeComment(text, start, vendor)) {
             inCodeComment = true;
-            return add(Token.Kind.COMMENT, start, behindVersion(start));
+            return add(Token.Kind.COMMENT, start, afterVersion(start));
         }
         if (inCodeComment && c == '*' && at(start + 1) == '/') {
             inCodeComment = false;
@@ -68,7 +68,7 @@ public final class Tokenizer {
         if (name > start) {
             return add(Token.Kind.WORD, start, name);
         }
-        if (isDigit(c) || (c == '.' && isDigit(at(start + 1)) && !isBehindName(start))) {
+        if (isDigit(c) || (c == '.' && isDigit(at(start + 1)) && !followsName(start))) {
             return add(Token.Kind.NUMBER, start, number(start));
         }
         return isWordStart(c) ? word(start) : symbol(start);
@@ -84,7 +84,7 @@ public final class Tokenizer {
         while (isWordPart(at(end))) {
             end++;
         }
-        boolean qualified = at(start - 1) == '.' && isBehindName(start - 1);
+        boolean qualified = at(start - 1) == '.' && followsName(start - 1);
         return qualified || !isNumber(text.substring(start, end).toLowerCase(Locale.ROOT), end)
                 ? end
                 : start;
@@ -105,8 +105,8 @@ public final class Tokenizer {
         return digits > 0 && (exponent || word.matches("0x[0-9a-f]+|0b[01]+"));
     }
 
-    /** Whether a name ends right before here, so that a dot goes on with it. */
-    private boolean isBehindName(int start) {
+    /** Returns whether a name ends at this offset, so that a dot here is a qualifier. */
+    private boolean followsName(int start) {
         if (!vendor.hasNamesFromDigits()) {
             return false;
         }
@@ -141,7 +141,7 @@ public final class Tokenizer {
         return add(Token.Kind.WORD, start, end);
     }
 
-    /** The end of a text whose prefix goes from start to the quote, or the quote if it is none. */
+    /** Returns the end of a prefixed string, or {@code quote} if the word is not a prefix. */
     private int prefixedText(int start, int quote) {
         char first = (char) (text.charAt(start) | 0x20);
         char last = (char) (text.charAt(quote - 1) | 0x20);
@@ -161,7 +161,7 @@ public final class Tokenizer {
         };
     }
 
-    /** Returns the end of a text such as Oracle's {@code q'[it's]'}, whose quote is here. */
+    /** Returns the end of an Oracle string such as {@code q'[it's]'}. */
     private int quoteText(int quote) {
         char open = at(quote + 1);
         char close =
@@ -199,7 +199,7 @@ public final class Tokenizer {
         return text.length();
     }
 
-    /** The end of the text in dollar quotes that starts here, or start if none does. */
+    /** Returns the end of the dollar-quoted string at {@code start}, or {@code start} if none. */
     private int dollarQuoted(int start) {
         if (start > 0 && isWordPart(text.charAt(start - 1))) {
             return start;
@@ -221,7 +221,7 @@ public final class Tokenizer {
         return close < 0 ? text.length() : close + tag.length();
     }
 
-    /** Whether the token begins a comment that some servers run. */
+    /** Returns whether the token opens an executable comment. */
     static boolean opensCode(String text, Token token, Vendor vendor) {
         return token.kind() == Token.Kind.COMMENT && isCodeComment(text, token.start(), vendor);
     }
@@ -231,7 +231,7 @@ public final class Tokenizer {
                 && (text.startsWith("/*!", start) || text.startsWith("/*M!", start));
     }
 
-    private int behindVersion(int start) {
+    private int afterVersion(int start) {
         int end = text.indexOf('!', start) + 1;
         while (isDigit(at(end))) {
             end++;
@@ -332,7 +332,7 @@ public final class Tokenizer {
         return bounded;
     }
 
-    /** The character, or 0 before the start and behind the end. */
+    /** Returns the character, or 0 if the position is out of range. */
     private char at(int position) {
         return position >= 0 && position < text.length() ? text.charAt(position) : 0;
     }

@@ -10,16 +10,16 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Finds what a statement may do to a listed sequence without the driver: by a name that is not in
- * it, by a command behind another statement, or in code that the database keeps or runs. That is
- * refused, since the database would take a sequence of its own. Code is often put together at run
- * time, so that the end of one of its texts may be the middle of a call.
+ * Detects uses of a global sequence that the driver cannot intercept: a computed name, a command
+ * after another statement, or code that the database stores or executes. They are rejected, because
+ * the database would use a local sequence. Dynamic SQL is often concatenated at run time, so a
+ * string may end in the middle of a call.
  */
 final class UnseenUse {
     private static final int DEPTH_MAX = 8;
     private static final int SHOWN_MAX = 60;
 
-    /** What makes code of the texts around it. */
+    /** Keywords and functions that execute strings as SQL. */
     private static final Set<String> RUNNING =
             Set.of(
                     "execute",
@@ -46,7 +46,7 @@ final class UnseenUse {
         this.names = names;
     }
 
-    /** Why the statement is refused, or null if there is nothing of the kind. */
+    /** Returns why the statement is rejected, or null if it has no such use. */
     static @Nullable String refusal(SqlText sql, List<SequenceCall> calls, Names names)
             throws SQLException {
         UnseenUse use = new UnseenUse(names);
@@ -67,14 +67,14 @@ final class UnseenUse {
                             || (sql.is(i, Token.Kind.QUOTED)
                                     && (depth > 1 || sql.vendor() == Vendor.MARIADB));
             if (text) {
-                found = code(sql.literal(i).says(), sql.vendor(), depth);
+                found = code(sql.literal(i).value(), sql.vendor(), depth);
             }
         }
         return found;
     }
 
     private @Nullable String code(String code, Vendor vendor, int depth) throws SQLException {
-        if (!Hints.maySpeakOfSequences(code)) {
+        if (!Hints.mayUseSequences(code)) {
             return null;
         }
         SqlText sql = SqlText.piece(code, vendor);
@@ -95,7 +95,7 @@ final class UnseenUse {
         return RUNNING_IN_CODE.stream().anyMatch(lower::contains) ? texts(sql, depth + 1) : null;
     }
 
-    /** Whether texts in the statement are code, and not data that may well speak of nextval. */
+    /** Returns whether the statement's strings are code, rather than data that mentions nextval. */
     private static boolean runsTexts(SqlText sql) {
         boolean create = false;
         for (int i = 0; i < sql.size(); i++) {
@@ -124,7 +124,7 @@ final class UnseenUse {
         for (int i = 0; i < sql.size(); i++) {
             Named name = Named.LOCAL;
             if (sql.isWord(i, "sequence") && isCommand(sql, i)) {
-                name = listed(sql, behindIf(sql, i + 1));
+                name = listed(sql, afterIfExists(sql, i + 1));
             } else if (sql.isWord(i, "sp_sequence_get_range")) {
                 name = firstText(sql, i + 1);
             }
@@ -168,7 +168,7 @@ final class UnseenUse {
         return false;
     }
 
-    private static int behindIf(SqlText sql, int index) {
+    private static int afterIfExists(SqlText sql, int index) {
         int next = index;
         while (sql.isWord(next, "if") || sql.isWord(next, "not") || sql.isWord(next, "exists")) {
             next++;
@@ -192,7 +192,7 @@ final class UnseenUse {
     private Named firstText(SqlText sql, int from) {
         for (int i = from; i < sql.size(); i++) {
             if (sql.is(i, Token.Kind.STRING)) {
-                return names.text(sql.literal(i).says());
+                return names.text(sql.literal(i).value());
             }
         }
         return names.like("*");

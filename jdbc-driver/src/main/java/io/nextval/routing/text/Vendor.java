@@ -3,8 +3,7 @@ package io.nextval.routing.text;
 import java.util.Locale;
 
 /**
- * What differs between databases for who looks for sequence calls in their SQL: how texts are
- * quoted, and what becomes of an identifier's case.
+ * The dialect differences that matter for finding sequence calls, such as quoting and case folding.
  */
 public enum Vendor {
     POSTGRESQL("bigint"),
@@ -15,7 +14,7 @@ public enum Vendor {
     H2("bigint"),
     /** The cluster itself. */
     NEXTVAL("bigint"),
-    /** Any other database, taken to keep to the standard. */
+    /** Any other database, which is assumed to follow the SQL standard. */
     OTHER("bigint");
 
     private final String castType;
@@ -24,7 +23,7 @@ public enum Vendor {
         this.castType = castType;
     }
 
-    /** Returns the vendor of a URL, by the name behind {@code jdbc:}. */
+    /** Returns the vendor of a URL from the subprotocol after {@code jdbc:}. */
     public static Vendor of(String realUrl) {
         int start = "jdbc:".length();
         int colon = realUrl.indexOf(':', start);
@@ -81,7 +80,7 @@ public enum Vendor {
         return this == MARIADB;
     }
 
-    /** {@code /*!50003 …} is code, for servers of that version on. */
+    /** {@code /*!50003 …} is executed by servers of that version or later. */
     boolean hasCodeInComments() {
         return this == MARIADB;
     }
@@ -91,12 +90,12 @@ public enum Vendor {
         return this == MARIADB;
     }
 
-    /** {@code s.NEXTVAL} is a call; of others it is a column. */
+    /** {@code s.NEXTVAL} is a call; for the other vendors it is a column. */
     boolean hasPseudoColumns() {
         return this != POSTGRESQL && this != SQLSERVER;
     }
 
-    /** {@code nextval} takes a text, which may be the value of any expression. */
+    /** {@code nextval} takes a string, which any expression may compute. */
     boolean namesSequencesInTexts() {
         return this == POSTGRESQL || this == H2 || this == OTHER;
     }
@@ -105,42 +104,37 @@ public enum Vendor {
         return this == POSTGRESQL || this == SQLSERVER || this == H2 || this == NEXTVAL;
     }
 
-    /** A function in a list of values may return several rows, and makes as many of the one. */
-    boolean hasFunctionsOfRows() {
+    /** A select list or VALUES row may contain a set-returning function. */
+    boolean hasSetReturningFunctions() {
         return this == POSTGRESQL || this == OTHER;
     }
 
-    /**
-     * Whether the driver can give up a savepoint; the other databases forget them by themselves.
-     */
+    /** Returns whether the driver supports {@code releaseSavepoint}. */
     public boolean releasesSavepoints() {
         return this != ORACLE && this != SQLSERVER;
     }
 
-    /** Whether the driver takes {@code ??} for an operator's question mark. */
+    /** The driver reads {@code ??} as a literal question mark in an operator. */
     boolean hasEscapedQuestionMarks() {
         return this == POSTGRESQL;
     }
 
-    /** Whether the driver takes {@code :name} for a bind parameter. */
+    /** The driver reads {@code :name} as a bind parameter. */
     boolean hasColonParameters() {
         return this == ORACLE;
     }
 
-    /** Whether the driver takes {@code ?2} for the second bind parameter. */
+    /** The driver reads {@code ?2} as the second bind parameter. */
     boolean hasNumberedParameters() {
         return this == H2;
     }
 
-    /**
-     * Whether all NEXT VALUE FOR s, and s.NEXTVAL, within one row are one value, as the SQL
-     * standard has it.
-     */
+    /** All NEXT VALUE FOR s and s.NEXTVAL in one row share a value, as in the SQL standard. */
     boolean drawsOncePerRow() {
         return this != POSTGRESQL && this != MARIADB;
     }
 
-    /** An identifier as the cluster has it, whose rules are PostgreSQL's. */
+    /** Folds an identifier's case for the cluster, which follows PostgreSQL's rules. */
     public String fold(String identifier, boolean quoted) {
         return switch (this) {
             case POSTGRESQL, NEXTVAL -> quoted ? identifier : lower(identifier);
@@ -152,7 +146,7 @@ public enum Vendor {
         };
     }
 
-    /** A cluster's name as this database would show one of its own. */
+    /** Converts a name from the cluster to the case that this database's catalog uses. */
     public String stored(String name) {
         return switch (this) {
             case ORACLE, H2, OTHER ->

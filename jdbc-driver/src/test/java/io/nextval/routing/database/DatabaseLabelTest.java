@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a label shows of a URL: where the database is, and never a user or a password. */
+/** A label shows the database's address, and never a user name or password. */
 @Timeout(60)
 class DatabaseLabelTest {
     @ParameterizedTest

@@ -2,7 +2,7 @@ package io.nextval.routing.text;
 
 import org.jspecify.annotations.Nullable;
 
-/** A database with the tables parcels and invoice_lines, where parcels.id is of a sequence. */
+/** A database with the tables parcels and invoice_lines; only parcels has serial columns. */
 final class ParcelsOnly implements Tables {
     @Override
     public @Nullable String sequenceOf(String table, String column) {

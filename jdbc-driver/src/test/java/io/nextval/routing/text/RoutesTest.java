@@ -14,7 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.Locale;
 
-/** Statements and what becomes of them, as golden files that a person can read. */
+/** Compares the route of each statement with the vendor's golden file. */
 @Timeout(60)
 class RoutesTest {
     @ParameterizedTest

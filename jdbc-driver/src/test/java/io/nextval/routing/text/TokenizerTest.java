@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 
 @Timeout(60)
 class TokenizerTest {
-    /** The kinds of the tokens that matter, by their first letters; P is a placeholder. */
+    /** Each letter is the initial of a significant token's kind; Y is a symbol. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -63,7 +63,7 @@ class TokenizerTest {
     }
 
     @Property(tries = 2_000)
-    void tokensPutTogetherAreTheText(@ForAll("texts") String sql, @ForAll Vendor vendor) {
+    void tokensCoverTheWholeInput(@ForAll("texts") String sql, @ForAll Vendor vendor) {
         StringBuilder together = new StringBuilder();
         for (Token token : Tokenizer.tokens(sql, vendor)) {
             assertThat(token.start()).isEqualTo(together.length());
@@ -73,7 +73,7 @@ class TokenizerTest {
         assertThat(together.toString()).isEqualTo(sql);
     }
 
-    /** Whatever the text: an answer, and never one that is for another text. */
+    /** Any input gets a repeatable route, and a rewrite has the expected number of parameters. */
     @Property(tries = 2_000)
     void everyTextHasARoute(@ForAll("texts") String sql, @ForAll Vendor vendor)
             throws SQLException {
@@ -88,7 +88,7 @@ class TokenizerTest {
         assertThat(router.route(sql, new ParcelsOnly())).isEqualTo(route);
     }
 
-    /** Texts of pieces that quote, comment, and call. */
+    /** Random concatenations of quotes, comments and calls. */
     @Provide
     Arbitrary<String> texts() {
         return Arbitraries.of(

@@ -50,7 +50,7 @@ final class DrawWarningsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {INSERT, "SELECT nextval('w')"})
-    void aStatementHasThemUntilItsNextExecution(String sql) throws SQLException {
+    void aStatementKeepsWarningsUntilItsNextExecution(String sql) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute(sql);
             assertThat(states(statement)).containsExactly(SKIPPED);
@@ -61,7 +61,7 @@ final class DrawWarningsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {INSERT, "SELECT nextval('w')"})
-    void aPreparedStatementHasThemUntilItsNextExecution(String sql) throws SQLException {
+    void aPreparedStatementKeepsWarningsUntilItsNextExecution(String sql) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             statement.execute();
             assertThat(states(statement)).containsExactly(SKIPPED);
@@ -72,7 +72,7 @@ final class DrawWarningsIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aBatchHasThemUntilTheyAreCleared(boolean prepared) throws SQLException {
+    void aBatchKeepsWarningsUntilTheyAreCleared(boolean prepared) throws SQLException {
         try (Statement batch =
                 prepared ? connection.prepareStatement(INSERT) : connection.createStatement()) {
             for (int i = 0; i < 2; i++) {

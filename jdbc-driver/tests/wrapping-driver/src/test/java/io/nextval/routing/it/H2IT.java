@@ -50,7 +50,7 @@ final class H2IT {
     }
 
     @Test
-    void allNamesOfOneSequenceAreOne() throws SQLException {
+    void allSpellingsOfANameReachTheSameSequence() throws SQLException {
         assertThat(Numbers.of(connection, "select next value for orders")).containsExactly(100L);
         assertThat(Numbers.of(connection, "call next value for \"PUBLIC\".\"ORDERS\""))
                 .containsExactly(150L);
@@ -84,7 +84,7 @@ final class H2IT {
     }
 
     @Test
-    void oneRowHasOneNumberAsTheStandardHasIt() throws SQLException {
+    void callsInOneRowShareOneNumber() throws SQLException {
         try (PreparedStatement insert =
                 connection.prepareStatement(
                         "insert into t (id, code, parent) values (next value for orders,"
@@ -119,7 +119,7 @@ final class H2IT {
     }
 
     @Test
-    void theListTakesNamesThatWantQuotes() throws SQLException {
+    void theListAcceptsQuotedNames() throws SQLException {
         String url = URL.replace("=orders", "=\"a.b, c\",  shop.\"It\"\"s\" , other");
         try (Connection quoted = DriverManager.getConnection(url);
                 Connection node = DriverManager.getConnection("jdbc:nextval:mem:RoutingH2IT")) {
@@ -138,7 +138,7 @@ final class H2IT {
 
     /** As with PostgreSQL's currentSchema and search_path. */
     @Test
-    void aListedSchemaIsMeantWithoutItsNameToo() throws SQLException {
+    void anUnqualifiedNameResolvesInTheCurrentSchema() throws SQLException {
         String url = URL.replace("=orders", "=shop.*");
         try (Connection listed = DriverManager.getConnection(url);
                 Connection node = DriverManager.getConnection("jdbc:nextval:mem:RoutingH2IT")) {

@@ -100,7 +100,7 @@ final class PostgresIT {
     }
 
     @Test
-    void currvalAndLastvalAreOfThisConnectionWhicheverDrewLast() throws SQLException {
+    void currvalAndLastvalTrackThisConnectionsLocalAndGlobalDraws() throws SQLException {
         assertThatThrownBy(() -> Numbers.of(connection, "SELECT lastval()"))
                 .hasFieldOrPropertyWithValue("SQLState", "55000");
         Numbers.of(connection, "SELECT nextval('orders')");
@@ -141,7 +141,7 @@ final class PostgresIT {
     }
 
     @Test
-    void parametersShiftBehindTheNumbers() throws SQLException {
+    void parameterIndexesSkipTheInsertedNumbers() throws SQLException {
         try (PreparedStatement insert =
                 connection.prepareStatement(
                         "INSERT INTO t (name, id, n) VALUES (?, nextval('orders'), ?),"
@@ -215,7 +215,7 @@ final class PostgresIT {
     }
 
     @Test
-    void anUpdateOfOneRowGetsANumberAndOneOfSeveralIsUndone() throws SQLException {
+    void aSingleRowUpdateSucceedsAndAMultiRowUpdateIsRolledBack() throws SQLException {
         Numbers.run(connection, "INSERT INTO t VALUES (1), (2)");
         try (PreparedStatement update =
                 connection.prepareStatement("UPDATE t SET n = nextval('orders') WHERE id = ?")) {
@@ -225,27 +225,27 @@ final class PostgresIT {
             assertThat(update.getUpdateCount()).isEqualTo(1);
         }
         assertThat(Numbers.of(connection, "SELECT n FROM t WHERE id = 1")).containsExactly(101L);
-        for (boolean alone : new boolean[] {true, false}) {
-            connection.setAutoCommit(alone);
+        for (boolean autoCommit : new boolean[] {true, false}) {
+            connection.setAutoCommit(autoCommit);
             assertThatThrownBy(() -> Numbers.run(connection, "UPDATE t SET n = nextval('orders')"))
                     .isInstanceOf(SQLFeatureNotSupportedException.class)
                     .hasMessageContaining("2 rows the same number")
                     .hasFieldOrPropertyWithValue("SQLState", "0AX00");
             assertThat(Numbers.of(connection, "SELECT count(n) FROM t")).containsExactly(1L);
-            assertThat(connection.getAutoCommit()).isEqualTo(alone);
+            assertThat(connection.getAutoCommit()).isEqualTo(autoCommit);
         }
         connection.rollback();
     }
 
     @Test
-    void aFunctionOfSeveralRowsBesideACallIsRefused() throws SQLException {
+    void rejectsASetReturningFunctionNextToACall() throws SQLException {
         Numbers.run(
                 connection,
                 "CREATE TEMP TABLE u (id bigint, name text)",
                 "CREATE OR REPLACE FUNCTION pairs(text) RETURNS SETOF text"
                         + " LANGUAGE sql AS 'SELECT $1 UNION ALL SELECT $1'");
-        for (boolean alone : new boolean[] {true, false}) {
-            connection.setAutoCommit(alone);
+        for (boolean autoCommit : new boolean[] {true, false}) {
+            connection.setAutoCommit(autoCommit);
             for (String sql :
                     List.of(
                             "INSERT INTO u SELECT nextval('orders'), unnest(ARRAY['a', 'b'])",
@@ -268,7 +268,7 @@ final class PostgresIT {
     }
 
     @Test
-    void aFunctionOfOneRowBesideACallIsRight() throws SQLException {
+    void acceptsAScalarFunctionNextToACall() throws SQLException {
         String insert = "INSERT INTO t (id, name) VALUES (nextval('orders'), pg_catalog.md5('a'))";
         Numbers.run(connection, insert);
         assertThat(Numbers.of(connection, insert + " RETURNING id")).containsExactly(101L);
@@ -299,8 +299,8 @@ final class PostgresIT {
     @Test
     void anUpdateReturnsTheNumberOfItsRow() throws SQLException {
         Numbers.run(connection, "INSERT INTO t VALUES (1), (2)");
-        for (boolean alone : new boolean[] {true, false}) {
-            connection.setAutoCommit(alone);
+        for (boolean autoCommit : new boolean[] {true, false}) {
+            connection.setAutoCommit(autoCommit);
             String update = "UPDATE t SET n = nextval('orders') WHERE id <= ? RETURNING n, id";
             try (PreparedStatement statement = connection.prepareStatement(update)) {
                 statement.setFetchSize(1);
@@ -367,7 +367,7 @@ final class PostgresIT {
         assertThat(Numbers.of(connection, "SELECT nextval('orders')")).containsExactly(101L);
     }
 
-    /** What a driver does not see: the column is served by the database's own sequence. */
+    /** The driver cannot intercept a column default, so it draws from the local sequence. */
     @Test
     void aColumnsDefaultDrawsFromTheDatabase() throws SQLException {
         Numbers.run(
@@ -391,7 +391,7 @@ final class PostgresIT {
     }
 
     @Test
-    void whatCanNotBeDoneRightIsRefusedAndTheTransactionGoesOn() throws SQLException {
+    void aRejectedStatementDoesNotAbortTheTransaction() throws SQLException {
         connection.setAutoCommit(false);
         Numbers.run(connection, "INSERT INTO t VALUES (1)");
         for (String sql :
@@ -424,7 +424,7 @@ final class PostgresIT {
     }
 
     @Test
-    void theCatalogHasTheSequencesOfBoth() throws SQLException {
+    void theCatalogListsLocalAndGlobalSequences() throws SQLException {
         try (PreparedStatement query =
                 connection.prepareStatement(
                         "SELECT * FROM information_schema.sequences WHERE sequence_schema = ?")) {
@@ -456,7 +456,7 @@ final class PostgresIT {
     }
 
     @Test
-    void objectsKnowEachOtherAndWhatTheyWrap() throws SQLException {
+    void proxiesReturnTheirParentsAndUnwrap() throws SQLException {
         DatabaseMetaData metaData = connection.getMetaData();
         assertThat(metaData.getConnection()).isSameAs(connection);
         assertThat(metaData.getURL()).startsWith("jdbc:postgresql:").doesNotContain("nextval");

@@ -19,7 +19,7 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
 
-/** Texts with several statements, as PostgreSQL's driver takes them and as ours does. */
+/** Compares the handling of multi-statement strings with PostgreSQL's driver. */
 @Timeout(120)
 final class SeveralStatementsIT {
     private static EmbeddedPostgres postgres;
@@ -91,7 +91,7 @@ final class SeveralStatementsIT {
                 "SET application_name = 'a'; SELECT 1",
                 "SET application_name = 'a'; SET application_name = 'b'",
             })
-    void areRefusedWhereOnlyRowsOrOnlyCountsAreTaken(String text) throws SQLException {
+    void executeQueryAndExecuteUpdateBehaveAsInPostgres(String text) throws SQLException {
         assertSame(text, statement -> statement.executeQuery(text), 1);
         assertSame(text, statement -> statement.executeUpdate(text), 1);
         assertSamePrepared(text, PreparedStatement::executeQuery);

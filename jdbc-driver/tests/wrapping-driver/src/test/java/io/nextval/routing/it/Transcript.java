@@ -6,9 +6,9 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a statement's methods give one after the other, as lines to compare drivers by. */
+/** Records the results of a statement's methods as lines, to compare two drivers. */
 final class Transcript {
-    /** More than any text of the tests gives. */
+    /** More results than any statement in the tests returns. */
     private static final int RESULTS_MAX = 20;
 
     @FunctionalInterface
@@ -20,7 +20,7 @@ final class Transcript {
 
     private Transcript() {}
 
-    /** Of an execution, and then of all results as JDBC says to go through them. */
+    /** Records an execution and then each result; {@code way} is passed to getMoreResults. */
     static <S extends Statement> List<String> of(S statement, Call<S> execution, int way)
             throws SQLException {
         Transcript transcript = new Transcript();
@@ -32,7 +32,7 @@ final class Transcript {
         return transcript.lines;
     }
 
-    /** The current result, and whether there is another one. */
+    /** Records the current result and returns whether another follows. */
     private boolean result(Statement statement, int way) throws SQLException {
         ResultSet current = statement.getResultSet();
         boolean unused = call("rows", Statement::getResultSet, statement);
@@ -45,7 +45,7 @@ final class Transcript {
         return rows || statement.getUpdateCount() != -1;
     }
 
-    /** False if it throws. */
+    /** Records a call; returns false if it throws. */
     private <S extends Statement> boolean call(String name, Call<S> call, S statement) {
         try {
             Object value = call.run(statement);

@@ -17,12 +17,11 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.SQLTransientException;
 
-/** A cluster that cannot be reached, and URLs that cannot be read. */
+/** An unreachable cluster, and invalid URLs. */
 @Timeout(60)
 final class UnreachableIT {
     @Test
-    void statementsThatAreNotOursRunAndThePoolKeepsTheConnection()
-            throws SQLException, IOException {
+    void localStatementsRunAndThePoolKeepsTheConnection() throws SQLException, IOException {
         HikariConfig config = new HikariConfig();
         config.setJdbcUrl(
                 "jdbc:nextval:h2:mem:unreachable;nextval.cluster=127.0.0.1:"
@@ -48,7 +47,7 @@ final class UnreachableIT {
     }
 
     @Test
-    void aBadUrlSaysWhatIsWrongAndNoPassword() {
+    void explainsAnInvalidUrlWithoutShowingThePassword() {
         assertThatThrownBy(
                         () ->
                                 DriverManager.getConnection(

@@ -15,8 +15,8 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 
 /**
- * Drivers whose servers no test can have: each is found by its URL, gets its own settings and none
- * of ours, and goes where the URL says.
+ * Vendors whose servers are not available to tests. The URL must select the vendor's driver, which
+ * must receive only its own properties and connect to the given address.
  */
 @Timeout(60)
 final class VendorDriversIT {
@@ -32,7 +32,8 @@ final class VendorDriversIT {
                 "sqlserver://HOST;databaseName=app;connectRetryCount=0;loginTimeout=9;CLUSTER"
                         + ";nextval.sequences=orders | The TCP/IP connection to the host"
             })
-    void theVendorsOwnDriverSaysThatNobodyListens(String url, String message) throws IOException {
+    void theVendorsDriverReportsTheRefusedConnection(String url, String message)
+            throws IOException {
         try (Socket silent = new Socket()) {
             silent.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             String port = Integer.toString(silent.getLocalPort());

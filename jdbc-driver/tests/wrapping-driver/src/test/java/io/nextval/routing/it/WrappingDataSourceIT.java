@@ -18,7 +18,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 
-/** The bean with a wrapping URL: a database's connections, with the cluster's sequences. */
+/** {@code NextvalDataSource} with a wrapping URL. */
 @Timeout(60)
 final class WrappingDataSourceIT {
     private static final String CLUSTER = "mem:WrappingDataSourceIT";
@@ -36,7 +36,7 @@ final class WrappingDataSourceIT {
     }
 
     @BeforeEach
-    void createSequenceThereAndUserHere() throws SQLException {
+    void createGlobalSequenceAndDatabaseUser() throws SQLException {
         source.setUrl(URL);
         source.setUser("ada");
         source.setPassword(PASSWORD);

@@ -18,7 +18,7 @@ import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 
-/** What is wrong with a wrapping URL, or not there, is said when connecting, with its SQLSTATE. */
+/** The messages and SQLSTATEs for invalid URLs, unusable sequences and an unreachable cluster. */
 @Timeout(60)
 final class WrongInputIT {
     private static final String GOOD =
@@ -63,7 +63,7 @@ final class WrongInputIT {
                 "h2:mem:x;L=`orders` | 08001 | unexpected character `",
                 "h2:mem:x;L='''orders''' | 08001 | unexpected character '"
             })
-    void isToldWhenConnecting(String url, String state, String message) {
+    void rejectsAnInvalidUrlWhenConnecting(String url, String state, String message) {
         String whole =
                 "jdbc:nextval:"
                         + url.replace(";G", GOOD)
@@ -74,7 +74,7 @@ final class WrongInputIT {
     }
 
     @Test
-    void aSequenceThatIsNotThereIsNamedAndTheTransactionGoesOn() throws SQLException {
+    void reportsAMissingSequenceWithoutAbortingTheTransaction() throws SQLException {
         try (Connection connection = DriverManager.getConnection(url("missing"))) {
             Numbers.run(
                     connection, "CREATE TABLE t (id BIGINT)", "CREATE SEQUENCE IF NOT EXISTS x");
@@ -100,7 +100,7 @@ final class WrongInputIT {
     }
 
     @Test
-    void aSequenceAtItsEndSaysSoThroughTheWrapper() throws SQLException {
+    void reportsAnExhaustedSequence() throws SQLException {
         try (Connection connection = DriverManager.getConnection(url("end"))) {
             Numbers.run(
                     connection,
@@ -124,7 +124,7 @@ final class WrongInputIT {
                 "CREATE SEQUENCE orders",
                 "SELECT * FROM INFORMATION_SCHEMA.SEQUENCES"
             })
-    void aClusterThatIsAwayFailsWhatNeedsItAndNothingElse(String sql)
+    void anUnreachableClusterFailsOnlyStatementsThatNeedIt(String sql)
             throws SQLException, IOException {
         String url =
                 "jdbc:nextval:h2:mem:away;nextval.cluster=127.0.0.1:"
