@@ -3,6 +3,7 @@ package io.nextval.server.endpoint.postgres;
 import io.nextval.sql.Errors;
 import io.nextval.sql.Identifier;
 import io.nextval.sql.SqlState;
+import io.nextval.sql.text.Scanner;
 import io.nextval.sql.text.Token;
 
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,7 @@ final class PreparedCommandReader {
     private PreparedCommandReader(SqlText text) {
         this.text = text;
         this.tokens = SqlText.tokens(text.sql());
+        tokens.removeIf(token -> token.kind() == Scanner.Kind.COMMENT);
     }
 
     /**

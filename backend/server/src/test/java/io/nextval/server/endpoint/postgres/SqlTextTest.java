@@ -52,6 +52,7 @@ final class SqlTextTest {
                 .isEqualTo(new PreparedCommand.Deallocate("s_1"));
         assertThat(command("DEALLOCATE \"_pg3_\"\"0\""))
                 .isEqualTo(new PreparedCommand.Deallocate("_pg3_\"0"));
+        assertThat(command("DEALLOCATE p /* open")).isEqualTo(new PreparedCommand.Deallocate("p"));
         assertThat(command("SELECT 1")).isNull();
     }
 
