@@ -2,12 +2,9 @@ package io.nextval.server.cluster.planner;
 
 import io.nextval.server.cluster.health.ClusterHealth;
 
-import java.util.List;
-
 /**
- * What makes a voter a worse leader of a group, the most serious first. This is the one ordering of
- * candidates: a voter is better than another if the other has the most serious flaw in which they
- * differ. A <em>rank</em> is a set of flaws as bits, so that a smaller rank is better.
+ * What makes a voter a worse leader of a group, the most serious first. {@link Rank} orders the
+ * voters by their flaws.
  */
 enum Flaw {
     DOWN("does not answer"),
@@ -20,14 +17,12 @@ enum Flaw {
     PARTIAL("cannot reach every node"),
     SLOW_DISK("has a slow disk"),
 
-    // A leader with the flaws above hands over at once. The others are routine.
+    // The flaws above are urgent, and those below are routine.
     WARMING_UP("has just started"),
     /** A leader cannot take its own vote away. */
     LOSES_VOTE("is not meant to remain a voter"),
     RECOVERING("has recently had a slow disk or a partial partition"),
     OUTSIDE_ZONE("is outside the leader zone");
-
-    private static final List<Flaw> ALL = List.of(values());
 
     private final String text;
 
@@ -35,19 +30,9 @@ enum Flaw {
         this.text = text;
     }
 
-    /** The rank that has only this flaw, or none. */
-    @SuppressWarnings("EnumOrdinal") // The order of the constants is their meaning.
-    int when(boolean present) {
-        return present ? 1 << (ALL.size() - 1 - ordinal()) : 0;
-    }
-
-    /** The most serious flaw of a rank other than 0. */
-    static Flaw worst(int rank) {
-        return ALL.get(ALL.size() - Integer.SIZE + Integer.numberOfLeadingZeros(rank));
-    }
-
-    static boolean isUrgent(int rank) {
-        return rank >= SLOW_DISK.when(true);
+    /** Whether a leader with this flaw transfers its groups at once. */
+    boolean isUrgent() {
+        return compareTo(SLOW_DISK) <= 0;
     }
 
     /** Names a node that does not answer; empty if all do. */

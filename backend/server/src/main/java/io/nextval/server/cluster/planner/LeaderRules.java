@@ -18,7 +18,7 @@ import java.util.Optional;
 /**
  * Decides to which voter this node hands a group. An instance serves one plan.
  *
- * <p>A group goes to the best voter that is strictly better than this node by its {@link Flaw}s.
+ * <p>A group goes to the best voter that is strictly better than this node by its {@link Rank}.
  * Among voters of the same rank as this node, these rules apply, in their order:
  *
  * <ol>
@@ -70,48 +70,46 @@ final class LeaderRules {
                 || !leaders.get(group.number()).equals(self)) {
             return Optional.empty(); // With an overdue fsync, the leader steps down by itself.
         }
-        int own = sharedFlaws(self, group);
-        if (own != 0) {
-            List<String> others =
-                    group.peers().voters().stream()
-                            .map(PeerIds::node)
-                            .filter(id -> !id.equals(self))
-                            .toList();
-            String best = best(others, group);
-            int rank = rank(best, group);
-            // Among slow or partitioned nodes a transfer may fail repeatedly, so it must be urgent.
-            if (rank < own && Flaw.isUrgent(own ^ rank) == Flaw.isUrgent(own)) {
-                return transfer(group, best, Flaw.worst(own ^ rank).of(self), Flaw.isUrgent(own));
-            }
-            // The voter to name is one that would do, were it not for its own flaw.
-            Flaw flaw = Flaw.worst(own);
-            List<String> without =
-                    others.stream().filter(id -> (rank(id, group) & flaw.when(true)) == 0).toList();
-            String named = without.isEmpty() ? best : best(without, group);
-            Optional<Action> blocked =
-                    blocked(
-                            group,
-                            "transfer leadership",
-                            flaw.of(self),
-                            Flaw.worst(rank(named, group)).of(named));
-            return Flaw.isUrgent(own)
-                    ? blocked
-                    : amongEquals(group, own)
-                            .filter(action -> action.step() != null)
-                            .or(() -> blocked);
+        Rank own = rankAsLeader(self, group);
+        if (own.isFlawless()) {
+            return amongEquals(group, own).or(() -> withoutVoterInZone(group));
         }
-        return amongEquals(group, own).or(() -> withoutVoterInZone(group));
+        List<String> others =
+                group.peers().voters().stream()
+                        .map(PeerIds::node)
+                        .filter(id -> !id.equals(self))
+                        .toList();
+        String best = best(others, group);
+        Rank rank = rank(best, group);
+        if (own.yieldsTo(rank)) {
+            return transfer(group, best, own.decidingFlaw(rank).of(self), own.hasUrgentFlaw());
+        }
+        Optional<Action> blocked = withoutBetterVoter(group, own.worstFlaw(), others);
+        return own.hasUrgentFlaw()
+                ? blocked
+                : amongEquals(group, own).filter(action -> action.step() != null).or(() -> blocked);
     }
 
-    private Optional<Action> amongEquals(GroupHealth group, int own) {
+    /** The obstacle names the best voter that lacks this node's flaw, or else the best of all. */
+    private Optional<Action> withoutBetterVoter(GroupHealth group, Flaw flaw, List<String> others) {
+        List<String> without = others.stream().filter(id -> !rank(id, group).has(flaw)).toList();
+        String named = best(without.isEmpty() ? others : without, group);
+        return blocked(
+                group,
+                "transfer leadership",
+                flaw.of(self),
+                rank(named, group).worstFlaw().of(named));
+    }
+
+    private Optional<Action> amongEquals(GroupHealth group, Rank own) {
         LeaderLayout.Choice choice = choices.get(group.number());
         LoadHistory loads = history.loads();
         Optional<Action> waiting = Optional.empty();
         String preferred = choice.preferred();
         if (!preferred.equals(self) && loads.mayReturn(group, this::canReturn)) {
-            int rank = rank(preferred, group);
+            Rank rank = rank(preferred, group);
             String reason = "node " + preferred + " is the preferred leader";
-            if (rank <= own) {
+            if (rank.isAtLeastAsGoodAs(own)) {
                 return transfer(group, preferred, reason, false);
             }
             waiting =
@@ -119,11 +117,12 @@ final class LeaderRules {
                             group,
                             "transfer leadership to " + preferred,
                             reason,
-                            Flaw.worst(rank).of(preferred));
+                            rank.worstFlaw().of(preferred));
             if (choice.spread() && !loads.wasBusy(group.number())) {
                 List<String> fewer =
                         choice.peersOf(self).stream()
-                                .filter(id -> led(id) + 1 < led(self) && rank(id, group) <= own)
+                                .filter(id -> led(id) + 1 < led(self))
+                                .filter(id -> rank(id, group).isAtLeastAsGoodAs(own))
                                 .toList();
                 if (!fewer.isEmpty()) {
                     String target = best(fewer, group);
@@ -132,7 +131,7 @@ final class LeaderRules {
             }
         }
         for (LoadHistory.Route route : loads.due()) {
-            if (rank(route.target(), health.groups().get(route.group())) <= own) {
+            if (rank(route.target(), health.groups().get(route.group())).isAtLeastAsGoodAs(own)) {
                 return route.group() == group.number()
                         ? transfer(
                                 group,
@@ -185,7 +184,7 @@ final class LeaderRules {
         String preferred = choices.get(group.number()).preferred();
         return Collections.min(
                 nodes,
-                Comparator.comparingInt((String id) -> rank(id, group))
+                Comparator.comparing((String id) -> rank(id, group))
                         .thenComparing(id -> !id.equals(preferred))
                         .thenComparingInt(this::led));
     }
@@ -198,11 +197,11 @@ final class LeaderRules {
 
     private boolean canReturn(GroupHealth group) {
         String preferred = choices.get(group.number()).preferred();
-        return preferred.equals(self) || rank(preferred, group) == 0;
+        return preferred.equals(self) || rank(preferred, group).isFlawless();
     }
 
-    /** The flaws of another node as the target of a transfer. */
-    private int rank(String id, GroupHealth group) {
+    /** The rank of another node as the target of a transfer. */
+    private Rank rank(String id, GroupHealth group) {
         NodeHealth node = health.node(id);
         Heartbeat reported = node.heartbeat();
         // Only its leader knows the followers of a group.
@@ -212,28 +211,30 @@ final class LeaderRules {
         boolean returnsIt =
                 reported.version() == ClusterVersion.FIRST
                         && (own.slowDisk() || own.connectivity() != Connectivity.FULL);
-        return Flaw.DOWN.when(behind && !node.responsive())
-                | Flaw.BEHIND.when(behind)
-                | Flaw.FAILED.when(history.avoids(id, nowNanos))
-                | Flaw.UNABLE.when(!node.responsive() || !reported.ready().contains(group.number()))
-                | Flaw.UNABLE.when(returnsIt)
-                | Flaw.WARMING_UP.when(!reported.warm())
-                | Flaw.RECOVERING.when(reported.recovering())
-                | sharedFlaws(id, group);
+        return rankAsLeader(id, group)
+                .with(Flaw.DOWN, behind && !node.responsive())
+                .with(Flaw.BEHIND, behind)
+                .with(Flaw.FAILED, history.avoids(id, nowNanos))
+                .with(Flaw.UNABLE, !node.responsive() || !reported.ready().contains(group.number()))
+                .with(Flaw.UNABLE, returnsIt)
+                .with(Flaw.WARMING_UP, !reported.warm())
+                .with(Flaw.RECOVERING, reported.recovering());
     }
 
-    /** The flaws that count against a leader as they do against a target. */
-    private int sharedFlaws(String id, GroupHealth group) {
+    /** The rank of a node while it leads. These flaws also count against a target. */
+    private Rank rankAsLeader(String id, GroupHealth group) {
         Heartbeat reported = health.node(id).heartbeat();
         LeaderLayout.Choice choice = choices.get(group.number());
         boolean isCatalog = group.number() == GroupState.CATALOG_GROUP;
-        return Flaw.STOPPING.when(reported.stopping())
-                | Flaw.LEAVING.when(catalog.isLeaving(id))
-                | Flaw.CUT_OFF.when(reported.connectivity() == Connectivity.CUT_OFF && !isCatalog)
-                | Flaw.PARTIAL.when(reported.connectivity() != Connectivity.FULL)
-                | Flaw.SLOW_DISK.when(reported.slowDisk())
-                | Flaw.LOSES_VOTE.when(catalog.formed() && !choice.candidates().contains(id))
-                | Flaw.OUTSIDE_ZONE.when(
+        return Rank.FLAWLESS
+                .with(Flaw.STOPPING, reported.stopping())
+                .with(Flaw.LEAVING, catalog.isLeaving(id))
+                .with(Flaw.CUT_OFF, reported.connectivity() == Connectivity.CUT_OFF && !isCatalog)
+                .with(Flaw.PARTIAL, reported.connectivity() != Connectivity.FULL)
+                .with(Flaw.SLOW_DISK, reported.slowDisk())
+                .with(Flaw.LOSES_VOTE, catalog.formed() && !choice.candidates().contains(id))
+                .with(
+                        Flaw.OUTSIDE_ZONE,
                         !choice.inZone().isEmpty() && !choice.inZone().contains(id));
     }
 }
