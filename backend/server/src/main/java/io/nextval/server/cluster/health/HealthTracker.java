@@ -206,32 +206,19 @@ public final class HealthTracker {
         boolean recovering =
                 holdOff((staysSlow && !seen.diskOverdue()) || staysPartial, leads, nowNanos);
         own =
-                new Heartbeat(
-                        own.version(),
-                        own.heapBytes(),
-                        stopping,
-                        connectivity(isPartial, isCutOff),
-                        isSlow,
-                        seen.warm(),
-                        recovering,
-                        ready,
-                        majority,
-                        serving,
-                        silent,
-                        seen.processors());
-        return new Heartbeat(
-                own.version(),
-                own.heapBytes(),
-                stopping,
-                confirmed,
-                staysSlow,
-                seen.warm(),
-                recovering,
-                ready,
-                majority,
-                serving,
-                silent,
-                seen.processors());
+                Heartbeat.builder(own.version(), own.heapBytes())
+                        .stopping(stopping)
+                        .connectivity(connectivity(isPartial, isCutOff))
+                        .slowDisk(isSlow)
+                        .warm(seen.warm())
+                        .recovering(recovering)
+                        .ready(ready)
+                        .reachesMajority(majority)
+                        .serving(serving)
+                        .silent(silent)
+                        .processors(seen.processors())
+                        .build();
+        return own.withConfirmedFaults(confirmed, staysSlow);
     }
 
     private static Connectivity connectivity(boolean isPartial, boolean isCutOff) {

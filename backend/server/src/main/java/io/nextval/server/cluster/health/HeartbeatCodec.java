@@ -18,7 +18,8 @@ import java.util.function.Supplier;
  * <pre>
  * heartbeat := version | heap bytes | stopping | connectivity u8 | slow disk | warm | recovering
  *            | n, ready group… | reaches a majority | n, serving node… | n, silent node…
- *              | percent of all processors u8 | percent of the busiest thread u8
+ *            | percent of all processors u8 | percent of the busiest thread u8
+ *            | percent of the time spent on clients u8
  * </pre>
  *
  * <p>A later version may append fields, which earlier versions ignore.
@@ -65,22 +66,24 @@ public final class HeartbeatCodec {
                         ByteBuffer.wrap(Base64.getDecoder().decode(text)),
                         IllegalArgumentException::new);
 
-        return new Heartbeat(
-                (int) in.readUpTo(Integer.MAX_VALUE, "version"),
-                in.readUpTo(Long.MAX_VALUE, "heap"),
-                in.readBoolean("stopping"),
-                LEVELS.get(in.readByteUpTo(LEVELS.size() - 1, "connectivity")),
-                in.readBoolean("slow disk"),
-                in.readBoolean("warm"),
-                in.readBoolean("recovering"),
-                set(in, () -> (int) in.readUpTo(Slots.COUNT, "group")),
-                in.readBoolean("majority"),
-                set(in, () -> in.readText(CommandLimits.NODE_TEXT_BYTES_MAX, "node")),
-                set(in, () -> in.readText(CommandLimits.NODE_TEXT_BYTES_MAX, "node")),
-                new ProcessorUse(
-                        in.readByteUpTo(100, "processors"),
-                        in.readByteUpTo(100, "thread"),
-                        in.readByteUpTo(100, "clients")));
+        return Heartbeat.builder(
+                        (int) in.readUpTo(Integer.MAX_VALUE, "version"),
+                        in.readUpTo(Long.MAX_VALUE, "heap"))
+                .stopping(in.readBoolean("stopping"))
+                .connectivity(LEVELS.get(in.readByteUpTo(LEVELS.size() - 1, "connectivity")))
+                .slowDisk(in.readBoolean("slow disk"))
+                .warm(in.readBoolean("warm"))
+                .recovering(in.readBoolean("recovering"))
+                .ready(set(in, () -> (int) in.readUpTo(Slots.COUNT, "group")))
+                .reachesMajority(in.readBoolean("majority"))
+                .serving(set(in, () -> in.readText(CommandLimits.NODE_TEXT_BYTES_MAX, "node")))
+                .silent(set(in, () -> in.readText(CommandLimits.NODE_TEXT_BYTES_MAX, "node")))
+                .processors(
+                        new ProcessorUse(
+                                in.readByteUpTo(100, "processors"),
+                                in.readByteUpTo(100, "thread"),
+                                in.readByteUpTo(100, "clients")))
+                .build();
     }
 
     private static <T> Set<T> set(ByteReader in, Supplier<T> element) {

@@ -3,7 +3,6 @@ package io.nextval.server.cluster.health;
 import io.nextval.server.command.ClusterVersion;
 
 import java.util.List;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -12,8 +11,9 @@ import java.util.stream.IntStream;
  * Translates between a {@link Heartbeat} and the answer to the question {@code which leads do you
  * take}, which releases before 0.3.0 use in its place. Stateless.
  *
- * <p>An answer lists the groups that a node can lead, as in {@code groups 0 2 connected}. Release
- * a1944e3 has no answer, and 5b4221f3 sends no words after the groups. Unknown words are ignored.
+ * <p>An answer lists the groups that a node can lead, as in {@code groups 0 2 connected}. A node of
+ * {@link ClusterVersion#FIRST} sends an empty answer, and one of {@link ClusterVersion#SECOND}
+ * sends no words after the groups. Unknown words are ignored.
  */
 public final class LegacyStatus {
     private static final String CONNECTED = "connected";
@@ -47,32 +47,29 @@ public final class LegacyStatus {
     }
 
     /**
-     * The heartbeat of an older node. It does not say whom it reaches, so it counts as reaching
-     * all.
+     * The heartbeat of an older node. It does not say which peers it reaches, so it counts as
+     * reaching all.
      *
      * @param groups how many groups there are; a node of the first release is ready for all
      */
     public static Heartbeat heartbeat(String answer, long heapBytes, int groups) {
         List<String> words = List.of(answer.split(" ", -1));
-        return new Heartbeat(
-                version(answer),
-                heapBytes,
-                false,
-                words.contains(PARTIAL)
-                        ? Heartbeat.Connectivity.PARTIAL
-                        : Heartbeat.Connectivity.FULL,
-                words.contains(SLOW),
-                true,
-                false,
-                IntStream.range(0, groups)
-                        .filter(
-                                group ->
-                                        answer.isEmpty() || words.contains(Integer.toString(group)))
-                        .boxed()
-                        .collect(Collectors.toSet()),
-                true,
-                Set.of(),
-                Set.of(),
-                ProcessorUse.IDLE);
+        return Heartbeat.builder(version(answer), heapBytes)
+                .connectivity(
+                        words.contains(PARTIAL)
+                                ? Heartbeat.Connectivity.PARTIAL
+                                : Heartbeat.Connectivity.FULL)
+                .slowDisk(words.contains(SLOW))
+                .warm(true)
+                .ready(
+                        IntStream.range(0, groups)
+                                .filter(
+                                        group ->
+                                                answer.isEmpty()
+                                                        || words.contains(Integer.toString(group)))
+                                .boxed()
+                                .collect(Collectors.toSet()))
+                .reachesMajority(true)
+                .build();
     }
 }

@@ -17,19 +17,15 @@ import java.util.stream.Stream;
 @Timeout(30)
 final class HeartbeatCodecTest {
     private static final Heartbeat SAMPLE =
-            new Heartbeat(
-                    4,
-                    1 << 20,
-                    false,
-                    Heartbeat.Connectivity.PARTIAL,
-                    true,
-                    true,
-                    false,
-                    Set.of(2),
-                    true,
-                    Set.of("n2"),
-                    Set.of(),
-                    new ProcessorUse(90, 40, 55));
+            Heartbeat.builder(4, 1 << 20)
+                    .connectivity(Heartbeat.Connectivity.PARTIAL)
+                    .slowDisk(true)
+                    .warm(true)
+                    .ready(Set.of(2))
+                    .reachesMajority(true)
+                    .serving(Set.of("n2"))
+                    .processors(new ProcessorUse(90, 40, 55))
+                    .build();
     private static final byte[] BYTES = {
         4, -128, -128, 64, 0, 1, 1, 1, 0, 1, 2, 1, 1, 2, 'n', '2', 0, 90, 40, 55
     };
