@@ -5,8 +5,10 @@ import io.nextval.server.cluster.health.ProcessorUse;
 import io.nextval.server.cluster.health.SlotWeights;
 import io.nextval.server.state.GroupLimit;
 import io.nextval.server.state.Slots;
+import io.nextval.wire.SlotRun;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -43,6 +45,14 @@ final class Demand {
     private final Map<Integer, Double> rates = new HashMap<>();
     private Map<Integer, Double> scannedKeys = Map.of();
     private long scanAgeNanos;
+
+    /**
+     * Cached by group: every node asks in every tick, and a high fill has a weight for each slot.
+     */
+    private final Map<Integer, Fill> fills = new HashMap<>();
+
+    /** What {@link #fills} was computed from: the keys, their latest scan and the slot map. */
+    private List<?> fillsSource = List.of();
 
     Demand(SimulatedCluster cluster) {
         this.cluster = cluster;
@@ -112,6 +122,15 @@ final class Demand {
         if (keys.isEmpty()) {
             return Fill.NONE;
         }
+        List<SlotRun> slots = cluster.catalog().slots();
+        if (!fillsSource.equals(List.of(keys, scannedKeys, slots))) {
+            fillsSource = List.of(new TreeMap<>(keys), scannedKeys, slots);
+            fills.clear();
+        }
+        return fills.computeIfAbsent(group, this::computeFill);
+    }
+
+    private Fill computeFill(int group) {
         Map<Integer, Double> own = new HashMap<>(keys);
         own.keySet().removeIf(slot -> owner(slot) != group);
         Fill total =

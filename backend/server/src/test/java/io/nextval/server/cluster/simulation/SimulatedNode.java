@@ -38,6 +38,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
  * A node: its disk, its faults, and a process with the real {@link Controller} and {@link
@@ -46,6 +47,8 @@ import java.util.function.Supplier;
  */
 final class SimulatedNode {
     private static final long WARM_UP = 3 * SECONDS;
+    private static final Pattern WORDS_SINCE_V0_2 = Pattern.compile(" [a-z]+");
+    private static final Pattern WORDS_SINCE_V0_3 = Pattern.compile(" heartbeats");
 
     final String id;
     final String peer;
@@ -149,11 +152,11 @@ final class SimulatedNode {
         if (version >= ClusterVersion.V0_3) {
             return own;
         }
-        String unknownWords = version == ClusterVersion.V0_2 ? " heartbeats" : " [a-z]+";
+        Pattern unknownWords = version == ClusterVersion.V0_2 ? WORDS_SINCE_V0_3 : WORDS_SINCE_V0_2;
         String answer =
                 version == ClusterVersion.FIRST
                         ? ""
-                        : LegacyStatus.answer(own).replaceAll(unknownWords, "");
+                        : unknownWords.matcher(LegacyStatus.answer(own)).replaceAll("");
 
         return LegacyStatus.heartbeat(answer, cluster.heapBytes, replicas.size());
     }
