@@ -11,10 +11,10 @@ public final class ClusterVersion {
     /** The version of a node that has not reported one, or of a log that proves none. */
     public static final int UNKNOWN = 0;
 
-    /** Release a1944e3. */
+    /** The early build of release 0.1.0, which lacks idempotency keys and membership changes. */
     public static final int FIRST = 1;
 
-    /** Release 5b4221f3. */
+    /** The later build of release 0.1.0. */
     public static final int SECOND = 2;
 
     public static final int V0_2 = 3;
@@ -41,8 +41,8 @@ public final class ClusterVersion {
 
     private static String runs(int version) {
         return switch (version) {
-            case FIRST -> "runs release a1944e3";
-            case SECOND -> "runs release 5b4221f3";
+            case FIRST -> "runs release 0.1.0 (an early build)";
+            case SECOND -> "runs release 0.1.0";
             case V0_2 -> "runs release 0.2.0";
             case V0_3 -> "runs release 0.3.0";
             default -> "has not reported its version";
