@@ -23,7 +23,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** A member's address and id, and a data directory that is not the member's. */
+/** Starts a node with a member's id and address, but with another data directory. */
 @Timeout(240)
 @Tag("thorough")
 class ForeignDirectoryIT {
@@ -46,7 +46,7 @@ class ForeignDirectoryIT {
         }
     }
 
-    /** Its log is the longer one, and so are its terms. */
+    /** The old directory has the longer log and the higher terms. */
     @Test
     void aDirectoryOfAnEarlierClusterAtTheSameAddressesHasNoPartInTheLaterOne() {
         Map<String, HostPort> places = InProcessCluster.places();
@@ -65,9 +65,9 @@ class ForeignDirectoryIT {
         }
     }
 
-    /** Nodes ask where the others were last, and another cluster may be there. */
+    /** Nodes contact their peers' last known addresses, which another cluster may use now. */
     @Test
-    void aClusterThatMovedIsNotMistakenForTheOneThatIsInItsPlace() {
+    void aMovedClusterIgnoresAnotherClusterAtItsOldAddresses() {
         Map<String, HostPort> places = InProcessCluster.places();
         Path moved = directory.resolve("moved");
         try (InProcessCluster cluster = new InProcessCluster(moved, places)) {
@@ -86,7 +86,7 @@ class ForeignDirectoryIT {
         }
     }
 
-    /** The node ends, or waits in vain for others of its cluster. */
+    /** The node must stop, or keep waiting for the peers of its own cluster. */
     private static void assertIsLedByNobody(Supplier<ClusterView> start) {
         ClusterView node;
         try {
@@ -118,7 +118,7 @@ class ForeignDirectoryIT {
         assertThat(created).isInstanceOf(Answer.Done.class);
     }
 
-    /** The next numbers are these. */
+    /** Asserts the next values of the sequence. */
     private static void draw(InProcessCluster cluster, long first, long last) {
         int group = cluster.groupOf("public", "orders");
         for (long number = first; number <= last; number++) {

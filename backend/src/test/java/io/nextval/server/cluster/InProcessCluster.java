@@ -32,8 +32,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 
 /**
- * Three members of a cluster with three sequencer groups in this JVM, without front ends. The
- * test's thread only.
+ * Three members of a cluster with three sequencer groups in this JVM, without client endpoints. Not
+ * thread-safe.
  */
 public final class InProcessCluster implements AutoCloseable {
     private static final HostPort ANY = HostPort.parse("127.0.0.1:0");
@@ -50,7 +50,7 @@ public final class InProcessCluster implements AutoCloseable {
         this(directory, places());
     }
 
-    /** Starts them where the test says. */
+    /** Starts the nodes at the given addresses. */
     InProcessCluster(Path directory, Map<String, HostPort> peers) {
 
         this.peers = peers;
@@ -151,7 +151,7 @@ public final class InProcessCluster implements AutoCloseable {
         nodes.remove(at).close();
     }
 
-    /** The answer to a command, asked again under the same ticket until there is one. */
+    /** Retries a command with the same request id until it is answered. */
     public Answer ask(int group, Command command) {
         return await("answer to " + command)
                 .pollDelay(Duration.ZERO)

@@ -29,7 +29,7 @@ class LinearizableReadIT {
     @TempDir Path directory;
 
     @Test
-    void everyNodeSeesWhatWasAcknowledgedBeforeItWasAsked() {
+    void everyNodeSeesTheWritesAcknowledgedBeforeTheRead() {
         try (InProcessCluster cluster = new InProcessCluster(directory)) {
             for (int i = 0; i < 30; i++) {
                 String name = "s" + i;
@@ -51,7 +51,7 @@ class LinearizableReadIT {
     }
 
     @Test
-    void readsThatComeTogetherShareTheirWayThroughTheLog() {
+    void concurrentReadsShareLogEntries() {
         try (InProcessCluster cluster = new InProcessCluster(directory)) {
             GroupReplica follower = cluster.follower(CATALOG).replicas().get(CATALOG);
             long before = follower.read(GroupState::appliedEntries).join();
@@ -82,7 +82,7 @@ class LinearizableReadIT {
     }
 
     @Test
-    void fallsSilentNeitherForEverNorWithAnOldStateWhenTheMajorityIsGone() {
+    void aReadWithoutAQuorumNeitherHangsNorReturnsStaleState() {
         try (InProcessCluster cluster = new InProcessCluster(directory)) {
             cluster.stop(cluster.views().get(0));
             cluster.stop(cluster.views().get(0));

@@ -78,7 +78,7 @@ public record MemoryReport(
 
     /** What a report needs of one group. */
     public record Group(MemoryBudget budget, MemoryUsage usage, GroupSize size, int keys) {
-        /** The applying thread only. */
+        /** Must be called on the thread that applies the log. */
         public static Group of(GroupState state) {
             return new Group(
                     state.memory().budget(),
@@ -171,7 +171,7 @@ public record MemoryReport(
                         .toList());
     }
 
-    /** A kind as metrics and warnings name it. */
+    /** The name of a kind in metrics and warnings. */
     public static String label(Kind kind) {
         return kind.name().toLowerCase(Locale.ROOT);
     }

@@ -192,7 +192,7 @@ public final class NodeGroups implements AutoCloseable {
                         this::answerStaleCheck,
                         others::answer,
                         tls));
-        // Last, because a node that serves this call and no questions passes for the first release.
+        // Announce last: peers take a node that answers only this request for the first release.
         port.announce(peerList(known));
         boolean founds = known == null && config.peers().size() <= 1;
         if (known == null) {

@@ -31,8 +31,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * A cluster in this JVM, without front ends, that begins with one node and to which others come and
- * from which they go. The test's thread only.
+ * A cluster in this JVM, without client endpoints, that starts with one node. Tests add and remove
+ * nodes. Not thread-safe.
  */
 final class GrowingCluster implements AutoCloseable {
     private static final HostPort ANY = HostPort.parse("127.0.0.1:0");
@@ -45,7 +45,7 @@ final class GrowingCluster implements AutoCloseable {
     private final Map<Integer, Long> registrations = new HashMap<>();
     private long calls;
 
-    /** A node, what it sees, and why it ended by itself. */
+    /** A node, its view of the cluster, and the reason if it stopped itself. */
     record Running(NodeGroups groups, ClusterView view, List<StartupException> ends) {}
 
     GrowingCluster(Path directory) {
@@ -83,7 +83,7 @@ final class GrowingCluster implements AutoCloseable {
         }
     }
 
-    /** Starts a node that must not go on; returns why, as it is told at the start or later. */
+    /** Starts a node that must stop, during startup or later, and returns the reason. */
     String startInVain(String id) {
         try {
             var unused = start(id);
@@ -102,12 +102,12 @@ final class GrowingCluster implements AutoCloseable {
         running.remove(id);
     }
 
-    /** The next start of the node is at another address. */
+    /** Gives the node another address for its next start. */
     void move(String id) {
         addresses.remove(id);
     }
 
-    /** The next start of the node finds nothing of what it had. */
+    /** Gives the node an empty data directory for its next start. */
     void loseDirectory(String id) {
         directories.put(id, directory.resolve(id + "-" + UUID.randomUUID()));
     }
@@ -116,13 +116,13 @@ final class GrowingCluster implements AutoCloseable {
         return Objects.requireNonNull(running.get(id), id);
     }
 
-    /** Has a node removed, and waits until the others have forgotten it. */
+    /** Removes a node, and waits until the other nodes no longer list it. */
     void remove(String id) {
         beginToRemove(id);
         awaitForgotten(id);
     }
 
-    /** Has the catalog note that a node is to leave. */
+    /** Marks a node as leaving in the catalog. */
     void beginToRemove(String id) {
         Answer answer = ask(0, new RemoveNodeCommand(ticket(0), id));
         assertThat(answer).isInstanceOf(Answer.Done.class);
@@ -134,7 +134,7 @@ final class GrowingCluster implements AutoCloseable {
                 .until(() -> leader(0).nodes().stream().noneMatch(n -> n.id().equals(id)));
     }
 
-    /** Waits until these nodes vote in the group, and those learn. */
+    /** Waits until the group has these voters and learners. */
     void awaitMembers(int group, List<String> members, List<String> learners) {
         await("group " + group + " has the members " + members + " and the learners " + learners)
                 .atMost(LIMIT)
@@ -166,7 +166,7 @@ final class GrowingCluster implements AutoCloseable {
         return leader(0).replicas().get(0).state().knownNodes();
     }
 
-    /** The answer to a command, asked again under the same ticket until there is one. */
+    /** Retries a command with the same request id until it is answered. */
     Answer ask(int group, Command command) {
         return await("answer to " + command)
                 .pollDelay(Duration.ZERO)

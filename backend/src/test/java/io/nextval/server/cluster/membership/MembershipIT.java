@@ -27,7 +27,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** Nodes come to a cluster and go, and the numbers go on. */
+/** Sequences continue while nodes join and leave the cluster. */
 @Timeout(240)
 @Tag("thorough")
 class MembershipIT {
@@ -77,9 +77,9 @@ class MembershipIT {
         }
     }
 
-    /** It has all that the member has. */
+    /** Not even when the learner has the voter's whole log. */
     @Test
-    void aLearnerDoesNotTakeOverFromTheOnlyMember() {
+    void aLearnerDoesNotTakeOverFromTheOnlyVoter() {
         try (GrowingCluster cluster = new GrowingCluster(directory)) {
             create(cluster);
             ClusterView learner = cluster.start("n2");
@@ -130,7 +130,7 @@ class MembershipIT {
     }
 
     @Test
-    void aRemovalIsDoneOnceThoughTheCatalogsLeaderEndsMeanwhile() {
+    void aRemovalIsAppliedOnceAlthoughTheCatalogLeaderStops() {
         try (GrowingCluster cluster = new GrowingCluster(directory)) {
             create(cluster);
             cluster.start("n2");
@@ -151,7 +151,7 @@ class MembershipIT {
     }
 
     @Test
-    void nodesJoinOneThatHasMoved() {
+    void nodesJoinANodeWhoseAddressHasChanged() {
         try (GrowingCluster cluster = new GrowingCluster(directory)) {
             create(cluster);
             cluster.stop("n1");
@@ -168,7 +168,7 @@ class MembershipIT {
     }
 
     @Test
-    void aNodeWithTheIdOfAnotherIsNotLetInAndLeavesNothingBehind() {
+    void aNodeWithADuplicateIdIsRefusedAndLeavesNoState() {
         try (GrowingCluster cluster = new GrowingCluster(directory)) {
             create(cluster);
             cluster.start("n2");
@@ -226,7 +226,7 @@ class MembershipIT {
         draw(cluster);
     }
 
-    /** Each number is the next one, whoever leads. */
+    /** The values must be consecutive, whichever node leads. */
     private void draw(GrowingCluster cluster) {
         for (int i = 0; i < 20; i++) {
             Answer answer =

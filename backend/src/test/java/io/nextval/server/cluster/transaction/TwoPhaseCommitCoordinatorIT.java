@@ -33,7 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 
-/** Tasks over the groups of three nodes, each of which leads some of them. */
+/** Cross-group transactions on three nodes, each of which leads some groups. */
 @Timeout(180)
 @Tag("thorough")
 class TwoPhaseCommitCoordinatorIT {
@@ -66,7 +66,7 @@ class TwoPhaseCommitCoordinatorIT {
     }
 
     @Test
-    void dropsASchemaWithWhatIsInItOnlyIfToldTo() {
+    void dropsANonEmptySchemaOnlyWithCascade() {
         try (InProcessCluster cluster = new InProcessCluster(directory)) {
             assertThat(createSchema(cluster, "app")).isEqualTo(done());
             for (int i = 0; i < 9; i++) {
@@ -92,9 +92,9 @@ class TwoPhaseCommitCoordinatorIT {
         }
     }
 
-    /** A leader that steps out while clients wait: they ask the next one under their tickets. */
+    /** Waiting clients retry on the next leader with the same request ids. */
     @Test
-    void theNextLeaderGoesOnWhereTheLastOneStopped() {
+    void aNewLeaderResumesAnUnfinishedTransaction() {
         try (InProcessCluster cluster = new InProcessCluster(directory)) {
             List<Command> starts = new ArrayList<>();
             for (int i = 0; i < 20; i++) {
@@ -143,7 +143,7 @@ class TwoPhaseCommitCoordinatorIT {
         return outcome(cluster, new BeginTaskCommand(cluster.ticket(CATALOG), task));
     }
 
-    /** As the driver does it: the same ticket, until somebody who leads gives the outcome. */
+    /** Retries with the same request id until a leader returns the outcome, as the driver does. */
     private static Answer outcome(InProcessCluster cluster, Command start) {
         while (true) {
             Answer.Started started = (Answer.Started) cluster.ask(CATALOG, start);

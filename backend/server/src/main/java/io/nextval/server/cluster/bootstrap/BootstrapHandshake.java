@@ -56,7 +56,7 @@ final class BootstrapHandshake {
     /** The peers that answered in this round. */
     private final Map<String, NodeIntroduction> answered = new TreeMap<>();
 
-    /** The peers that the last round left to wait for, with their addresses. */
+    /** The peers that are still awaited after the last round, with their addresses. */
     private final List<String> missing = new ArrayList<>();
 
     private BootstrapHandshake(

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Tells the node at an address that the sender's cluster counts on a member there. The text is
- * {@code notice CLUSTER RECEIVER SENDER ADDRESS DIRECTORY,…}; later versions may append words.
+ * Tells the node at an address that the sender's cluster expects a member there. The text is {@code
+ * notice CLUSTER RECEIVER SENDER ADDRESS DIRECTORY,…}; later versions may append words.
  *
  * @param receiver the peer id of that member
  * @param sender the sender's peer id

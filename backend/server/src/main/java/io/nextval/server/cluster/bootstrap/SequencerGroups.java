@@ -21,7 +21,7 @@ public final class SequencerGroups {
         return Integer.getInteger(PROPERTY) != null;
     }
 
-    /** What this node asks for, the catalog included. */
+    /** The number of groups that this node requests, the catalog included. */
     public static int wanted() {
         return 1 + Math.max(1, Integer.getInteger(PROPERTY, 1));
     }

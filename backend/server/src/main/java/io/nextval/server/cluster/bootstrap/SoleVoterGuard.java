@@ -22,9 +22,10 @@ import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 
 /**
- * Stops a node that is its own quorum when a cluster that it was part of still counts on it. Such a
- * node has lost its data directory and founded a new cluster, or runs from a copy that is older
- * than the cluster's growth. Either way it knows no peer that it could ask. Thread-safe.
+ * Stops a node that is its own quorum when a cluster that it was part of still lists it as a
+ * member. Such a node has lost its data directory and founded a new cluster, or runs from a copy
+ * that is older than the cluster's growth. Either way it knows no peer that it could ask.
+ * Thread-safe.
  *
  * <p>The other nodes keep sending {@linkplain NoticeSender notices} to its address. A sole voter
  * listens for them before it serves, and stops at any later one too.
@@ -38,11 +39,13 @@ import java.util.function.BooleanSupplier;
 public final class SoleVoterGuard {
     private static final Logger LOG = LoggerFactory.getLogger(SoleVoterGuard.class);
 
-    /** From the binding of the port: a peer may just have begun an attempt that has to time out. */
+    /**
+     * The wait after the port is bound: a peer may just have begun an attempt that has to time out.
+     */
     private static final long BOUND_MILLIS =
             TimingProfile.shortened(NoticeSender.ANSWER_MILLIS + 2 * NoticeSender.PERIOD_MILLIS);
 
-    /** From the opening of the groups, before which no connection is read. */
+    /** The wait after the groups are opened, before which no connection is read. */
     private static final long OPEN_MILLIS = TimingProfile.shortened(2 * NoticeSender.PERIOD_MILLIS);
 
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -52,7 +55,7 @@ public final class SoleVoterGuard {
     private volatile long openNanos = boundNanos;
     private final BiPredicate<GroupState, UUID> knows;
 
-    /** The latest notice of each sender that is not judged yet. */
+    /** The latest notice of each sender that has not been checked yet. */
     private final Map<String, MemberNotice> pending = new ConcurrentHashMap<>();
 
     /**
@@ -64,7 +67,7 @@ public final class SoleVoterGuard {
         this.knows = knows;
     }
 
-    /** The real argument of the constructor. */
+    /** Whether the catalog lists a data directory, as a member or as removed. */
     public static boolean catalogKnows(GroupState catalog, UUID directory) {
         return catalog.removed(directory)
                 || catalog.knownNodes().stream()
@@ -108,9 +111,7 @@ public final class SoleVoterGuard {
         return System.nanoTime() - sinceNanos >= TimeUnit.MILLISECONDS.toNanos(millis);
     }
 
-    /**
-     * A notice because of which this node must stop; null if none. Blocks if it has a suspicion.
-     */
+    /** Returns a notice that requires this node to stop, or null. May block to read the catalog. */
     public @Nullable MemberNotice objection(NodeIdentity identity, GroupReplica catalog) {
         for (MemberNotice notice : List.copyOf(pending.values())) {
             try {

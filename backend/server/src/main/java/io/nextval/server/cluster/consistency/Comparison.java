@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * reads no clock and does no I/O. Used by one thread.
  */
 final class Comparison {
-    /** So many consecutive rounds outlast an election and a restart of the leader. */
+    /** This many consecutive rounds outlast an election and a restart of the leader. */
     static final int UNREACHABLE_ROUNDS = 4;
 
     private final int group;
@@ -68,7 +68,7 @@ final class Comparison {
 
     /**
      * Whether this node's replica differs from an agreeing majority of the voters; empty until the
-     * evidence has decided that. Doubt decides nothing: a tie, replicas that all differ, a silent
+     * evidence has decided that. These are inconclusive: a tie, replicas that all differ, a silent
      * node, or another version.
      */
     Optional<Boolean> outvoted() {

@@ -106,7 +106,8 @@ final class ActionExecutor {
     }
 
     /**
-     * The last slots of a run. After each abort in a row, half as many bytes, and the other end.
+     * Picks a batch from the end of a run. Each consecutive abort halves its bytes, and switches to
+     * the other end.
      */
     private static Task.MoveSlots batch(Task.MoveSlots run, long[] bytesBySlot, int aborted) {
         long left = BATCH_BYTES_MAX >> Math.min(aborted, Integer.SIZE);

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 
 /**
  * How busy the processors of a Linux host are. In a container without a processor limit, the JVM
- * reports only the container's share of them, and a node on a busy host would look spare. Not
- * thread-safe.
+ * reports only the container's share of them, and a node on a busy host would appear to have spare
+ * capacity. Not thread-safe.
  */
 final class HostLoad {
     private static final Logger LOG = LoggerFactory.getLogger(HostLoad.class);

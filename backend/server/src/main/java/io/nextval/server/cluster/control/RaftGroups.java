@@ -129,7 +129,7 @@ public final class RaftGroups implements LocalGroups, AutoCloseable {
                         raft.change(log(group), before, after);
                         return true;
                     } catch (IOException | IllegalStateException e) {
-                        // Ratis throws the latter if the term ends.
+                        // Ratis throws IllegalStateException if the term ends.
                         throw new GroupUnavailableException(
                                 group, "did not commit the change: " + e.getMessage());
                     }

@@ -9,7 +9,7 @@ import io.nextval.server.state.GroupLimit;
  *     and only in a group that {@linkplain #isHigh is close}
  */
 public record Fill(GroupLimit.Use use, SlotWeights bySlot) {
-    /** That of an empty group. */
+    /** The fill of an empty group. */
     public static final Fill NONE = new Fill(GroupLimit.Use.NONE, SlotWeights.NONE);
 
     /** Leaves time to move the slots while an import fills the group. */

@@ -8,6 +8,6 @@ package io.nextval.server.cluster.health;
  * @param clients of the time of the node's Java threads, by those that read requests and answer
  */
 public record ProcessorUse(int all, int thread, int clients) {
-    /** That of a node without load, which does not measure. */
+    /** Reported by a node without load, which takes no measurements. */
     public static final ProcessorUse IDLE = new ProcessorUse(0, 0, 0);
 }

@@ -43,7 +43,7 @@ public final class BudgetController implements AutoCloseable {
     private static final long TICK_MILLIS = 100;
     private static final int TICKS_PER_REPORT = 10;
 
-    /** A sweep that frees so many keys, or a sixteenth of all, is followed by another at once. */
+    /** A sweep that frees this many keys, or a sixteenth of all, is followed by another at once. */
     private static final int KEYS_WORTH_SWEEPING = 4_096;
 
     private static final long GRACE_NANOS =

@@ -60,7 +60,7 @@ public record Saturation(Map<Integer, Long> nanos, List<?> layout, long atNanos)
         return new Saturation(next, now, nowNanos);
     }
 
-    /** Whether a group has saturated its leader for so long. */
+    /** Whether a group has saturated its leader for the given time. */
     boolean lasted(int group, long patienceNanos) {
         return nanos.getOrDefault(group, -1L) >= patienceNanos;
     }
@@ -75,7 +75,7 @@ public record Saturation(Map<Integer, Long> nanos, List<?> layout, long atNanos)
                 && leader.heartbeat().processors().clients() >= CLIENTS_PERCENT_MIN;
     }
 
-    /** Whether one more than so many groups would relieve a saturated leader. */
+    /** Whether adding one to this number of groups would relieve a saturated leader. */
     static boolean splitPays(NodeHealth leader, int groups) {
         int needed = CLIENTS_PERCENT_MIN + (groups - 1) * CLIENTS_PERCENT_PER_GROUP;
         return leader.heartbeat().processors().clients() >= Math.min(needed, CLIENTS_PERCENT_MAX);

@@ -31,7 +31,7 @@ import java.util.Optional;
 final class SlotRules {
     private static final int CATALOG = GroupState.CATALOG_GROUP;
 
-    /** After so many aborts in a row, a planned move no longer keeps the load from being spread. */
+    /** After this many aborts in a row, splits and moves that spread the load go first. */
     private static final int ABORTS_MAX = 4;
 
     private final Settings settings;
@@ -139,7 +139,7 @@ final class SlotRules {
                 .unless(obstacleToAdding(group));
     }
 
-    /** Every node must be there to create a new group. */
+    /** Every node must be running to create a new group. */
     private String obstacleToAdding(int group) {
         long used = health.groups().stream().mapToLong(each -> each.contents().dataBytes()).sum();
         String obstacle = Flaw.firstSilent(health);

@@ -41,12 +41,12 @@ final class SpreadRules {
     /**
      * @param move null to add a group
      * @param advisory whether the operator decides. The cluster never merges groups, and only a
-     *     second group has been shown to raise the throughput for good
+     *     second group has been shown to raise the throughput in the long term
      */
     record Remedy(Task.@Nullable MoveSlots move, String reason, boolean advisory) {}
 
     /**
-     * A group that should give something away.
+     * A group that should give slots away.
      *
      * @param weight of the group, or of all groups that its leader has
      * @param receivers the same for the groups that may take a slot

@@ -26,7 +26,7 @@ class FailureDetectorTest {
     }
 
     @Test
-    void restartsDoNotAddUpToADeath() {
+    void repeatedRestartsDoNotMarkAPeerAsDead() {
         for (int restart = 0; restart < 5; restart++) {
             observe(59, false);
             assertThat(followers.dead().contains(PEER)).isFalse();
