@@ -22,7 +22,7 @@ import java.util.concurrent.locks.LockSupport;
  *
  * <p>A worker thread, which exists only while calls overlap, makes the <em>first attempt</em> of
  * each call: it queues the frames, writes them at once, and reads the replies. It never connects,
- * retries or waits for a request id. A call that needs any of that goes back to its caller, who
+ * retries or waits for a request id. A call that needs any of that goes back to its caller, which
  * continues with the same {@link RetryingCall}, and so with the same request id. Each call has its
  * own frame and is released as soon as its reply arrives. So one that is slow, refused, cancelled
  * or moved holds up no other call of its round, and the next round for {@link #STRAGGLER_NANOS}, or
@@ -41,7 +41,7 @@ final class Combiner {
     /** How long it then waits for the other replies. */
     private static final long STRAGGLER_NANOS = 1_000_000;
 
-    /** An unanswered call goes back to its caller after this time, who then watches the node. */
+    /** After this time an unanswered call returns to its caller, which then watches the node. */
     private static final long PATIENCE_NANOS = 100_000_000;
 
     /** A round leaves when no caller has arrived for this long, or after the longest delay. */

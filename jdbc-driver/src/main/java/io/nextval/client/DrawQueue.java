@@ -280,7 +280,7 @@ final class DrawQueue implements Combiner.Call {
         if (callers.size() > 1
                 && reply instanceof Failure failure
                 && failure.sqlState().equals(LIMIT_EXCEEDED)) {
-            // A quota that refuses all values may have room for some.
+            // A quota that refuses all values may still allow some.
             separately = callers.size();
             requeue(0, wakes);
             return;

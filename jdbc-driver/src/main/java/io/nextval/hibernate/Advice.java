@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.logging.Logger;
 
-/** Logs warnings: of sequences that do not match their annotations, and of keys. Any thread. */
+/** Logs warnings: of sequences that do not match their annotations, and of keys. Thread-safe. */
 final class Advice {
     private static final Logger LOGGER = Logger.getLogger("io.nextval.hibernate");
 

@@ -17,7 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** An attribute of an entity whose value is the key, series or date of its number. Any thread. */
+/** An attribute of an entity whose value is the key, series or date of its number. Thread-safe. */
 final class ArgumentAttribute {
     /** The argument of a draw that an attribute supplies. */
     enum Role {

@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.StreamSupport;
 
-/** The numbers of one attribute of an entity, in blocks for each tenant. Any thread. */
+/** The numbers of one attribute of an entity, in blocks for each tenant. Thread-safe. */
 final class AttributeNumbers {
     /** Tenants whose blocks are kept; beyond it all are dropped, and what they had is lost. */
     private static final int TENANTS_MAX = 10_000;

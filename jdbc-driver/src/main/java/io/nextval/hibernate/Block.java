@@ -12,10 +12,10 @@ import java.util.Objects;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The values of one sequence that are taken and not yet given, for one tenant. Any thread.
+ * The values of one sequence that are drawn but not yet assigned, for one tenant. Thread-safe.
  *
- * <p>The lock is held while more are drawn, since all who come meanwhile need them. It cannot close
- * a circle: drawing needs a connection to the cluster, and nobody who waits here has one.
+ * <p>The lock is held during a draw, since all waiting threads need its values. This cannot
+ * deadlock: a draw needs a connection to the cluster, and no waiting thread holds one.
  */
 final class Block {
     private static final String EXHAUSTED = "2200H";

@@ -37,7 +37,7 @@ import javax.sql.DataSource;
 
 /**
  * The cluster that a SessionFactory's ids come from; a service of its registry, which stops it when
- * the factory is closed. Any thread.
+ * the factory is closed. Thread-safe.
  *
  * <p>It reads its settings only when a factory with the annotation is built. Quarkus creates every
  * service at build time, stops it, and uses it again at run time.
@@ -261,7 +261,7 @@ final class NextvalCluster implements Service, Stoppable {
         }
     }
 
-    /** Returns the next value without drawing it; null for those who may not know it. */
+    /** Returns the next value without drawing it; null if the user lacks the privilege. */
     @Nullable Long next(SequenceName sequence, long step) throws SQLException {
         try (Connection connection = open();
                 Statement statement = connection.createStatement();

@@ -18,9 +18,9 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Creates the sequences of a factory, or looks for them, as schema generation is told. It comes
- * after Hibernate's own, when tables have what a load script put into them: a new sequence begins
- * behind the rows that are there.
+ * Creates or validates the sequences of a factory, according to the schema generation settings.
+ * Runs after Hibernate's own generation and load script, so that a new sequence starts after the
+ * existing rows.
  */
 final class SequencePlaces {
     private final NextvalCluster cluster;

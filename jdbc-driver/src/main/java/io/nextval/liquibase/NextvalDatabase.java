@@ -8,9 +8,8 @@ import liquibase.database.DatabaseConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Names the driver of Nextval's URLs to Liquibase, and is no database itself: behind a wrapping URL
- * there is another one, which Liquibase knows, and behind a plain one there are no tables. Made and
- * called by Liquibase alone.
+ * Tells Liquibase the driver for Nextval's URLs, but implements no database: a wrapping URL leads
+ * to one that Liquibase knows, and a plain URL has no tables. Only Liquibase creates and calls it.
  */
 public final class NextvalDatabase extends AbstractJdbcDatabase {
     private static final String NAME = "Nextval";

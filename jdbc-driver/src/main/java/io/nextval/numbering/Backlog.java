@@ -180,7 +180,7 @@ public final class Backlog {
         return first;
     }
 
-    /** Tells those who wait that waiting will not help. The documents stay. */
+    /** Fails all waiting callers, and keeps the documents. */
     synchronized void failWaiters(SQLException reason) {
         for (Entry entry : entries.values()) {
             entry.number.completeExceptionally(reason);

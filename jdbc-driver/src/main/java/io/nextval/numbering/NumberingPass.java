@@ -289,7 +289,7 @@ final class NumberingPass {
             if (draw.row().equals(row)) {
                 unchanged.add(draw);
             } else if (row != null && row.number() != null) {
-                backlog.numbered(row); // whoever stored it settles it, or the search does
+                backlog.numbered(row); // the pass that stored it settles it, or the search does
             } else {
                 if (row == null) {
                     settler.settleSoon(List.of(draw.claim()));

@@ -13,13 +13,13 @@ import org.springframework.core.env.PropertySource;
 /**
  * A property source in which {@code X.driver-class-name} is Nextval's driver wherever {@code X.url}
  * is one of its URLs and no other source names a driver: for {@code spring.datasource} and for any
- * other prefix alike. Any thread.
+ * other prefix alike. Thread-safe.
  *
  * <p>The URL is looked up when the driver is asked for, and not before, as it may come late: from a
  * {@code @PropertySource}, or from a test's {@code @DynamicPropertySource} with a port that a
  * container has only once it runs. For the same reason the names are not listed by what the URLs
  * are. Spring Boot's binder asks for each property of a data source by its name, so that the list
- * need not be complete; it holds the one that everybody knows, for {@code /actuator/env}.
+ * need not be complete; it holds the standard name, for {@code /actuator/env}.
  */
 final class DriverClassPropertySource extends EnumerablePropertySource<Object> {
     static final String NAME = "nextvalDriverClass";

@@ -7,7 +7,7 @@ public record SaslContinue(String data) implements Frame {
         return FrameType.SASL_CONTINUE;
     }
 
-    /** Without the data: it helps whoever tries to guess the password. */
+    /** Omits the data, which would help to guess the password. */
     @Override
     public String toString() {
         return "SaslContinue[" + data.length() + " characters]";

@@ -10,7 +10,7 @@ public record SaslFinal(String data) implements Frame {
         return FrameType.SASL_FINAL;
     }
 
-    /** Without the data: it helps whoever tries to guess the password. */
+    /** Omits the data, which would help to guess the password. */
     @Override
     public String toString() {
         return "SaslFinal[" + data.length() + " characters]";

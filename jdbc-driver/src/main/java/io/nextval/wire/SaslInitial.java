@@ -5,7 +5,7 @@ package io.nextval.wire;
  * SaslContinue} or {@link Goodbye}.
  */
 public record SaslInitial(String mechanism, String data) implements Frame {
-    /** Without the data: what is said at a login is nobody else's. */
+    /** Omits the data, which is confidential. */
     @Override
     public String toString() {
         return "SaslInitial[mechanism=" + mechanism + ", " + data.length() + " characters]";

@@ -1,8 +1,8 @@
 package io.nextval.wire;
 
 /**
- * The client's next message of a login, in which it proves who it is. Answered by {@link SaslFinal}
- * or {@link Goodbye}.
+ * The client's next message of a login, in which it proves its identity. Answered by {@link
+ * SaslFinal} or {@link Goodbye}.
  */
 public record SaslResponse(String data) implements Frame {
     @Override
@@ -10,7 +10,7 @@ public record SaslResponse(String data) implements Frame {
         return FrameType.SASL_RESPONSE;
     }
 
-    /** Without the data: it helps whoever tries to guess the password. */
+    /** Omits the data, which would help to guess the password. */
     @Override
     public String toString() {
         return "SaslResponse[" + data.length() + " characters]";

@@ -3,7 +3,7 @@ package io.nextval.wire;
 import java.util.UUID;
 
 /**
- * Accepts a {@link Hello}: the version spoken from here on and who the server is.
+ * Accepts a {@link Hello}: the version spoken from here on and the server's identity.
  *
  * @param incarnation drawn at random when the server's process started, so that no other process
  *     has the same, not even one that runs from a copy of its files; {@link #UNKNOWN} before {@link

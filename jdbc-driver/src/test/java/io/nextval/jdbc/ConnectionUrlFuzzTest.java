@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Timeout;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 
-/** Whatever a URL says behind its scheme, it is settings in their limits, or refused in words. */
+/** Any text after the scheme yields valid settings, or is rejected with a message. */
 @Timeout(30)
 class ConnectionUrlFuzzTest {
     private static final int BYTES_EACH = 2_000;

@@ -67,7 +67,7 @@ final class LostClusterTest {
     }
 
     @Test
-    void saysWhereNobodyAnswersBeforeTheTimeOfAPoolIsOver() throws SQLException {
+    void namesTheUnreachableAddressBeforeAPoolTimesOut() throws SQLException {
         assertThat(running.isValid(1)).isFalse();
         long start = System.nanoTime();
         SqlProbe.assertFails(

@@ -43,7 +43,7 @@ class OlderClusterTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"drop sequence a", "select setval('a', 1, false)"})
-    void leavesTheSequenceToWhoeverElseMayDraw(String sql) throws SQLException {
+    void doesNotChangeASequenceThatOtherDatabasesMayUse(String sql) throws SQLException {
         assertThat(run(false, "select nextval('a')")).isEqualTo(1);
         assertThatThrownBy(() -> run(false, sql))
                 .hasFieldOrPropertyWithValue("SQLState", "0AX00")

@@ -19,7 +19,7 @@ import java.util.List;
 
 /**
  * Two drivers in processes of their own draw from one sequence with CACHE while its owner changes
- * it. Once a statement has returned, no call that begins has a value of before.
+ * it. Once a statement has returned, no later call gets a value from an older block.
  */
 @Timeout(240)
 @Tag("thorough")
@@ -50,7 +50,7 @@ class CacheFaultIT {
     }
 
     @Test
-    void noDriverServesAnOlderBlockOnceAnOrderHasReturned() throws Exception {
+    void noDriverServesAnOlderBlockOnceAStatementHasReturned() throws Exception {
         TestCluster cluster = pool.lease(VALIDITY);
         Orders orders = new Orders(cluster.url());
         orders.give(1, "CREATE SEQUENCE orders MINVALUE 0 START 0 CACHE 50000");
@@ -72,7 +72,7 @@ class CacheFaultIT {
         }
     }
 
-    /** Again, should the drivers have stood still so that their blocks were over before. */
+    /** Retries in case the drivers stalled and their blocks had already expired. */
     private static void restartWhileBlocksAreHeld(Orders orders, Drivers drivers)
             throws SQLException {
         long held = 0;
@@ -84,7 +84,7 @@ class CacheFaultIT {
     }
 
     @Test
-    void aDriverThatStoodStillServesNoOlderBlockWhenItGoesOn() throws Exception {
+    void aPausedDriverServesNoOlderBlockWhenItResumes() throws Exception {
         TestCluster cluster = pool.lease(VALIDITY);
         Orders orders = new Orders(cluster.url());
         orders.give(1, "CREATE SEQUENCE orders MINVALUE 0 START 0 CACHE 50000");
@@ -104,7 +104,7 @@ class CacheFaultIT {
     }
 
     @Test
-    void ordersHoldThroughTheDeathOfTheLeader() throws Exception {
+    void statementsInvalidateBlocksDespiteAKilledLeader() throws Exception {
         TestCluster cluster = pool.lease(VALIDITY);
         Orders orders = new Orders(cluster.url());
         orders.give(1, "CREATE SEQUENCE orders MINVALUE 0 START 0 CACHE 50000");

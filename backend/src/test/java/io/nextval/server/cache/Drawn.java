@@ -7,7 +7,10 @@ package io.nextval.server.cache;
  * @param sqlState empty if it got the value
  */
 record Drawn(String driver, long began, long returned, long value, String sqlState) {
-    /** The values of an order begin at its number times this, so each tells whom it obeys. */
+    /**
+     * The values after the n-th statement start at n times this, so each value identifies its
+     * statement.
+     */
     static final long ORDER = 1_000_000_000L;
 
     /** From a line of {@link DrawingDriver}. */

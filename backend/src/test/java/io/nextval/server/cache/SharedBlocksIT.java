@@ -33,9 +33,8 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Connections of one JVM take the values of a sequence with CACHE from one set, whoever their users
- * are, whichever nodes their URLs name, however long they wait for them, and however the servers
- * have to prove who they are; but no user gets more than he may.
+ * The connections of one JVM share the blocks of a sequence with CACHE, regardless of their users,
+ * node lists, timeouts and server verification. Each user's privileges still apply.
  */
 @Timeout(240)
 @Tag("thorough")

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** {@code nextval bench} as its users run it; how fast it is must not matter here. */
+/** {@code nextval bench} as its users run it; no assertion depends on its speed. */
 @Timeout(600)
 @Tag("thorough")
 final class BenchFaultIT {

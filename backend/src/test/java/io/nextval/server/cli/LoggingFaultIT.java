@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** A server's log is where, and as much as, the operator's {@code conf/logback.xml} says. */
+/** The operator's {@code conf/logback.xml} controls the destination and level of a server's log. */
 @Timeout(120)
 @Tag("thorough")
 final class LoggingFaultIT {
@@ -74,7 +74,7 @@ final class LoggingFaultIT {
     }
 
     @Test
-    void goesToStandardErrorIfNothingIsSaid() throws Exception {
+    void logsToStandardErrorByDefault() throws Exception {
         Process server = start();
         await().atMost(PATIENCE).until(() -> Files.readString(out()).contains("ready"));
         assertThat(err()).content().contains("audit: event=START").contains("group 1: leading");
@@ -83,7 +83,7 @@ final class LoggingFaultIT {
     }
 
     @Test
-    void goesToFilesThatStaySmallWithTheAuditLogApart() throws Exception {
+    void logsToRotatedFilesWithASeparateAuditLog() throws Exception {
         logToFiles();
         installed.edit(CONF, "100MB", "5KB");
         installed.edit(CONF, "30 seconds\"", "100 milliseconds\"");

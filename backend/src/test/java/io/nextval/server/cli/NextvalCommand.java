@@ -54,7 +54,7 @@ final class NextvalCommand implements AutoCloseable {
         Path err = Files.createTempFile(directory, "err-", ".txt");
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        // Who is killed leaves the data of its servers behind.
+        // A killed command does not delete the data of its servers.
         builder.environment().put("NEXTVAL_JAVA_OPTS", "-Djava.io.tmpdir=" + directory);
         builder.environment().putAll(environment);
         builder.redirectOutput(out.toFile()).redirectError(err.toFile());

@@ -28,7 +28,7 @@ final class SqlFaultIT {
 
     @TempDir private Path directory = Path.of("");
 
-    /** What a statement does not need must not make it wait. */
+    /** Loading unneeded libraries would delay the statement. */
     @Test
     void loadsNoLibraryThatAStatementDoesNotNeed() throws Exception {
         HostPort any = new HostPort("127.0.0.1", 0);

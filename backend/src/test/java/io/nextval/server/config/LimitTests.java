@@ -24,13 +24,13 @@ final class LimitTests {
             case HANDSHAKE_FRAME_BYTES -> "LimitsIT.refusesALongFrameBeforeTheLogin";
             case FRAME_BYTES -> "LimitsIT.refusesAFrameOfTwoGigabytesBeforeAndAfterTheLogin";
             case CONNECTIONS -> "AdmissionTest.limitsTheConnections";
-            case LOGINS_PER_ADDRESS -> "LimitsIT.tellsWhoConnectsTooOftenWithoutLoggingIn";
+            case LOGINS_PER_ADDRESS -> "LimitsIT.refusesTooManyPendingLoginsFromOneAddress";
             case LOGINS -> "AdmissionTest.limitsTheLoginsOfAllAddresses";
             case TLS_HANDSHAKES_WAITING ->
                     "TlsHandshakesTest.endsAConnectionBeyondTheHandshakesThatMayWait";
             case REFUSALS -> "AdmissionTest.closesWithoutAWordWhenTooManyAreBeingRefused";
             case LOGIN_DELAY_MILLIS ->
-                    "HandshakeTest.tellsWhoFailsMoreOftenLaterAndLetsTheRightPasswordInAtOnce";
+                    "HandshakeTest.delaysRepeatedFailuresButNotTheCorrectPassword";
             case LOGIN_FAILURES -> "FailedLoginsTest.forgetsTheQuietestWhenThereAreTooMany";
             case LOGIN_FAILURE_MILLIS -> "FailedLoginsTest.forgetsAfterAWhile";
             case REFUSED_LOGIN_LINES -> "AuditLogTest.saysOnlyHowManyMoreLoginsWereRefused";
@@ -44,7 +44,7 @@ final class LimitTests {
             case UNREAD_REPLY_BYTES -> "LimitsIT.endsAConnectionThatReadsNothing";
             case UNREAD_REPLY_MILLIS -> "LimitsIT.endsAConnectionThatReadsNothingForTooLong";
             case UNREAD_REPLIES_BYTES ->
-                    "LimitsIT.endsThoseWhoReadNothingWhenTogetherTheyLeaveTooMuch";
+                    "LimitsIT.disconnectsClientsWhoseUnreadRepliesExceedTheTotalLimit";
             case HTTP_CONNECTIONS -> "HttpPortIT.answersWhileAThousandOthersSayHalfARequest";
             case HTTP_MILLIS -> "HttpPortIT.endsARequestThatDoesNotEnd";
             case HTTP_IDLE_MILLIS -> "HttpConnectionsTest.endsAConnectionThatIsNotUsedAgain";

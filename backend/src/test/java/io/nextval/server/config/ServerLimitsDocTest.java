@@ -85,7 +85,7 @@ final class ServerLimitsDocTest {
         assertValue(ServerLimits.ANSWER_BYTES_PER_GROUP, StateLimits.ANSWER_BYTES_PER_GROUP_MAX);
     }
 
-    /** Else there are users who can be created and never log in. */
+    /** Otherwise a user could be created that can never log in. */
     @Test
     void driverHashesAPasswordAsOftenAsAVerifierMayWant() {
         assertValue(ServerLimits.SCRAM_ITERATIONS_MIN, ClientLimits.SCRAM_ITERATIONS_MIN);

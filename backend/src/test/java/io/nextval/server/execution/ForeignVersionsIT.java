@@ -156,7 +156,7 @@ class ForeignVersionsIT {
         }
     }
 
-    /** Or whoever may draw one value could leave none to the others. */
+    /** Otherwise any user with USAGE could exhaust the sequence in one request. */
     @Test
     void givesOutNoMoreValuesInOneRequestThanTheLimit() throws IOException {
         long most = 1_000_000_000;

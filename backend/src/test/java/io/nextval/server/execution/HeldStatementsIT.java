@@ -69,7 +69,7 @@ class HeldStatementsIT {
         }
     }
 
-    /** The caller gives up waiting for his DROP, and tries again in another way. */
+    /** The caller gives up waiting for its DROP, and tries again in another way. */
     @ParameterizedTest
     @ValueSource(strings = {"DROP SEQUENCE app.a", "DROP SCHEMA app CASCADE"})
     void returnsWhenTheBlockOfASequenceBeforeIsOver(String drop) throws Exception {

@@ -137,7 +137,8 @@ public final class LiveNode implements AutoCloseable {
     }
 
     /**
-     * A connection of the client with this name, which is its password: nobody asks for it here.
+     * A connection of the client with this name, which is its password: this node does not check
+     * it.
      */
     public Connection connect(String client) throws SQLException {
         Properties properties = new Properties();

@@ -79,7 +79,7 @@ class AnnouncedHostFaultIT {
     }
 
     @Test
-    void aNodeThatWasStartedAloneLetsAnotherInAndTellsItWhenItWasRemoved() throws SQLException {
+    void aSingleNodeAdmitsAnotherAndNotifiesItOfItsRemoval() throws SQLException {
         NodeProcess first = launch(1);
         awaitDone(first, "ALTER CLUSTER ADD HOST '127.0.0.2'");
         NodeProcess second = launch(2, "--join", raft(1));
@@ -109,7 +109,7 @@ class AnnouncedHostFaultIT {
         return "jdbc:nextval://" + node.address().client() + "/public?tls=disable";
     }
 
-    /** Waits until the node has done what must succeed once. */
+    /** Retries the statement until it succeeds. */
     private static void awaitDone(NodeProcess node, String sql) {
         await(sql)
                 .atMost(LIMIT)

@@ -57,7 +57,7 @@ class BadStartFaultIT {
     }
 
     @Test
-    void refusesAnAddressThatIsNone() {
+    void refusesAMalformedAddress() {
         NodeAddress node = newNode("n1");
         assertExits(node, with(node, "--listen", "127.0.0.1:70000"), BAD_USAGE, "70000");
     }
@@ -84,7 +84,7 @@ class BadStartFaultIT {
     }
 
     @Test
-    void refusesToServeOthersWithoutALogin() {
+    void refusesToServeRemoteClientsWithoutAuthentication() {
         NodeAddress node = newNode("n1");
         List<String> open = with(node, "--listen", "0.0.0.0:" + node.clientPort());
         assertRefused(open, BAD_USAGE, "--insecure true if this is intended");
@@ -99,7 +99,7 @@ class BadStartFaultIT {
     }
 
     @Test
-    void refusesToServeStrangersAsNodesWhenItIsAlone() {
+    void aSingleNodeRefusesToAcceptUnauthenticatedPeers() {
         NodeAddress node = newNode("n1");
         List<String> open = with(node, "--raft", "0.0.0.0:" + node.raftPort());
         open.addAll(List.of("--auth", "scram"));
@@ -107,7 +107,7 @@ class BadStartFaultIT {
     }
 
     @Test
-    void refusesACertificateThatIsNotThere() {
+    void refusesAMissingCertificate() {
         NodeAddress node = newNode("n1");
         List<String> arguments = with(node, "--tls_cert", "absent.pem");
         arguments.addAll(List.of("--tls_key", "absent.key"));
@@ -115,7 +115,7 @@ class BadStartFaultIT {
     }
 
     @Test
-    void refusesAPasswordFileThatIsNotThere() {
+    void refusesAMissingPasswordFile() {
         NodeAddress node = newNode("n1");
         List<String> arguments = with(node, "--auth", "scram");
         arguments.addAll(List.of("--superuser_password_file", "absent.txt"));

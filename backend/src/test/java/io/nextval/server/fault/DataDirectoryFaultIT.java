@@ -70,7 +70,7 @@ class DataDirectoryFaultIT {
     @RegisterExtension final Clusters clusters = new Clusters();
 
     @Test
-    void refusesASecondProcessOnOneDirectoryAndTheFirstServesOn() throws SQLException {
+    void refusesASecondProcessOnOneDirectoryWhileTheFirstKeepsServing() throws SQLException {
         TestCluster cluster = clusters.start(1);
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
         Path data = cluster.nodes().get(0).address().data();
@@ -97,7 +97,7 @@ class DataDirectoryFaultIT {
         assertRefused(node.arguments(), file.toString());
     }
 
-    /** The directory itself, and one that would have to be made in it. */
+    /** Covers the directory itself, and a subdirectory that the node would have to create. */
     @Test
     void refusesADirectoryThatItsUserMayNotEnter() throws IOException {
         assumeTrue(Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0), "needs root");
@@ -170,7 +170,7 @@ class DataDirectoryFaultIT {
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
         NodeProcess node = cluster.nodes().get(0);
         assertThat(node.kill()).isEqualTo(137);
-        cluster.restart(node); // its term begins a new file of the log, so the first can go
+        cluster.restart(node); // the new term starts a new segment, so the first can be purged
         List<Path> first = files(node.address().data(), "log_0-");
         await("the first part of a log is gone")
                 .atMost(Duration.ofSeconds(60))
@@ -188,7 +188,7 @@ class DataDirectoryFaultIT {
     }
 
     @Test
-    void refusesADirectoryThatLostItsIdentityAndAdvisesNothingThatNobodyCanDo() throws Exception {
+    void refusesADirectoryThatLostItsIdentityAndGivesOnlyFeasibleAdvice() throws Exception {
         NodeAddress used = usedDirectory();
         Files.delete(used.data().resolve("node.properties"));
 
@@ -202,7 +202,7 @@ class DataDirectoryFaultIT {
 
     /** Its snapshots hold verifiers of passwords. */
     @Test
-    void closesItsDirectoryToOtherUsersAlsoIfItWasOpen() throws Exception {
+    void restrictsItsDirectoryToItsOwnerAtEachStart() throws Exception {
         TestCluster cluster = clusters.start(1);
         NodeProcess node = cluster.nodes().get(0);
         Path data = node.address().data();
@@ -216,9 +216,9 @@ class DataDirectoryFaultIT {
         assertThat(NodeProcess.complaints(node.errors())).isEmpty();
     }
 
-    /** Closing it would keep others from what is theirs. */
+    /** Restricting the directory would lock other users out of their files. */
     @Test
-    void leavesADirectoryAsItIsThatHasFilesOfOthers() throws Exception {
+    void keepsThePermissionsOfADirectoryWithForeignFiles() throws Exception {
         Path shared = Files.createDirectory(clusters.newDirectory().resolve("shared"));
         Files.writeString(shared.resolve("letter"), "not Nextval's");
         Files.setPosixFilePermissions(shared, PosixFilePermissions.fromString("rwxr-xr-x"));
@@ -267,9 +267,9 @@ class DataDirectoryFaultIT {
         assertExits(used, used.arguments(), used.data().toString());
     }
 
-    /** The disk had got to the first sector of the last entry, and nobody had been answered. */
+    /** Only the first sector of the last entry reached the disk, so it was never acknowledged. */
     @Test
-    void goesOnAfterALossOfPowerInTheMiddleOfAnEntry() throws Exception {
+    void recoversFromAPowerLossInTheMiddleOfAnEntry() throws Exception {
         TestCluster cluster = clusters.start(1);
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
         assertThat(Sql.next(cluster.url(), "orders")).isEqualTo(1);
@@ -285,7 +285,7 @@ class DataDirectoryFaultIT {
         assertThat(node.log()).contains("partially written entry");
     }
 
-    /** As an older version does that meets what a newer one wrote. */
+    /** This happens when an older version reads the log of a newer one. */
     @Test
     void stopsAtAnEntryThatItDoesNotKnowAndSaysSoOnce() throws Exception {
         NodeAddress used = usedDirectory();
@@ -298,7 +298,7 @@ class DataDirectoryFaultIT {
         assertSaidOnce(refusal.errors(), "cannot be applied");
     }
 
-    /** One line for the operator, and nothing of what follows from it. */
+    /** The log has one line with the cause, and no follow-on errors. */
     private static void assertSaidOnce(String log, String why) {
         assertThat(NodeProcess.complaints(log))
                 .singleElement(STRING)
@@ -306,7 +306,7 @@ class DataDirectoryFaultIT {
         assertThat(log).doesNotContain("\tat ");
     }
 
-    /** The others have what it acknowledged, so that the callers go on with them. */
+    /** The other nodes have every acknowledged entry, so the callers fail over to them. */
     @Test
     void stopsWhenItsLogCanNotBeWrittenAnyMoreAndNoCallerNoticesIt() throws Exception {
         long seed = Seed.next("full disk");
@@ -399,7 +399,7 @@ class DataDirectoryFaultIT {
         }
     }
 
-    /** Of 2,000 bytes, those up to the end of the first whole sector. */
+    /** Appends a 2,000-byte entry that is torn after its first whole sector. */
     private static void addHalfAnEntry(Path log) throws IOException {
         byte[] bytes = Files.readAllBytes(log);
         int end = end(bytes, new ArrayList<>());
@@ -419,7 +419,7 @@ class DataDirectoryFaultIT {
         Files.write(log, torn);
     }
 
-    /** A whole one, that no version reads. */
+    /** Appends a complete entry that no version can decode. */
     private static void addUnknownEntry(Path log) throws IOException {
         byte[] bytes = Files.readAllBytes(log);
         List<LogEntryProto> entries = new ArrayList<>();
@@ -444,7 +444,7 @@ class DataDirectoryFaultIT {
         Files.write(log, longer);
     }
 
-    /** Where the entries of a log end, which are added to {@code entries}. */
+    /** Adds the log's entries to {@code entries}, and returns the offset of their end. */
     private static int end(byte[] log, List<LogEntryProto> entries) throws IOException {
         int end = LOG_HEADER_BYTES;
         while (end < log.length && log[end] != 0) {

@@ -23,18 +23,21 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 
-/** When the lead passes to another node, and when it must not. */
+/** When leadership passes to another node, and when it must not. */
 @Timeout(180)
 @Tag("thorough")
 class FailoverFaultIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    /** On a machine that has nothing else to do it is much less. */
+    /** A transfer takes much less on an idle machine. */
     private static final Duration HAND_OVER_MAX = Duration.ofMillis(1_500);
 
     @RegisterExtension final ClusterPool pool = new ClusterPool();
 
-    /** Not after the election timeout: the port of a process that has ended refuses connections. */
+    /**
+     * They need not wait for the election timeout, because the dead leader's port refuses
+     * connections.
+     */
     @Test
     void theOthersElectAtOnceWhenTheLeadersProcessHasEnded() throws SQLException {
         TestCluster cluster = pool.lease();
@@ -54,7 +57,7 @@ class FailoverFaultIT {
                                                 leader.id() + " has exited; starting an election"));
     }
 
-    /** All nodes in turn, as for an upgrade: each hands its leads over before it closes. */
+    /** A rolling restart: each node transfers its leaderships before it stops. */
     @Test
     @Alone
     void callersWaitOnlyForAMomentWhenNodesAreToldToStop() throws SQLException {
@@ -75,9 +78,9 @@ class FailoverFaultIT {
         }
     }
 
-    /** Its connection from the leader ended too, but the leader lives. */
+    /** The follower also sees the leader's connection close, but the leader is alive. */
     @Test
-    void aFollowerThatWasPausedAndGivenUpDoesNotDisturbTheLeader() throws SQLException {
+    void aPausedAndDisconnectedFollowerDoesNotDisturbTheLeader() throws SQLException {
         TestCluster cluster = pool.lease();
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
         int group = cluster.groupOf("orders");
@@ -99,7 +102,7 @@ class FailoverFaultIT {
         String before = leader.errors();
         follower.resume();
 
-        // A read of the group at the follower: it takes part again.
+        // A read at the follower shows that it has rejoined the group.
         assertThat(lastValue(cluster.url(List.of(follower)))).isEqualTo(1);
         assertThat(leader.errors().substring(before.length()))
                 .doesNotContain("group " + group + ": not leading");

@@ -32,7 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
-/** Clients that speak something else: each is sent away with a reason, and nobody else notices. */
+/** Clients of other protocols are disconnected with a reason, and do not affect other clients. */
 @Timeout(120)
 @Tag("thorough")
 class ForeignClientFaultIT {
@@ -45,7 +45,7 @@ class ForeignClientFaultIT {
     @RegisterExtension final Clusters clusters = new Clusters();
 
     @Test
-    void foreignClientsAreSentAwayWithAReasonAndHurtNobody() throws Exception {
+    void foreignClientsAreRejectedWithAReasonAndAffectNoOtherClient() throws Exception {
         long seed = Seed.next("foreign clients");
         HistoryRecorder recorder =
                 new HistoryRecorder(seed, List.of(SequenceRule.ascending("orders")));
@@ -62,9 +62,9 @@ class ForeignClientFaultIT {
                 assertSentAway(node, garbage(seed + round));
                 assertSentAway(node, FrameCodec.encode(1, new Ping()));
                 assertSentAway(node, FrameCodec.encode(1, new Hello(98, 99, "new", Map.of())));
-                assertSentAwayAfterHello(node, TWO_GIGABYTES);
-                assertSentAwayAfterHello(node, UNKNOWN_TYPE);
-                assertSentAwayAfterHello(node, cutShort());
+                assertRejectedAfterHello(node, TWO_GIGABYTES);
+                assertRejectedAfterHello(node, UNKNOWN_TYPE);
+                assertRejectedAfterHello(node, cutShort());
                 others.awaitAnswers(10);
             }
             assertThat(bystander.request(new Ping())).isEqualTo(new Pong());
@@ -94,7 +94,7 @@ class ForeignClientFaultIT {
         }
     }
 
-    private static void assertSentAwayAfterHello(NodeAddress node, byte[] bytes)
+    private static void assertRejectedAfterHello(NodeAddress node, byte[] bytes)
             throws IOException {
         try (WireClient client = WireClient.connect(node, LIMIT)) {
             assertSaysGoodbye(client, bytes);
@@ -111,7 +111,7 @@ class ForeignClientFaultIT {
         assertThat(client.isClosedByServer()).isTrue();
     }
 
-    /** Sixty-four bytes whose length field is one that is announced and delivered. */
+    /** A random frame of 64 bytes with a correct length field and an unknown type. */
     private static byte[] garbage(long seed) {
         byte[] bytes = new byte[64];
         new Random(seed).nextBytes(bytes);

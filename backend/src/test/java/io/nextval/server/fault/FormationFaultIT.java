@@ -53,8 +53,8 @@ class FormationFaultIT {
     }
 
     /**
-     * A node that has formed while nobody else did has committed nothing. Those that are still to
-     * form ask it whether it knows them, and must get an answer.
+     * A node that has formed alone has committed nothing. It must still answer when the other nodes
+     * ask whether it knows them.
      */
     @Test
     void formsWhenTwoNodesAreKilledBeforeTheyFormedAndTheThirdHasFormedAlone() throws Exception {
@@ -115,7 +115,7 @@ class FormationFaultIT {
         assertThat(Sql.next(cluster.url(), "orders")).isEqualTo(1);
     }
 
-    /** Of two nodes nobody can say which has the right list, so none of them is sent away. */
+    /** With two nodes, no majority decides which list is right, so neither node stops. */
     @Test
     void twoNodesWithDifferentPeersWaitAndSayWhatIsDifferent() {
         TestCluster cluster = clusters.prepare(2);

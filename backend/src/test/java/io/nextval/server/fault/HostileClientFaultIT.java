@@ -36,8 +36,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Hostile clients at a server process: normal ones are served and log in all the while, the hostile
- * ones are told what is documented, and afterwards the server is as it was.
+ * Hostile clients connect to a server process. Normal clients can log in and draw throughout,
+ * hostile ones get the documented errors, and the server recovers afterwards.
  */
 @Timeout(300)
 @Tag("thorough")
@@ -49,7 +49,7 @@ class HostileClientFaultIT {
 
     @RegisterExtension final Clusters clusters = new Clusters();
 
-    /** In a second, of one network: ten, and one that says how many more there were. */
+    /** Log lines per second and network: ten, and one that counts the suppressed lines. */
     private static final long REFUSED_LOGINS_MAX = 11;
 
     private long last;
@@ -67,7 +67,7 @@ class HostileClientFaultIT {
         return cluster;
     }
 
-    /** Waits until somebody can log in, and gives the URL to do so. */
+    /** Waits until a login succeeds, and returns its URL. */
     private static String firstLogin(TestCluster cluster) {
         String url = cluster.url() + "?user=" + USER + "&password=" + PASSWORD;
         await("a first login")
@@ -78,7 +78,7 @@ class HostileClientFaultIT {
     }
 
     @Test
-    void hostileClientsAreSentAwayAndNormalOnesServed() throws Exception {
+    void hostileClientsAreRejectedAndNormalOnesServed() throws Exception {
         TestCluster cluster = start();
         NodeProcess node = cluster.nodes().get(0);
         String url = firstLogin(cluster);
@@ -118,7 +118,7 @@ class HostileClientFaultIT {
 
     /** Ten connections, each within its limit, and together more than the node's memory. */
     @Test
-    void unreadAnswersDoNotEndTheNode() throws Exception {
+    void unreadRepliesDoNotCrashTheNode() throws Exception {
         TestCluster cluster = start();
         NodeProcess node = cluster.nodes().get(0);
         String url = firstLogin(cluster);
@@ -149,9 +149,9 @@ class HostileClientFaultIT {
         assertThat(node.errors()).doesNotContain("OutOfMemoryError");
     }
 
-    /** With names of control characters, of which a line shows each by six. */
+    /** The names consist of control characters, each of which takes six characters in the log. */
     @Test
-    void strangersDoNotFillTheLog() throws Exception {
+    void unauthenticatedClientsDoNotFillTheLog() throws Exception {
         TestCluster cluster = start();
         NodeProcess node = cluster.nodes().get(0);
         String url = firstLogin(cluster);
@@ -172,7 +172,9 @@ class HostileClientFaultIT {
         assertNormalOnesAreServed(node, url);
     }
 
-    /** Goes on until the hostile clients have seen this so often, and gives all they saw. */
+    /**
+     * Runs until the hostile clients have seen a response this many times, and returns all counts.
+     */
     private Map<String, Integer> until(
             HostileClients hostile, String what, int times, NodeProcess node, String url) {
         await(times + " times " + what)
@@ -185,7 +187,7 @@ class HostileClientFaultIT {
         return hostile.end();
     }
 
-    /** On the connection that is open, and on one that logs in. */
+    /** Checks both the open connection and a new login. */
     private void assertNormalOnesAreServed(NodeProcess node, String url)
             throws SQLException, IOException {
         long next = Sql.next(url, "orders");

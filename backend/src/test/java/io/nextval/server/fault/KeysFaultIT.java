@@ -49,11 +49,12 @@ class KeysFaultIT {
 
     /** Each key is asked for by two callers, and by each of them twice. */
     @Test
-    void noNumberIsMissingOrDoubleWhenLeadersAreKilledWhileCallersAskAgain() throws Exception {
+    void noNumberIsMissingOrDuplicatedWhenLeadersAreKilledWhileCallersRetry() throws Exception {
         TestCluster cluster = pool.lease();
         Sql.execute(cluster.url(), "CREATE SEQUENCE bills");
         try (Connection connection = DriverManager.getConnection(cluster.url())) {
-            assertThat(number(connection, "order 0")).isEqualTo(1); // all nodes live and say yes
+            assertThat(number(connection, "order 0"))
+                    .isEqualTo(1); // all nodes are up and confirm the feature
         }
         ExecutorService threads = Executors.newFixedThreadPool(CALLERS);
         try {
@@ -119,7 +120,7 @@ class KeysFaultIT {
 
     @Test
     @Tag("matrix")
-    void aClusterWithAnOlderNodeRefusesThemAndTheOlderDriverGetsThemLater() throws Exception {
+    void keysAreRefusedWithAnOlderNodeAndWorkWithTheOlderDriverAfterTheUpgrade() throws Exception {
         Optional<Distribution> given = Distribution.firstRelease();
         assumeTrue(given.isPresent(), "no released version in -Dnextval.released");
         Distribution released = given.get();

@@ -26,21 +26,24 @@ import java.util.List;
 class KilledLeaderFaultIT {
     private static final int KILLS = 6;
 
-    /** A leader keeps one follower behind; here for so long that it always is. */
+    /** A leader delays one follower. This delay is so long that the follower always lags. */
     private static final String SPARE = "-Dnextval.raft.spareMicros=200000";
 
-    /** A tenth of a second on an idle machine; two to three seconds if nobody stands at once. */
+    /**
+     * A tenth of a second on an idle machine; two to three seconds if no follower campaigns at
+     * once.
+     */
     private static final Duration MEDIAN_MAX = Duration.ofMillis(1_500);
 
     @RegisterExtension final Clusters clusters = new Clusters();
 
     /**
-     * Whoever stands first has to win: after an election that failed, nobody stands for seconds.
-     * That is told by who leads next, however busy the machine is.
+     * The first candidate must win, because a failed election delays the next by seconds. The test
+     * checks which node leads next, which does not depend on the machine's load.
      */
     @Test
     @Alone
-    void theFollowerThatStandsFirstWinsThoughOneOfThemLacksEntries() throws SQLException {
+    void theFirstCandidateWinsAlthoughOneFollowerLacksEntries() throws SQLException {
         TestCluster cluster = clusters.start(3, SPARE);
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
         int group = cluster.groupOf("orders");
@@ -75,7 +78,10 @@ class KilledLeaderFaultIT {
         assertThat(waits.get(KILLS / 2)).as("median of %s", waits).isLessThan(MEDIAN_MAX);
     }
 
-    /** Who leads by now may have been handed the lead. Lines begin with their time. */
+    /**
+     * The log of the first node to become leader, since leadership may have moved since. Log lines
+     * sort by their timestamps.
+     */
     private static String ofFirstLeader(List<String> logs, int group) {
         String first =
                 logs.stream()

@@ -134,7 +134,7 @@ class MemoryFaultIT {
         return "SELECT nextcode('codes', series => '" + series + "')";
     }
 
-    /** The room that was too small for a long key may still hold some counters. */
+    /** The remaining budget is too small for a long key, but may still hold some counters. */
     private static SQLException createCountersUntilRefused(String url) throws SQLException {
         try (Connection connection = DriverManager.getConnection(url);
                 PreparedStatement draw =

@@ -31,9 +31,12 @@ class MovedNodesFaultIT {
 
     @RegisterExtension final Clusters clusters = new Clusters();
 
-    /** The others hear of it from the catalog; n1 is gone then, so both that are left must vote. */
+    /**
+     * The others learn the address from the catalog. Then n1 is killed, so the quorum needs the
+     * moved node.
+     */
     @Test
-    void aNodeThatHasMovedIsCountedOn() throws SQLException {
+    void aMovedNodeCountsTowardsTheQuorum() throws SQLException {
         TestCluster cluster = clusters.start(3, Clusters.DEFAULT_GROUPS);
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
         assertThat(Sql.next(cluster.url(), "orders")).isEqualTo(1);
@@ -50,9 +53,11 @@ class MovedNodesFaultIT {
         assertThat(Sql.next(cluster.url(List.of(moved)), "orders")).isEqualTo(3);
     }
 
-    /** The last to come remembers the others where they were; they have met since. */
+    /**
+     * The last node to start has the old addresses of the others, which have already reconnected.
+     */
     @Test
-    void whatANodeRemembersOfOthersDoesNotPartThem() throws SQLException {
+    void staleAddressesOfOneNodeDoNotDisconnectTheOthers() throws SQLException {
         TestCluster cluster = clusters.start(3, Clusters.DEFAULT_GROUPS);
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
         assertThat(Sql.next(cluster.url(), "orders")).isEqualTo(1);
@@ -73,7 +78,9 @@ class MovedNodesFaultIT {
         assertThat(Sql.next(cluster.url(met), "orders")).isEqualTo(2);
     }
 
-    /** They have met there once; their saved catalog still says where they were before. */
+    /**
+     * The nodes have connected at their new addresses, but their snapshots still have the old ones.
+     */
     @Test
     void nodesThatWereKilledRightAfterTheyMovedFindEachOtherAgain() throws SQLException {
         TestCluster cluster = clusters.start(3, Clusters.DEFAULT_GROUPS);

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 final class NameServerFaultIT {
     private static final String HOST = "db3.test";
 
-    /** What a JVM keeps an address for if it is told nothing else, less the time of a start. */
+    /** The default lifetime of the JVM's DNS cache, less the time that a node takes to start. */
     private static final Duration BEFORE_A_JVM_ASKS_AGAIN = Duration.ofSeconds(20);
 
     private static final Duration START_LIMIT = Timeouts.scaled(Duration.ofMinutes(1));
@@ -45,11 +45,11 @@ final class NameServerFaultIT {
     private final Path nextHosts = directory.resolve("hosts.new");
 
     @Test
-    void aNameServerThatNeverAnswersForADeadNodeHoldsUpNobody() throws Exception {
+    void aHungLookupOfADeadNodeBlocksNoOtherNode() throws Exception {
         List<NodeProcess> nodes = start("-Dsun.net.inetaddr.ttl=0");
         String url = "jdbc:nextval://" + nodes.get(0).address().client() + "/public";
         Sql.execute(url, "CREATE SEQUENCE orders");
-        // To open a pipe that nobody writes to takes for ever.
+        // Opening a pipe without a writer blocks forever.
         assertThat(new ProcessBuilder("mkfifo", nextHosts.toString()).start().waitFor()).isZero();
         Files.move(nextHosts, hosts, StandardCopyOption.ATOMIC_MOVE);
 
@@ -62,7 +62,7 @@ final class NameServerFaultIT {
     }
 
     @Test
-    void aNodeThatComesBackAtAnotherAddressBehindItsNameIsFoundSoon() throws IOException {
+    void aNodeWhoseNameResolvesToANewAddressIsFoundSoon() throws IOException {
         NodeProcess third = start(Clusters.SHIPPED_TIMING).get(2);
         third.kill();
         point("127.0.0.2");

@@ -26,11 +26,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** A leader whose followers are dead hands out nothing, also while it still believes it leads. */
+/** A leader whose followers are dead issues no number, even before it steps down. */
 @Timeout(150)
 @Tag("thorough")
 class NoAnswerWithoutMajorityFaultIT {
-    /** Longer than a leader without followers believes that it leads. */
+    /** Longer than a leader without a quorum takes to step down. */
     private static final Duration REPLY_LIMIT = Duration.ofSeconds(5);
 
     @RegisterExtension final ClusterPool pool = new ClusterPool();
@@ -72,8 +72,8 @@ class NoAnswerWithoutMajorityFaultIT {
     }
 
     /**
-     * What the leader says to the request within the limit, empty if nothing. The question after it
-     * shows that it took the request while it believed that it leads.
+     * The leader's reply to the request; empty on a timeout. The topology request that follows it
+     * proves that the node still considered itself the leader.
      */
     private static Optional<Frame> replyBefore(
             WireClient wire, int request, int question, int group, NodeProcess leader)

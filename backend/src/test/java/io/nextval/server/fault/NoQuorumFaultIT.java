@@ -29,16 +29,19 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Two of three nodes are dead: a clear error in time, and everything again when one is back. */
+/**
+ * With two of three nodes dead, calls fail in time with a clear error. Service resumes when one
+ * returns.
+ */
 @Timeout(300)
 @Tag("thorough")
 class NoQuorumFaultIT {
     private static final Duration RETRY = Duration.ofSeconds(4);
 
-    /** What a call takes that does not know its limit. */
+    /** The duration of a call that ignores its retry timeout. */
     private static final Duration UNLIMITED = Duration.ofSeconds(60);
 
-    /** A leader without a majority gives up after 4 seconds. */
+    /** A leader without a quorum steps down after 4 seconds. */
     private static final Duration PAST_STEPPING_DOWN = Duration.ofSeconds(12);
 
     private static final String SET = "SELECT SETVAL('orders', 100)";
@@ -59,7 +62,7 @@ class NoQuorumFaultIT {
         NodeProcess second = cluster.nodes().get(1);
         NodeProcess third = cluster.nodes().get(2);
         awaitReady(third);
-        cluster.awaitLeadersWhereTheyBelong(); // while a lead is handed over, nobody has it
+        cluster.awaitLeadersWhereTheyBelong(); // a group has no leader during a transfer
         assertThat(status(cluster)).contains("group").contains("exit code 0");
         assertThat(first.kill()).isEqualTo(137);
         assertThat(second.kill()).isEqualTo(137);
@@ -98,7 +101,7 @@ class NoQuorumFaultIT {
                                         .returns(200, Health::status));
     }
 
-    /** Soon it is not ready, answers that quickly, and names nobody who leads. */
+    /** The node soon reports that it is not ready, does so quickly, and names no leader. */
     private static void assertKnowsThatItIsAlone(NodeProcess node) {
         awaitWithin(Duration.ofSeconds(5), "not ready")
                 .untilAsserted(
@@ -118,9 +121,10 @@ class NoQuorumFaultIT {
 
     /** The entries are in its log, and are committed if it leads again with a majority. */
     @Test
-    void whatTheLeaderTookIntoItsLogBeforeItSteppedDownIsReportedAsUnknown() throws Exception {
-        // With two entries under way, as usual, a third request waits before the log: that is a no.
-        // With many, the driver's retries would keep the leader from looking for its majority.
+    void entriesAppendedBeforeTheLeaderSteppedDownHaveAnUnknownOutcome() throws Exception {
+        // With the default of two entries in flight, a third request is not appended and fails
+        // definitely. With many, the driver's retries would keep the leader from checking its
+        // quorum.
         TestCluster cluster = clusters.start(3, "-Dnextval.raft.inFlight=4");
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
         cluster.awaitLeadersWhereTheyBelong();
@@ -131,8 +135,7 @@ class NoQuorumFaultIT {
         String url = cluster.url() + "?retryTimeout=" + PAST_STEPPING_DOWN.toMillis();
 
         try (Connection keepsTheDriverRegistered = DriverManager.getConnection(url)) {
-            // Once before, so that the leader need not find out what they mean while it still
-            // leads.
+            // Run both once, so that the leader need not compile them before it steps down.
             Sql.execute(url, SET);
             Sql.execute(url, ALTER);
             assertThat(Sql.next(url, "orders")).isEqualTo(101);

@@ -41,7 +41,7 @@ class OldDirectoryFaultIT {
     private final HistoryRecorder recorder =
             new HistoryRecorder(seed, List.of(SequenceRule.ascending("orders")));
 
-    /** The others remember what the node had, after they were all restarted too. */
+    /** The peers remember the node's log position, even across their own restarts. */
     @Test
     void refusesACopyThatWasTakenWhileTheNodeRan() throws Exception {
         recorder.plan("copy refused");
@@ -79,7 +79,10 @@ class OldDirectoryFaultIT {
         Verdicts.assertHeld(recorder);
     }
 
-    /** Nobody has anything in memory then; and it stays refused when nobody is there to ask. */
+    /**
+     * The peers then have only their stored records. The copy stays refused when no peer is
+     * reachable.
+     */
     @Test
     void refusesACopyWhenAllNodesStartAtTheSameTime() throws Exception {
         recorder.plan("copy refused");
@@ -132,7 +135,10 @@ class OldDirectoryFaultIT {
         return node.copyOfData(clusters.newDirectory().resolve("copy"));
     }
 
-    /** Until each has written twice what it knows, the second time from the beginning. */
+    /**
+     * Waits until each node has rewritten its peers file twice, so that one write began after this
+     * call.
+     */
     private static void awaitNotes(List<NodeProcess> nodes) {
         for (int i = 0; i < 2; i++) {
             for (NodeProcess node : nodes) {

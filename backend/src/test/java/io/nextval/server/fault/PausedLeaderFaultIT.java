@@ -25,8 +25,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The leader stands still for longer than every timeout and then goes on, as after a long pause of
- * its virtual machine: it still believes that it leads, and finds requests waiting.
+ * The leader is paused for longer than every timeout and then resumes, as after a long pause of its
+ * virtual machine: it still believes that it leads, and finds requests waiting.
  */
 @Timeout(180)
 @Tag("thorough")
@@ -38,7 +38,7 @@ class PausedLeaderFaultIT {
     @RegisterExtension final ClusterPool pool = new ClusterPool();
 
     @Test
-    void thePausedLeaderServesNothingOutOfOrderWhenItGoesOn() throws Exception {
+    void thePausedLeaderServesNothingOutOfOrderWhenItResumes() throws Exception {
         long seed = Seed.next("paused leader");
         HistoryRecorder recorder =
                 new HistoryRecorder(seed, List.of(SequenceRule.ascending("orders")));

@@ -21,7 +21,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** What an operator reads while nothing is wrong. */
+/** The log of a healthy cluster has no warnings. */
 @Timeout(480)
 @Tag("thorough")
 class QuietLogFaultIT {
@@ -54,7 +54,7 @@ class QuietLogFaultIT {
                 .noneMatch(line -> line.contains("event=LOGIN") && !line.contains("\"ok\""));
     }
 
-    /** Tries ten times a second until it gets one, as an application does that is there first. */
+    /** Retries ten times a second, like an application that starts before the cluster. */
     private static long firstValue(String url) {
         return await("a value")
                 .atMost(Duration.ofMinutes(2))

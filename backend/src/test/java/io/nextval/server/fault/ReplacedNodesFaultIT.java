@@ -26,7 +26,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Members come and go under load, and callers notice no more than a pause. */
+/** Nodes join and leave under load, and callers notice no more than a pause. */
 @Timeout(400)
 @Tag("thorough")
 class ReplacedNodesFaultIT {

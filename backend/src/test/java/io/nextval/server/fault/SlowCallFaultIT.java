@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** Both followers of a group stand still for a moment, and its leader says that it was them. */
+/** Both followers of a group are paused briefly, and the leader's slow-call log names them. */
 @Timeout(180)
 @Tag("thorough")
 class SlowCallFaultIT {

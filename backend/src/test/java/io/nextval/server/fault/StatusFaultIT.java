@@ -40,7 +40,7 @@ class StatusFaultIT {
     @RegisterExtension final ClusterPool pool = new ClusterPool();
 
     @Test
-    void allIsWellUnderLoadAndIsNotWhenANodeIsKilled() throws Exception {
+    void reportsHealthyUnderLoadAndUnhealthyWhenANodeIsKilled() throws Exception {
         TestCluster cluster = pool.lease();
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
         cluster.awaitLeadersWhereTheyBelong();
@@ -65,7 +65,7 @@ class StatusFaultIT {
                     .containsPattern("\"p99_ms\": [0-9]")
                     .hasLineCount(2);
 
-            // It is asked by the address of one node alone, which dies.
+            // The command gets the address of only one node, which is then killed.
             Path seen = directory.resolve("seen");
             Process watch =
                     script.start(

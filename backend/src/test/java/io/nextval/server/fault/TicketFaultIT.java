@@ -42,7 +42,7 @@ class TicketFaultIT {
     @RegisterExtension final ClusterPool pool = new ClusterPool();
 
     @Test
-    void givesEachOfManyRequestsUnderWayItsOwnValueAndTheSameAgain() throws Exception {
+    void givesEachConcurrentRequestItsOwnValueAndRepeatsItOnRetry() throws Exception {
         Seed.next("tickets under way");
         TestCluster cluster = pool.lease();
         GroupClient group = createOrders(cluster);
@@ -170,7 +170,7 @@ class TicketFaultIT {
         assertThat(cluster.leaderOf(group.group()).running()).isTrue();
     }
 
-    /** Pauses whoever else leads, again and again, until this node leads and answers. */
+    /** Pauses each other leader in turn, until this node leads and answers. */
     private static Frame askWhenItLeads(
             TestCluster cluster, GroupClient group, NodeProcess node, Frame request) {
         return await(node.id() + " leads and answers")
@@ -205,7 +205,7 @@ class TicketFaultIT {
         return new GroupClient(cluster, cluster.groupOf("orders"));
     }
 
-    /** All answers are kept: no call is ever said to be settled. */
+    /** Acknowledges no earlier call, so the group keeps all answers. */
     private static NextByName next(GroupClient group, long registration, int call) {
         return new NextByName(
                 group.group(), ticket(registration, call), group.schema(), "orders", 1, false);

@@ -17,7 +17,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.regex.Pattern;
 
-/** A node saves the state of its groups from time to time, however short their logs are. */
+/** A node takes periodic snapshots of its groups, however short their logs are. */
 @Timeout(180)
 @Tag("thorough")
 class TimedSnapshotFaultIT {
@@ -26,7 +26,7 @@ class TimedSnapshotFaultIT {
     @RegisterExtension final Clusters clusters = new Clusters();
 
     @Test
-    void savesWhatWasDrawnSinceTheLastTimeAndGoesOnFromThereAfterAKill() throws SQLException {
+    void takesPeriodicSnapshotsAndRecoversFromThemAfterAKill() throws SQLException {
         TestCluster cluster = clusters.start(1, "-Dnextval.raft.snapshotPeriodMillis=500");
         NodeProcess node = cluster.nodes().get(0);
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
@@ -46,7 +46,7 @@ class TimedSnapshotFaultIT {
     }
 
     @Test
-    void savesSoonAfterItsStartWhereNobodyWaitsForANumber() throws SQLException {
+    void snapshotsOnlyTheCatalogSoonAfterItsStart() throws SQLException {
         TestCluster cluster = clusters.start(1);
         NodeProcess node = cluster.nodes().get(0);
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");

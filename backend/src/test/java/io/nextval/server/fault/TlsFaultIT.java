@@ -154,7 +154,7 @@ class TlsFaultIT {
     }
 
     @Test
-    void bothNodesSayWhyTheyDoNotFindTogether() {
+    void bothNodesLogWhyTheyCannotConnect() {
         TestAuthority authority = new TestAuthority(directory, "ca");
         TestAuthority others = new TestAuthority(directory, "others");
         List<NodeAddress> addresses =

@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 
-/** Who may do what, over JDBC, on one node: {@code privileges.txt}. */
+/** Checks the privileges in {@code privileges.txt} over JDBC on one node. */
 @Timeout(120)
 @Tag("thorough")
 class PrivilegeMatrixIT {

@@ -21,7 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 
-/** Privileges on three server processes: what a GRANT or REVOKE said holds when it returns. */
+/** Privileges on three server processes: a GRANT or REVOKE is in effect when it returns. */
 @Timeout(180)
 @Tag("thorough")
 class RevokeFaultIT {

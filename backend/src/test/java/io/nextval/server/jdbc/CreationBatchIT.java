@@ -166,7 +166,7 @@ class CreationBatchIT {
 
     /** Two that make the same sequences: each name is made by one of them, and both go on. */
     @Test
-    void sharesTheNamesWithOthersWhoCreateThem() throws Exception {
+    void toleratesOtherClientsCreatingTheSameNames() throws Exception {
         int[][] counts = new int[2][];
         Thread[] threads = new Thread[2];
         List<Throwable> problems = new ArrayList<>();

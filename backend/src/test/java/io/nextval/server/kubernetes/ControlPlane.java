@@ -120,7 +120,7 @@ final class ControlPlane implements AutoCloseable {
     }
 
     /**
-     * Asks the API server; any thread.
+     * Asks the API server; thread-safe.
      *
      * @param path within the default namespace
      * @param json with single quotes for double ones

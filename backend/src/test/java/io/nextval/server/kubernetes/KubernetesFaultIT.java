@@ -147,7 +147,7 @@ final class KubernetesFaultIT {
         assertThat(pods.ready()).isEqualTo(3);
     }
 
-    /** Runs a block of the page, which makes so many new pods and leaves so many nodes. */
+    /** Runs a code block of the page, and checks the numbers of new pods and of nodes. */
     private void follow(String block, int newPods, int nodes, ClientProcess application)
             throws Exception {
         long begin = System.nanoTime();

@@ -48,7 +48,7 @@ import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The first user of a cluster, and who gets in after it, on a node with the driver. */
+/** The creation of a cluster's first user, and later logins through the driver. */
 @Timeout(240)
 @Tag("thorough")
 final class LoginIT {
@@ -116,7 +116,7 @@ final class LoginIT {
     }
 
     @Test
-    void takesTheFirstPasswordFromAFileAndTellsItToNobody() throws Exception {
+    void takesTheFirstPasswordFromAFileAndNeverPrintsIt() throws Exception {
         Node node = start(passwordFile("top secret\nsecond line\n"));
         assertThat(login(node, "boss", "top secret")).isInstanceOf(Welcome.class);
         assertRefused(node, "boss", "second line");
@@ -154,7 +154,7 @@ final class LoginIT {
         assertStops("boss", "x".repeat(1_001), "a password of 1001 characters is longer");
     }
 
-    /** The setting refuses such names; who embeds a node is not asked by it. */
+    /** The setting rejects such names, but an embedded node bypasses that check. */
     @Test
     @Timeout(60)
     void stopsWithExitCode2IfTheCatalogRefusesTheUser() throws Exception {
@@ -206,7 +206,7 @@ final class LoginIT {
     /** The driver refuses to hash more often than it takes for reasonable. */
     @Test
     @Alone // the hashing must end within the server's ten seconds for a handshake
-    void letsInWhoHasTheMostIterationsThatAVerifierMayHave() throws Exception {
+    void acceptsAVerifierWithTheMaximumIterations() throws Exception {
         Node node = start(passwordFile("secret"));
         int most = ServerLimits.SCRAM_ITERATIONS_MAX.asInt();
         try (Connection boss = connect(node, "boss", "secret")) {
@@ -246,7 +246,7 @@ final class LoginIT {
                         line -> assertGrant(line, "anna", "GRANT UPDATE", "TO", "42501"));
     }
 
-    /** Whoever knows one registration knows none of the others. */
+    /** One registration must not allow a client to guess another. */
     @Test
     void leavesTheCallsOfAClientAloneWhenAnotherUserTriesTheRegistrationsAround() throws Exception {
         Node node = start(passwordFile("secret"));

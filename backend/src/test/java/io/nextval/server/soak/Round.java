@@ -27,7 +27,7 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One cluster's life under all workloads and a schedule of faults, and what came of it.
+ * The result of running all workloads and a schedule of faults on one cluster.
  *
  * @param size of the cluster at its start
  * @param answersPerSecond from the first second of the round on

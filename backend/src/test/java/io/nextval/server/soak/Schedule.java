@@ -94,7 +94,7 @@ final class Schedule {
         };
     }
 
-    /** The pause between two calls of a client. Any thread. */
+    /** The pause between two calls of a client. Thread-safe. */
     long pauseNanos() {
         return System.nanoTime() - burstUntilNanos < 0 ? BURST_PAUSE_NANOS : PAUSE_NANOS;
     }
@@ -209,7 +209,7 @@ final class Schedule {
                         });
     }
 
-    /** With a quorum, no repair comes to the rescue before the liveness bound is over. */
+    /** While there is a quorum, the fault is not repaired early to help meet the liveness bound. */
     private void hold(Random random) {
         long begin = System.nanoTime();
         int millis = random.nextInt(HOLD_MILLIS_MIN, HOLD_MILLIS_MAX);

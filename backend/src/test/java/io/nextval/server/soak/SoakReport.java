@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The verdict of a run and its grounds. {@link #toString} is for a person.
+ * The verdict of a run and its evidence. {@link #toString} is human-readable.
  *
  * @param always the faults that were in effect throughout; each must have fired in every round
  */

@@ -18,7 +18,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /** One thread's connection and its calls. */
 final class Caller implements Workload.Client {
-    /** Definite answers that say no: the sequence is exhausted, or does not exist. */
+    /** Definite failures: the sequence is exhausted, or does not exist. */
     private static final Set<String> DEFINITE_NO = Set.of("2200H", "42P01");
 
     private static final int ROWS_MAX = 7;

@@ -13,14 +13,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * An application in a JVM of its own, on the class path of the tests. It is told to end by the end
- * of its input. Used by one thread, the test's.
+ * An application in a JVM of its own, on the class path of the tests. It exits when its standard
+ * input is closed. Used by one thread, the test's.
  */
 public final class ClientProcess implements AutoCloseable {
     private final Process process;
     private final Thread reader;
 
-    /** Starts a class; each line that it writes is given to {@code lines}, by another thread. */
+    /** Runs a main class. A background thread passes each line of its output to {@code lines}. */
     public ClientProcess(String main, List<String> arguments, Consumer<String> lines) {
         this(List.of(), main, arguments, lines);
     }
@@ -63,12 +63,12 @@ public final class ClientProcess implements AutoCloseable {
         Signals.send("STOP", process.pid());
     }
 
-    /** Lets it go on (SIGCONT). */
+    /** Resumes the process (SIGCONT). */
     public void resume() {
         Signals.send("CONT", process.pid());
     }
 
-    /** Ends its input, waits until it has ended, and returns the exit code. */
+    /** Closes its standard input, waits for its exit, and returns the exit code. */
     public int end() {
         try {
             process.getOutputStream().close();

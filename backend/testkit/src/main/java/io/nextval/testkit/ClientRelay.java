@@ -20,18 +20,18 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Stands before a node and passes frames on, or does as a test says. Clients are told that the node
- * is here, so that they do not go around.
+ * A proxy in front of a node that forwards frames or injects faults. It advertises its own address
+ * for the node, so that clients do not bypass it.
  */
 public final class ClientRelay implements Closeable {
-    /** What becomes of what passes. */
+    /** How the proxy treats traffic. */
     public enum Mode {
         PASS,
         /** Answers to draws, sets and commands are lost; the node is alive and executes. */
         LOSE_ANSWERS,
         /** Connections are cut, and so are new ones as soon as they are opened. */
         CUT,
-        /** Draws, sets and commands are answered as by a node that has too much to do. */
+        /** Draws, sets and commands are answered as by an overloaded node. */
         BUSY
     }
 
@@ -43,7 +43,7 @@ public final class ClientRelay implements Closeable {
     private final PortForwarder forwarder;
     private volatile Mode mode = Mode.PASS;
 
-    /** Opens a port of its own before the node's. */
+    /** Listens on a new port, and forwards to the node's. */
     public ClientRelay(int nodePort) throws IOException {
         this.forwarder = new PortForwarder(nodePort, this::pass);
     }

@@ -100,9 +100,9 @@ public final class Clusters implements BeforeEachCallback, AfterEachCallback {
     }
 
     /**
-     * The same as another user, who owns nothing and is in no group; only root can do that.
+     * Starts such a server as an unprivileged user without groups. Requires root.
      *
-     * @param as the user's number
+     * @param as the user id
      */
     public Refusal launchInVain(NodeAddress address, List<String> arguments, int as) {
         List<String> command = new ArrayList<>(List.of("setpriv", "--clear-groups"));
@@ -176,6 +176,6 @@ public final class Clusters implements BeforeEachCallback, AfterEachCallback {
         }
     }
 
-    /** How a server that would not run ended. */
+    /** The exit code and standard error of a server that refused to start. */
     public record Refusal(int exitCode, String errors) {}
 }

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /**
  * Injects disk and clock faults into one node process, through a preloaded library that the
- * system's C compiler builds. A fault stays in effect across restarts of the node. Any thread.
+ * system's C compiler builds. A fault stays in effect across restarts of the node. Thread-safe.
  */
 public final class FaultyMachine {
     /** How the disk behaves. The codes are those of {@code faulty-machine.c}. */

@@ -27,7 +27,7 @@ public final class FreePorts {
 
     private FreePorts() {}
 
-    /** One port that nobody listens on and that no running JVM has been given. */
+    /** An unbound port that no running JVM has reserved. */
     public static int next() {
         return next(1).get(0);
     }

@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Asks one group with tickets that the test chooses, as the driver does, but in the open: the same
- * frame goes to one running node after another until one gives a definite answer.
+ * Sends requests to one group with tickets that the test chooses. Like the driver, it sends the
+ * same frame to each running node in turn until one gives a definite answer.
  */
 public final class GroupClient {
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -21,7 +21,7 @@ public record Health(int status, String text, Duration taken) {
         return at(URI.create("http://127.0.0.1:" + node.address().httpPort() + "/health/started"));
     }
 
-    /** Asks whoever is there; fails with an {@link UncheckedIOException} if nobody is. */
+    /** Requests the URI; throws {@link UncheckedIOException} if no server answers. */
     public static Health at(URI uri) {
         long begin = System.nanoTime();
         try {

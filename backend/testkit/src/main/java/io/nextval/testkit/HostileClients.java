@@ -21,9 +21,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Clients that mean harm, from an address of their own, 127.0.0.2: each behaviour at its own pace
- * against all nodes in turn, and a count of what the nodes said to it. Each behaviour has threads
- * of its own; {@link #end} ends them and closes their connections.
+ * Hostile clients that connect from 127.0.0.2 to all nodes in turn, and count the responses. Each
+ * behaviour has its own rate and threads; {@link #end} stops them and closes their connections.
  */
 public final class HostileClients implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(5);
@@ -39,7 +38,9 @@ public final class HostileClients implements AutoCloseable {
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
     private volatile boolean over;
 
-    /** Of nodes with {@code auth=scram}; the user is a real one, for those that log in. */
+    /**
+     * For nodes with {@code auth=scram}. The behaviours that log in use these valid credentials.
+     */
     public HostileClients(List<NodeAddress> nodes, String user, String password) {
         this.nodes = List.copyOf(nodes);
         this.user = user;
@@ -51,12 +52,12 @@ public final class HostileClients implements AutoCloseable {
         }
     }
 
-    /** Starts a behaviour at its usual pace. */
+    /** Starts a behaviour at its default rate. */
     public void begin(Hostility behaviour) {
         begin(behaviour, behaviour.perSecond());
     }
 
-    /** Starts a behaviour at a pace, which its threads keep together from the first step on. */
+    /** Starts a behaviour at the given total rate of all its threads. */
     public void begin(Hostility behaviour, int perSecond) {
         over = false;
         long pause = TimeUnit.SECONDS.toNanos(behaviour.threads()) / perSecond;
@@ -86,7 +87,7 @@ public final class HostileClients implements AutoCloseable {
         }
     }
 
-    /** Until this time, or until it is over. */
+    /** Waits until this time, or until the clients are stopped. */
     private void await(long nanoTime) {
         for (long left = nanoTime - System.nanoTime();
                 left > 0 && !over;
@@ -95,7 +96,7 @@ public final class HostileClients implements AutoCloseable {
         }
     }
 
-    /** Ends all behaviours, and says what was seen since they began, and how often. */
+    /** Stops all behaviours, and returns the count of each response. */
     public Map<String, Integer> end() {
         over = true;
         threads.forEach(LockSupport::unpark);
@@ -121,7 +122,7 @@ public final class HostileClients implements AutoCloseable {
         }
     }
 
-    /** What was seen until now, and how often. */
+    /** The count of each response so far. */
     public Map<String, Integer> seen() {
         synchronized (seen) {
             return new TreeMap<>(seen);
@@ -175,7 +176,7 @@ public final class HostileClients implements AutoCloseable {
         }
     }
 
-    /** What a frame is counted as. */
+    /** The name under which a frame is counted. */
     static String nameOf(Frame frame) {
         return frame instanceof Goodbye goodbye
                 ? "Goodbye " + goodbye.sqlState()

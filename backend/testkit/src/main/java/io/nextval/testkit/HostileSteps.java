@@ -26,7 +26,7 @@ import java.util.concurrent.ThreadLocalRandom;
 
 /** What each kind of hostile client does again and again, see {@link Hostility}. */
 final class HostileSteps {
-    /** Of those that can do it before a login or after one, one in so many logs in. */
+    /** Behaviours that work with or without a login log in once in this many steps. */
     private static final int LOGINS_ONE_IN = 20;
 
     private static final byte[] TWO_GIGABYTES = {0x7F, -1, -1, -1};
@@ -38,14 +38,14 @@ final class HostileSteps {
 
     private HostileSteps() {}
 
-    /** One of them. */
+    /** The repeated action of one behaviour. */
     @FunctionalInterface
     interface Step {
-        /** Does it once; counts what it saw. */
+        /** Performs the action once, and counts the response. */
         void take(HostileClients clients) throws IOException;
     }
 
-    /** What one thread of a behaviour does; it is that thread's own. */
+    /** Creates the step for one thread of a behaviour. Steps are not thread-safe. */
     static Step of(Hostility behaviour) {
         return switch (behaviour) {
             case SLOW_DRIP -> new Drip(60, false);
@@ -120,7 +120,7 @@ final class HostileSteps {
         }
     }
 
-    /** An answer that lets the login go on; another one is counted, and ends it. */
+    /** Returns a reply that continues the login. Any other reply is counted and ends the login. */
     private static Frame answer(HostileClients clients, WireClient client) throws IOException {
         Frame frame;
         try {
@@ -136,7 +136,7 @@ final class HostileSteps {
         return frame;
     }
 
-    /** Some connections at a time, and a byte on each at every step. */
+    /** Keeps several connections open, and sends one byte on each per step. */
     static final class Drip implements Step {
         private final int size;
         private final boolean inside;
@@ -166,7 +166,7 @@ final class HostileSteps {
         }
     }
 
-    /** So many connections at a time; of more, the oldest is given up. */
+    /** Keeps a fixed number of connections open, and closes the oldest to open another. */
     static final class Crowd implements Step {
         private final int size;
         private final boolean halfAHello;
@@ -197,7 +197,7 @@ final class HostileSteps {
         }
     }
 
-    /** One connection that asks and asks. */
+    /** Keeps sending requests on one connection. */
     static final class Deaf implements Step {
         private @Nullable WireClient deaf;
 

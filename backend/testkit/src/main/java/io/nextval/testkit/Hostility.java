@@ -1,14 +1,14 @@
 package io.nextval.testkit;
 
-/** The ways of hostile clients, each with its usual pace. */
+/** The behaviours of hostile clients, each with its default rate. */
 public enum Hostility {
     /** Sends the first frame of many connections byte by byte. */
     SLOW_DRIP(1, 10),
     /** Logs in, announces a large frame, and sends that byte by byte. */
     SLOW_DRIP_AFTER_LOGIN(1, 10),
-    /** Connects, says half a Hello or nothing, and stays. */
+    /** Connects, sends half a Hello or nothing, and keeps the connection open. */
     HALF_OPEN(1, 150),
-    /** Connects and connects. */
+    /** Opens connections continuously. */
     CONNECTS(1, 1_700),
     /** Announces a frame of two gigabytes. */
     OVERSIZED_FRAMES(1, 100),
@@ -33,7 +33,7 @@ public enum Hostility {
         return threads;
     }
 
-    /** The usual number of steps in a second, those of all threads. */
+    /** The default number of steps per second, over all threads. */
     public int perSecond() {
         return perSecond;
     }

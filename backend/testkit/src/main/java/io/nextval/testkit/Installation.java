@@ -35,12 +35,12 @@ public final class Installation implements AutoCloseable {
         return new Installation(home);
     }
 
-    /** A file of the operator. */
+    /** The path of a configuration file. */
     public Path conf(String name) {
         return home.resolve("conf").resolve(name);
     }
 
-    /** Changes a text that stands in a file of the operator. */
+    /** Replaces a text in a configuration file. */
     public void edit(String name, String from, String to) throws IOException {
         String text = Files.readString(conf(name));
         if (!text.contains(from)) {

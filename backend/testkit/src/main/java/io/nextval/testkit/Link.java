@@ -28,7 +28,7 @@ import java.util.function.Supplier;
 
 /**
  * A TCP proxy for the connections that one node opens to another. Each direction can be blocked or
- * delayed, and a {@link Tap} can watch the frames. Any thread.
+ * delayed, and a {@link Tap} can watch the frames. Thread-safe.
  *
  * <p>A blocked direction holds its bytes and its end of stream, and delivers them late unless the
  * connection is reset first, as TCP does when packets are dropped. While the target refuses

@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * A shell in a directory of its own that knows the command {@code nextval}; a node that it starts
- * listens where the test says.
+ * A shell with its own directory and a {@code nextval} command. A node that it starts listens at
+ * the address that the test gives.
  */
 public final class NextvalScript {
     private final Path directory;
@@ -25,7 +25,7 @@ public final class NextvalScript {
         this.address = address;
     }
 
-    /** Makes the command. */
+    /** Creates the command's script. */
     public static NextvalScript create(Path directory, NodeAddress address) throws IOException {
         String java =
                 Distribution.find().command(List.of(), List.of()).stream()

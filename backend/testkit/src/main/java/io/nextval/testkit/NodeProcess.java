@@ -48,7 +48,7 @@ public final class NodeProcess {
         this.command = List.copyOf(command);
     }
 
-    /** Has its command run by another one, such as {@code env}, from the next start on. */
+    /** Prefixes the command with a wrapper, such as {@code env}, from the next start on. */
     public void startBy(List<String> other) {
         command = Stream.concat(other.stream(), command.stream()).toList();
     }
@@ -110,15 +110,15 @@ public final class NodeProcess {
         Signals.send("QUIT", pid());
     }
 
-    /** Lets a paused process go on (SIGCONT). */
+    /** Resumes a paused process (SIGCONT). */
     public void resume() {
         Signals.send("CONT", pid());
         paused = false;
     }
 
     /**
-     * Lets none of its files grow beyond this size, until it is started again. Its outputs are
-     * files too, which are some ten thousand bytes long.
+     * Limits the size of the process's files until its next start. This includes its output files,
+     * which have tens of kilobytes.
      */
     public void limitFiles(long bytes) {
         Signals.limitFiles(bytes, pid());
@@ -173,7 +173,7 @@ public final class NodeProcess {
                 .toList();
     }
 
-    /** The last lines of both outputs, for a person. */
+    /** The last lines of both outputs, for a failure report. */
     public String tail(int lines) {
         return "=== "
                 + id()

@@ -15,8 +15,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Another address of a port, as behind a translation of addresses: passes on all bytes, or does
- * with each answer as a test says.
+ * A TCP proxy that simulates NAT. It forwards all bytes, or lets a test change or drop each reply.
  */
 public final class PortForwarder implements AutoCloseable {
     private final Target to;
@@ -25,13 +24,13 @@ public final class PortForwarder implements AutoCloseable {
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
     private volatile boolean cut;
 
-    /** How what is said on a connection gets to the other side, until one of them leaves. */
+    /** Copies one direction of a connection until either side closes it. */
     @FunctionalInterface
     private interface Way {
         void pass(InputStream from, OutputStream to) throws IOException;
     }
 
-    /** What becomes of an answer, which is given and returned without its length. */
+    /** Transforms a reply. Neither argument nor result has the length prefix. */
     @FunctionalInterface
     public interface Answers {
         /** Returns what is passed on, or null if the answer is lost. */
@@ -48,12 +47,12 @@ public final class PortForwarder implements AutoCloseable {
         this(at(to));
     }
 
-    /** Before several ports, as a load balancer. */
+    /** Forwards to a target that is chosen per connection, as a load balancer does. */
     public PortForwarder(Target to) throws IOException {
         this(to, InputStream::transferTo);
     }
 
-    /** Before a port whose answers begin with their length in four bytes. */
+    /** Forwards to a port whose replies have a four-byte length prefix. */
     public PortForwarder(int to, Answers answers) throws IOException {
         this(at(to), (from, client) -> passEach(from, client, answers));
     }
@@ -73,7 +72,9 @@ public final class PortForwarder implements AutoCloseable {
         return listener.getLocalPort();
     }
 
-    /** Ends all connections, and as long as it is true also new ones as soon as they are opened. */
+    /**
+     * If {@code next} is true, closes all connections, and new ones until it is called with false.
+     */
     public void cut(boolean next) {
         cut = next;
         if (next) {
@@ -122,7 +123,7 @@ public final class PortForwarder implements AutoCloseable {
                 to) {
             way.pass(from.getInputStream(), to.getOutputStream());
         } catch (IOException e) {
-            // one of them left
+            // one side closed the connection
         }
     }
 

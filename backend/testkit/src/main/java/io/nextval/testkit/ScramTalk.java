@@ -21,7 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class ScramTalk {
     private static final ScramMechanism SHA_256 = ScramMechanism.SCRAM_SHA_256;
 
-    /** Kept, as clients do, since it costs milliseconds to work out. */
+    /** Cached, as in real clients, because salting a password takes milliseconds. */
     private static final Map<Salting, byte[]> SALTED = new ConcurrentHashMap<>();
 
     private final Gs2Header header;
@@ -91,7 +91,7 @@ public final class ScramTalk {
         return challenge(challenge).getSalt();
     }
 
-    /** How often a challenge wants the password to be hashed. */
+    /** The iteration count of a challenge. */
     public int iterations(String challenge) {
         return challenge(challenge).getIterationCount();
     }

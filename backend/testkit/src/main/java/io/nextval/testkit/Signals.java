@@ -5,7 +5,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the system's commands do to processes, which they are told by their ids. */
+/** Sends signals to processes and sets their limits, through system commands. */
 final class Signals {
     private Signals() {}
 

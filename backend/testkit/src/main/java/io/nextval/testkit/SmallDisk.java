@@ -43,7 +43,7 @@ public final class SmallDisk implements AutoCloseable {
         return true;
     }
 
-    /** Fills it until this part of it is left. */
+    /** Fills the disk until this fraction of it is free. */
     public void fill(double left) throws IOException {
         FileStore disk = Files.getFileStore(directory);
         try (OutputStream out = Files.newOutputStream(filler)) {
@@ -53,7 +53,7 @@ public final class SmallDisk implements AutoCloseable {
         }
     }
 
-    /** Gives the room back. */
+    /** Frees the space again. */
     public void empty() throws IOException {
         Files.delete(filler);
     }
@@ -63,7 +63,7 @@ public final class SmallDisk implements AutoCloseable {
         unmount(directory);
     }
 
-    /** At once, though a node may still run there. */
+    /** Unmounts lazily, since a node may still use the disk. */
     private static void unmount(Path directory) {
         TestAuthority.run(List.of("umount", "--lazy", directory.toString()));
     }

@@ -14,8 +14,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Draws one number after the other over one connection, and remembers for how long it had to wait.
- * It ends with the first error.
+ * Draws numbers sequentially over one connection, and records the longest wait. Stops at the first
+ * error.
  */
 public final class SteadyCaller implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -52,7 +52,7 @@ public final class SteadyCaller implements AutoCloseable {
         }
     }
 
-    /** Waits until it has got so many more numbers. */
+    /** Waits for {@code more} further numbers. */
     public void awaitAnswers(long more) throws SQLException {
         long goal = answers.get() + more;
         pace.atFullSpeed(

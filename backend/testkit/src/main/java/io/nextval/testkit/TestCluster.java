@@ -36,8 +36,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * A cluster of server processes on this machine. Used by one thread, the test's; what it knows
- * about leaders it asks over the wire.
+ * A cluster of server processes on this machine. Used by one thread, the test's; it finds the
+ * leaders through the wire protocol.
  */
 public final class TestCluster implements AutoCloseable {
     /** The refusal in the wording of this version, and of the releases. */
@@ -73,7 +73,7 @@ public final class TestCluster implements AutoCloseable {
         }
     }
 
-    /** The command of a node that is there from the cluster's first start on. */
+    /** The command of one of the cluster's initial nodes. */
     private List<String> first(
             Distribution version, NodeAddress address, List<NodeAddress> addresses) {
         List<String> arguments =
@@ -83,7 +83,7 @@ public final class TestCluster implements AutoCloseable {
         return version.command(properties, arguments);
     }
 
-    /** Has a node of the cluster's first start run another version from its next start on. */
+    /** Makes an initial node run another version from its next start on. */
     public void install(Distribution version, NodeProcess node) {
         List<NodeAddress> addresses = nodes.stream().map(NodeProcess::address).toList();
         node.setCommand(first(version, node.address(), addresses));
@@ -139,7 +139,7 @@ public final class TestCluster implements AutoCloseable {
         forget(node);
     }
 
-    /** Counts a node out that was removed from the cluster. */
+    /** Stops tracking a node that was removed from the cluster. */
     public void forget(NodeProcess node) {
         nodes.remove(node);
     }
@@ -264,8 +264,8 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /**
-     * Waits until each group is led by its own node, the catalog too. Nodes hand the lead over to
-     * it; after that, nobody moves it without a reason. For a cluster with one group per node.
+     * Waits until each group is led by its own node, the catalog too. Leadership is stable after
+     * these transfers. For a cluster with one group per node.
      */
     public void awaitLeadersWhereTheyBelong() {
         poll("each group is led by its own node").until(this::leadersAreWhereTheyBelong);
@@ -359,7 +359,7 @@ public final class TestCluster implements AutoCloseable {
         nodes.stream().filter(NodeProcess::alive).forEach(NodeProcess::kill);
     }
 
-    /** Each look opens a connection to every node, which takes time from one that is starting. */
+    /** Each poll opens a connection to every node, which takes time from one that is starting. */
     private static ConditionFactory poll(String what) {
         return await(what)
                 .atMost(START_LIMIT)
@@ -367,7 +367,7 @@ public final class TestCluster implements AutoCloseable {
                 .pollInterval(Duration.ofMillis(250));
     }
 
-    /** What each node says that answers, in the order of the nodes. */
+    /** The topology from each node that answers, in node order. */
     private Map<NodeProcess, Topology> topologies() {
         Map<NodeProcess, Topology> all = new LinkedHashMap<>();
         nodes.forEach(node -> topology(node).ifPresent(topology -> all.put(node, topology)));

@@ -60,7 +60,7 @@ public final class WireClient implements Closeable {
         }
     }
 
-    /** Says Hello as this user, and logs in; gives the Welcome or the Goodbye. */
+    /** Logs in as this user, and returns the Welcome or Goodbye. */
     public Frame login(String user, String password) throws IOException {
         Map<String, String> properties = Map.of("user", user);
         int id =
@@ -95,12 +95,12 @@ public final class WireClient implements Closeable {
         sendBytes(FrameCodec.encode(requestId, frame));
     }
 
-    /** Connects without saying anything. */
+    /** Connects without sending Hello. */
     public static WireClient raw(NodeAddress node, Duration limit) throws IOException {
         return raw(node, limit, InetAddress.getLoopbackAddress());
     }
 
-    /** Connects from one of this machine's addresses without saying anything. */
+    /** Connects from the given local address without sending Hello. */
     public static WireClient raw(NodeAddress node, Duration limit, InetAddress from)
             throws IOException {
         Socket socket = new Socket();
@@ -131,7 +131,7 @@ public final class WireClient implements Closeable {
         return requestId;
     }
 
-    /** Sends anything. */
+    /** Sends raw bytes. */
     public void sendBytes(byte[] bytes) throws IOException {
         out.write(bytes);
         out.flush();
@@ -166,7 +166,7 @@ public final class WireClient implements Closeable {
         }
     }
 
-    /** Whether something has come that was not read. */
+    /** Whether unread input is available. */
     public boolean hasInput() throws IOException {
         return in.available() > 0;
     }

@@ -246,9 +246,9 @@ final class BatchRun {
     }
 
     /**
-     * From here to {@link StatementBase#end} a step of the batch has its own timeout. Whoever
-     * cancels sets the flag first and then looks for a running step, and this is the other way
-     * round, so that one of the two sees the other: no cancellation is lost between two steps.
+     * Starts a step of the batch, which has its own timeout until {@link StatementBase#end}. A
+     * cancelling thread sets the flag and then checks for a running step. This method does the
+     * reverse, so one of them sees the other, and no cancellation is lost between two steps.
      */
     void beginStep() throws SQLException {
         statement.begin();

@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * What a connection was told about its caller; kept and given back, no more. The name of the
- * application is not here but a variable of the session. Any thread.
+ * application is not here but a variable of the session. Thread-safe.
  */
 public final class ClientInfo {
     /** A name that may be given, and what it is for. */

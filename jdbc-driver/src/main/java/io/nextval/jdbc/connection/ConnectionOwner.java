@@ -3,7 +3,7 @@ package io.nextval.jdbc.connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 
-/** Whoever made a connection, and what it is told of. Called from any thread. */
+/** Receives the events of a connection that it created. Implementations must be thread-safe. */
 public interface ConnectionOwner {
     /** For what the driver opens for itself. */
     ConnectionOwner NOBODY = () -> {};

@@ -6,10 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds in a batch the statements in a row that create sequences, which a server executes together.
- * It does so up to the first one that has more to tell than that it was done; that one is sent
- * alone, and so are more of those behind it the more often this happens, since sequences that are
- * there already come in rows too. Used for one batch, by its thread.
+ * Finds runs of CREATE SEQUENCE statements in a batch, which a server executes together. The server
+ * stops at the first one with a warning or an error. That one is then sent alone, as are a growing
+ * number of its successors, since existing sequences tend to come in runs too. Used for one batch,
+ * by its thread.
  */
 final class CreationRows {
     private static final String[] WORDS = {"CREATE", "SEQUENCE"};
@@ -17,7 +17,7 @@ final class CreationRows {
     private static final int CHARS_MAX = 65_536;
     private static final int ALONE_MAX = 64;
 
-    /** How many are sent alone behind the next one that cannot be done together with others. */
+    /** How many statements are sent alone after the next one that interrupts a run. */
     private int penalty = 1;
 
     private int alone;

@@ -21,8 +21,8 @@ import javax.sql.StatementEventListener;
 
 /**
  * The right to use a client, and one session at a time on it. Each session is a new connection, so
- * that nothing of the one before is left: no schema, variable, currval or open statement. Any
- * thread.
+ * that nothing of the one before is left: no schema, variable, currval or open statement.
+ * Thread-safe.
  */
 public final class NextvalPooledConnection implements PooledConnection {
     private final ConnectionSettings settings;
@@ -86,7 +86,7 @@ public final class NextvalPooledConnection implements PooledConnection {
         statementListeners.remove(listener);
     }
 
-    /** One session; a former one tells nobody anything. */
+    /** One logical session. It fires no events once it has been replaced. */
     private final class Handle implements ConnectionOwner {
         final NextvalConnection connection = new NextvalConnection(settings, lease.client(), this);
 

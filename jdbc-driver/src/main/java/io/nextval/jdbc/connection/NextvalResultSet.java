@@ -101,7 +101,7 @@ public final class NextvalResultSet extends LabelledResultSet {
         return all;
     }
 
-    /** The row that {@link #next} has found, as servers send it, for who sends it on. */
+    /** The current row in its wire representation, for callers that forward it. */
     public List<@Nullable Object> cells() throws SQLException {
         List<@Nullable Object> cells = new ArrayList<>(columns.size());
         for (int i = 0; i < columns.size(); i++) {

@@ -36,7 +36,7 @@ public final class NextvalStatement extends StatementBase {
         return updateCount;
     }
 
-    /** A text whose meaning is remembered is one statement, so nobody looks for semicolons. */
+    /** A cached text is a single statement, so it needs no scan for semicolons. */
     private boolean execute(String sql, TextRun.Wanted wanted) throws SQLException {
         begin();
         try {

@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.WeakHashMap;
 
 /**
- * The statements of a connection, for when that ends. It does not keep those that nobody else knows
- * any more. Any thread.
+ * Tracks a connection's statements in order to close them with it. Does not keep unreferenced
+ * statements alive. Thread-safe.
  */
 final class OpenStatements {
     private final Set<StatementBase> statements = Collections.newSetFromMap(new WeakHashMap<>());

@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * The results of a text with several statements besides the current one: those to come, and those
- * that were left open. Any thread.
+ * that were left open. Thread-safe.
  */
 final class OtherResults {
     /** Rows, or else how many things were changed. */
@@ -26,7 +26,7 @@ final class OtherResults {
         kept.add(open);
     }
 
-    /** The next result, or null behind the last. */
+    /** The next result, or null after the last. */
     synchronized @Nullable Result next() {
         return following.poll();
     }

@@ -21,12 +21,12 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * Finds the schema of a search path in which the names of a text stand that are written without
- * one: the first that has all of them. Servers know one schema for a text.
+ * Resolves the unqualified names of a statement to the first schema on the search path that has all
+ * of them. A server compiles a statement against a single schema.
  *
- * <p>That a schema has no such sequence is never remembered, since somebody may make it: then it
- * comes before the one that was used so far. That it has one is known from drawing, until a draw
- * fails. So no number comes from a sequence that another one hides.
+ * <p>The absence of a sequence is never cached, since another client may create it and so hide the
+ * one used so far. Its presence is cached from a successful draw until a draw fails. So no number
+ * comes from a hidden sequence.
  */
 final class PathSearch {
     private static final String NO_SCHEMA = "3F000";

@@ -20,8 +20,8 @@ import java.util.List;
  *
  * <p>JDBC wants the update count of each statement of a batch and no rows. A statement that draws
  * has no update count, so its count is SUCCESS_NO_INFO; and its numbers are what the database made
- * for the caller, which in JDBC are generated keys. So a batch is how many numbers are had in one
- * round trip, with the parameters of each statement, by callers who know nothing but JDBC.
+ * for the caller, which in JDBC are generated keys. A batch thus lets plain JDBC code draw many
+ * numbers in one round trip, with separate parameters for each statement.
  */
 final class StatementBatch {
     /** Statements of one batch. */

@@ -5,9 +5,9 @@ import java.sql.SQLFeatureNotSupportedException;
 import java.util.Map;
 
 /**
- * Leads Flyway and Liquibase from a cluster, in which there is no table for their history, to the
- * application's database behind the wrapping driver. They ask for the product's name first, and
- * what they would say of an unknown one helps nobody.
+ * Directs users of Flyway and Liquibase to the wrapping driver, because a cluster has no table for
+ * their history. Both tools first ask for the product name, and their own error for an unknown
+ * product is unhelpful.
  */
 final class MigrationTools {
     /** The classes by which they ask; not those that run a migration, which may use a cluster. */

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 /**
  * What a connection keeps of its own: schema, variables, transaction words, and numbers. There are
  * no transactions, so a transaction is only a state that BEGIN and COMMIT change, and that may be
- * read-only. Any thread.
+ * read-only. Thread-safe.
  */
 public final class Session {
     /** The one database, and the user where none is given. */
@@ -67,8 +67,8 @@ public final class Session {
     }
 
     /**
-     * Has the server's version be that of PostgreSQL which it stands for: who comes by PostgreSQL's
-     * protocol asks what he may send.
+     * Reports this PostgreSQL version as the server's, because PostgreSQL clients use it to choose
+     * their SQL.
      */
     public void standsFor(String postgresVersion) {
         standsFor = postgresVersion;

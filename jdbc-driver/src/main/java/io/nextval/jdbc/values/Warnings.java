@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import java.sql.SQLWarning;
 import java.util.List;
 
-/** A chain of warnings that does not grow without end. Any thread. */
+/** A chain of warnings that does not grow without end. Thread-safe. */
 public final class Warnings {
     private static final int COUNT_MAX = 100;
 

@@ -9,7 +9,7 @@ import io.nextval.wire.WireException;
 import java.nio.ByteBuffer;
 
 /**
- * Turns frames into bytes and back. Stateless; any thread. On the socket a frame is a big-endian
+ * Turns frames into bytes and back. Stateless; thread-safe. On the socket a frame is a big-endian
  * u32 length, then that many bytes: type byte, request id (varint), fields.
  */
 public final class FrameCodec {

@@ -14,7 +14,7 @@ import java.util.function.BiConsumer;
 
 /** The fields of one frame, written by one thread. */
 final class WireWriter {
-    /** Room for the longest frame, however the array grows. */
+    /** Enough for the longest frame, however the array grows. */
     private static final int BYTES_MAX = 2 * WireLimits.FRAME_BYTES_MAX;
 
     private final ByteWriter out = new ByteWriter(64, BYTES_MAX, WireWriter::tooLong);

@@ -18,7 +18,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 
-/** Whatever the bytes behind a length are, they are one frame, or a violation of the protocol. */
+/** Any bytes after a length prefix decode to one frame, or are a protocol violation. */
 @Timeout(30)
 class FrameFuzzTest {
     /** Each byte may become an item of a list that is an object. */

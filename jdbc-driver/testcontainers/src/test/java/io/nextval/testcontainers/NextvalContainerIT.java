@@ -89,7 +89,7 @@ class NextvalContainerIT {
     }
 
     @Test
-    void letsNobodyInWithoutThePassword() {
+    void refusesALoginWithoutThePassword() {
         assertThatThrownBy(
                         () ->
                                 DriverManager.getConnection(

@@ -1,6 +1,6 @@
 package io.nextval.server.config;
 
-/** How a client shows who it is. */
+/** How a client authenticates. */
 public enum Auth {
     /** It does not: the name it gives is taken as it is. */
     TRUST,

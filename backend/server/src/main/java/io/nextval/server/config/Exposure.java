@@ -6,8 +6,8 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 
 /**
- * Refuses a node that other machines could use without showing who they are, unless its operator
- * says that this is meant.
+ * Refuses to start a node that other machines could use without authentication, unless the operator
+ * explicitly allows that.
  */
 final class Exposure {
     private Exposure() {}

@@ -32,7 +32,7 @@ public record HeapPlan(long heapBytes) {
     /** A connection may buffer a frame of 64 KiB outside the heap, where the JVM allows as much. */
     private static final long BYTES_PER_CONNECTION = 96 << 10;
 
-    /** Room for a few of the longest statements. */
+    /** Enough for a few of the longest statements. */
     private static final long STATEMENT_BYTES_MIN = 8 << 20;
 
     /** The heap that a node counts on; an embedded one leaves half to its application. */

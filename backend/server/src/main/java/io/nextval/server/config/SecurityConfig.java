@@ -5,13 +5,13 @@ import org.jspecify.annotations.Nullable;
 import java.nio.file.Path;
 
 /**
- * What a node is told about who may use it.
+ * A node's authentication and TLS settings.
  *
- * @param auth how clients show who they are
+ * @param auth how clients authenticate
  * @param superuser name of the user that the first start of a cluster creates
  * @param superuserPasswordFile file with that user's password, read for {@link Auth#SCRAM} only;
- *     null to make one up
- * @param insecure true if the node may listen to others without authentication
+ *     null to generate one
+ * @param insecure true if the node may accept remote connections without authentication
  * @param tls TLS for clients and between the nodes
  */
 public record SecurityConfig(
@@ -20,10 +20,10 @@ public record SecurityConfig(
         @Nullable Path superuserPasswordFile,
         boolean insecure,
         TlsConfig tls) {
-    /** Name of the first superuser, if nobody says another. */
+    /** The default name of the first superuser. */
     public static final String SUPERUSER = "nextval";
 
-    /** Everybody on this machine is trusted. */
+    /** Trusts all local clients. */
     public static final SecurityConfig TRUST =
             new SecurityConfig(Auth.TRUST, SUPERUSER, null, false, TlsConfig.OFF);
 

@@ -31,13 +31,13 @@ public enum ServerLimits {
      */
     LOGINS_PER_ADDRESS(100, "unauthenticated connections per address", "Goodbye 53300"),
 
-    /** A crowd of strangers leaves room for clients that have logged in. */
+    /** Unauthenticated connections must leave capacity for authenticated clients. */
     LOGINS(1_000, "unauthenticated connections in total", "Goodbye 53300"),
 
     /** Closing a connection without a word costs less than telling why. */
     REFUSALS(256, "connections over the three limits above that are being sent an error", "closed"),
 
-    /** Handshakes of nodes do not wait behind those of clients. */
+    /** Handshakes of nodes do not wait for those of clients. */
     TLS_HANDSHAKES_WAITING(
             2_000, "queued TLS handshakes of clients, and separately of nodes", "closed"),
 
@@ -74,7 +74,7 @@ public enum ServerLimits {
 
     LARGE_FRAMES_BYTES(128 << 20, "bytes of all large frames in flight", "Goodbye 53200"),
 
-    /** Nobody holds the memory for large frames for nothing. */
+    /** Keeps a stalled client from holding the memory for large frames. */
     LARGE_FRAME_MILLIS(30_000, "milliseconds for a large frame to arrive", "Goodbye 08P01"),
 
     /** Beyond 1 MiB nothing more is read from the client. */
@@ -117,7 +117,7 @@ public enum ServerLimits {
 
     PASSWORDS_PER_ADDRESS(10, "queued HTTP password checks per address", "503"),
 
-    /** Room for the longest statement and its parameters. */
+    /** Enough for the longest statement and its parameters. */
     POSTGRES_MESSAGE_BYTES(
             1 << 20,
             "bytes per PostgreSQL protocol message after login",
@@ -147,8 +147,8 @@ public enum ServerLimits {
             10_000, "responses delayed until CACHE leases expire", "the client is told to retry"),
 
     /**
-     * Whoever may draw one cannot take all at once. A statement with generate_series is one
-     * request; blocks of a sequence with CACHE are shorter.
+     * Keeps a user from exhausting a sequence in one request. A statement with generate_series is
+     * one request; blocks of a sequence with CACHE are shorter.
      */
     VALUES_PER_REQUEST(
             1_000_000_000, "values per request, except for superusers", SqlState.PROGRAM_LIMIT),
@@ -186,8 +186,8 @@ public enum ServerLimits {
     USERS(10_000, "users", SqlState.PROGRAM_LIMIT),
 
     /**
-     * A program that was idle for ten minutes makes room. The programs of one user have no more
-     * places than are left, so that nobody takes all.
+     * A session that was idle for ten minutes can be evicted. One user may hold no more sessions
+     * than remain free, so that no user takes them all.
      */
     CLIENTS_PER_GROUP(100_000, "client sessions per group", SqlState.TOO_MANY_CONNECTIONS),
 
@@ -197,7 +197,7 @@ public enum ServerLimits {
             "bytes of responses that a group records per client session",
             SqlState.PROGRAM_LIMIT),
 
-    /** The answers of one user have no more room than is left. */
+    /** One user's responses may take no more bytes than remain free. */
     ANSWER_BYTES_PER_GROUP(
             64 << 20, "bytes of responses that a group records in total", SqlState.PROGRAM_LIMIT);
 
@@ -221,7 +221,7 @@ public enum ServerLimits {
         return Math.toIntExact(value);
     }
 
-    /** What is limited, in which unit; reads behind the value. */
+    /** What is limited, with its unit; worded to follow the value. */
     public String meaning() {
         return meaning;
     }

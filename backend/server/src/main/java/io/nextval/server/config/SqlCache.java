@@ -9,7 +9,7 @@ import java.util.function.ToIntFunction;
 
 /**
  * What was made of the SQL texts used last, limited in number and by {@link
- * HeapPlan#cachedSqlChars}. Any thread.
+ * HeapPlan#cachedSqlChars}. Thread-safe.
  */
 public final class SqlCache<K, V> {
     private final Map<K, V> entries = new LinkedHashMap<>(16, 0.75f, true);
@@ -35,7 +35,7 @@ public final class SqlCache<K, V> {
         return entries.size();
     }
 
-    /** Adds an entry; the least recently used ones make room. */
+    /** Adds an entry, and evicts the least recently used ones if necessary. */
     public synchronized void put(K key, V value) {
         if (entries.put(key, value) == null) {
             chars += charsOf.applyAsInt(key);

@@ -45,7 +45,7 @@ public record TlsConfig(Mode mode, @Nullable Path cert, @Nullable Path key, @Nul
         }
     }
 
-    /** True if the nodes prove to each other who they are. */
+    /** Whether the nodes use mutual TLS. */
     public boolean mutualBetweenNodes() {
         return cert != null && key != null && ca != null;
     }

@@ -36,7 +36,7 @@ final class QuietLog {
                 });
     }
 
-    /** By reflection, so that who builds Nextval needs no second logging library. */
+    /** Uses reflection, so that the build needs no second logging library. */
     private static void setInLog4j(ClassLoader loader, String name, String level) {
         String core = "org.apache.logging.log4j.core.";
         try {
@@ -60,8 +60,8 @@ final class QuietLog {
     }
 
     /**
-     * Apart, since an application need not have Logback. One that nobody has configured writes
-     * everything, and Netty has some forty details to tell at its start.
+     * A separate class, since an application need not have Logback. Unconfigured, Logback logs
+     * everything, including about forty debug lines when Netty starts.
      */
     private static final class InLogback {
         static void set(String name, String level) {
@@ -77,7 +77,7 @@ final class QuietLog {
         }
     }
 
-    /** The logging of Java itself; it forgets levels of loggers that nobody holds. */
+    /** For java.util.logging, which forgets the level of an unreferenced logger. */
     private static final class InJavaLogging {
         private static final Map<String, java.util.logging.Logger> HELD =
                 new java.util.concurrent.ConcurrentHashMap<>();

@@ -100,8 +100,8 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
     }
 
     /**
-     * Some time after this node has caught up with leaders: whoever waits for the first numbers
-     * since all nodes were down needs every bit of the processor.
+     * Delays the warm-up until some time after this node has caught up, so that it does not compete
+     * with the first requests after a restart of the whole cluster.
      */
     private void warmUpLater() {
         boolean serves = view.replicas().stream().allMatch(GroupReplica::hasAppliedTerm);
@@ -349,7 +349,7 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
         }
     }
 
-    /** Nobody else would notice what is thrown here, and the client would wait for nothing. */
+    /** Turns an exception into a reply; otherwise the client would wait in vain. */
     private static void answer(int requestId, Replies replies, Runnable work) {
         try {
             work.run();

@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
 /**
  * Answers that their clients get when log time has passed a moment, by the clock of this node; see
  * {@code docs/internals/blocks.md}. No thread waits: the JVM's own timer looks after all of them.
- * Any thread.
+ * Thread-safe.
  *
  * <p>It does not matter whether the node still leads by then. What is held was committed, and its
  * clock, which went on counting, was never ahead of real time.

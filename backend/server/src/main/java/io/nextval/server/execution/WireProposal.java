@@ -271,8 +271,9 @@ final class WireProposal implements Proposal {
     }
 
     /**
-     * While nobody leads, the client waits here: it would have to guess when to ask again. But not
-     * with what older nodes may not read, which is looked at before it is proposed.
+     * Holds the request until the group has a leader, so that the client need not poll. A command
+     * that older nodes may not decode is redirected instead, because it needs a check before each
+     * proposal.
      */
     @Override
     public void notLeader() {

@@ -31,9 +31,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /**
- * Gives a cluster without users its first one, from whichever node leads the catalog, and then
- * ends. A node that proposed a user and never heard what became of it looks who is there: only the
- * node whose verifier is in the catalog tells the password, so at most one does.
+ * Creates the first user of a cluster, from whichever node leads the catalog, and then stops. If
+ * the outcome of its proposal is unknown, a node reads the users. Only the node whose verifier is
+ * in the catalog announces the password, so at most one does.
  */
 final class FirstSuperuser implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(FirstSuperuser.class);
@@ -41,7 +41,7 @@ final class FirstSuperuser implements AutoCloseable {
     private static final long ANSWER_MILLIS_MAX = 6_000;
     private static final int PASSWORD_CHARS = 24;
 
-    /** Letters and digits that nobody takes for another one. */
+    /** Letters and digits that are not easily confused. */
     private static final String ALPHABET =
             "abcdefghijkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789";
 

@@ -97,7 +97,8 @@ public final class Node implements AutoCloseable {
      * Starts a node.
      *
      * @param announcement is given, at most once in a cluster's life, the text for its operator
-     *     that holds the first user's password; it must show it to nobody else, and not keep it
+     *     that holds the first user's password; it must show it only to the operator, and not keep
+     *     it
      * @throws StartupException as {@link #start(NodeConfig)}
      */
     public static Node start(NodeConfig config, Consumer<String> announcement) {

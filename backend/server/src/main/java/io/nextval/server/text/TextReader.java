@@ -106,7 +106,7 @@ final class TextReader extends Reader {
     }
 
     private CharsetDecoder begin() throws IOException {
-        // Whoever types gets an answer at once: more is waited for only if a mark may have begun.
+        // Interactive input must not block: wait for more only within a possible byte order mark.
         fill();
         while (!ended
                 && bytes.remaining() < EncodingDetector.BYTES

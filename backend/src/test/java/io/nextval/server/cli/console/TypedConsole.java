@@ -70,7 +70,7 @@ final class TypedConsole implements AutoCloseable {
         return this;
     }
 
-    /** Waits until this text has come, behind what was waited for before. */
+    /** Waits for this text to appear after the previous match. */
     TypedConsole see(String text) {
         await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(screen().substring(seen)).contains(text));

@@ -22,7 +22,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What an import does to sequences of the cluster while something happens between its steps. */
+/** Imports with concurrent draws or failures between their statements. */
 @Timeout(120)
 final class ImporterIT {
     private static final String CLUSTER = "jdbc:nextval:mem:importer";
@@ -38,7 +38,7 @@ final class ImporterIT {
     }
 
     @Test
-    void neverTakesASequenceBackHoweverFarOthersDrawBetweenItsSteps() throws SQLException {
+    void neverMovesASequenceBackwardDespiteConcurrentDraws() throws SQLException {
         Set<Outcome.Kind> kinds = new HashSet<>();
         try (Connection cluster = DriverManager.getConnection(CLUSTER);
                 Connection client = DriverManager.getConnection(CLUSTER)) {

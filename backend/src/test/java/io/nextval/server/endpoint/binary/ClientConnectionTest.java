@@ -118,7 +118,7 @@ class ClientConnectionTest {
                         goodbye -> assertThat(goodbye.reason()).contains("98 to 99"));
     }
 
-    /** Else whoever begins many handshakes fills the log. */
+    /** Otherwise a client could fill the log by starting many handshakes. */
     @Test
     void closesWithoutAnErrorInTheLogWhereTooManyHandshakesWait() {
         Logger logger = (Logger) LoggerFactory.getLogger(ClientConnection.class);

@@ -41,7 +41,7 @@ import java.util.Map;
 
 /**
  * Whatever a client sends, in whatever order, it is let in by the password only, nothing of it
- * reaches the node before, and there is one Goodbye at most, with nothing behind it.
+ * reaches the node before, and there is one Goodbye at most, with nothing after it.
  *
  * <p>An input is a text, one message a line; {@code $} stands for the true message there.
  *
@@ -66,7 +66,7 @@ class HandshakeFuzzTest {
     }
 
     @FuzzTest
-    void nobodyGetsInWithoutThePassword(byte[] input) {
+    void noLoginSucceedsWithoutThePassword(byte[] input) {
         List<String> lines = new String(input, StandardCharsets.ISO_8859_1).lines().toList();
         boolean trusting = lines.contains("trust");
         Run run = new Run(trusting ? TestConnections.trusting() : TestConnections.scram());
@@ -77,11 +77,11 @@ class HandshakeFuzzTest {
     }
 
     @Test
-    void nobodyGetsInWithDamagedMessages() throws Exception {
+    void noLoginSucceedsWithDamagedMessages() throws Exception {
         FuzzSeeds.damaged(
-                FuzzSeeds.files(getClass(), "nobodyGetsInWithoutThePassword"),
+                FuzzSeeds.files(getClass(), "noLoginSucceedsWithoutThePassword"),
                 500,
-                this::nobodyGetsInWithoutThePassword);
+                this::noLoginSucceedsWithoutThePassword);
     }
 
     /** One connection. */

@@ -106,7 +106,7 @@ class HandshakeTest {
     }
 
     @Test
-    void letsInWhoKnowsThePasswordAndSaysSoInTheAuditLog() {
+    void acceptsTheCorrectPasswordAndAuditsTheLogin() {
         try (AuditLines audit = new AuditLines()) {
             String challenge = challenge("anna");
             List<Frame> answers =
@@ -148,7 +148,7 @@ class HandshakeTest {
     }
 
     @Test
-    void tellsWhoFailsMoreOftenLaterAndLetsTheRightPasswordInAtOnce() {
+    void delaysRepeatedFailuresButNotTheCorrectPassword() {
         for (long delay : new long[] {100, 200, 400, 800, 1_500, 1_500}) {
             assertThat(failing("anna", delay)).hasSize(1).first().isInstanceOf(Goodbye.class);
             channel.close().awaitUninterruptibly();
@@ -158,9 +158,11 @@ class HandshakeTest {
         assertThat(login("anna", TestConnections.PASSWORD)).last().isInstanceOf(Welcome.class);
     }
 
-    /** Else whoever hangs up where a Welcome would have come could guess without waiting. */
+    /**
+     * Otherwise a client could avoid the delay by disconnecting when no Welcome arrives at once.
+     */
     @Test
-    void keepsThePlaceOfWhoHangsUpInsteadOfWaiting() {
+    void keepsCountingAClientThatDisconnectsDuringItsDelay() {
         channel.freezeTime();
         assertThat(login("anna", "wrong")).isEmpty();
         channel.pipeline().fireChannelInactive();
@@ -171,7 +173,7 @@ class HandshakeTest {
     }
 
     @Test
-    void saysNothingMoreInTheAuditLogOfWhoFailedAndGoesOn() {
+    void auditsAFailedLoginOnceIfTheClientKeepsSending() {
         try (AuditLines audit = new AuditLines()) {
             channel.freezeTime();
             assertThat(login("anna", "wrong")).isEmpty();

@@ -138,7 +138,7 @@ class LimitsIT {
         assertGoodbye(stranger, "08P01", "1024");
     }
 
-    /** Each byte comes in time, and all of them too late; nobody waits longer than the limit. */
+    /** Each byte arrives in time, but the limit applies to the total. */
     @Test
     void endsASlowDripAsSoonAsAClientThatSaysNothing() throws IOException {
         WireClient silent = raw();
@@ -168,7 +168,7 @@ class LimitsIT {
     }
 
     @Test
-    void tellsWhoConnectsTooOftenWithoutLoggingIn() throws IOException {
+    void refusesTooManyPendingLoginsFromOneAddress() throws IOException {
         WireClient early = loggedIn();
         for (int i = 0; i < ServerLimits.LOGINS_PER_ADDRESS.value(); i++) {
             raw();
@@ -285,9 +285,9 @@ class LimitsIT {
         assertOthersAreServed();
     }
 
-    /** Each is within its own limit. Who reads gets all answers, however large. */
+    /** Each client is within its own limit. A client that reads gets all replies, however large. */
     @Test
-    void endsThoseWhoReadNothingWhenTogetherTheyLeaveTooMuch() throws IOException {
+    void disconnectsClientsWhoseUnreadRepliesExceedTheTotalLimit() throws IOException {
         answer = text(8 << 20);
         WireClient reader = loggedIn();
         // Each leaves about half of what all may leave.

@@ -45,12 +45,12 @@ final class TestConnections {
         }
     }
 
-    /** Nobody has to log in, and there are no users. */
+    /** A listener without authentication or users. */
     static ListenerContext trusting() {
         return of(new Authenticator(SecurityConfig.TRUST, new Users(List.of())));
     }
 
-    /** Everybody has to log in. */
+    /** A listener that requires a login. */
     static ListenerContext scram() {
         return of(scramAuthenticator());
     }

@@ -96,7 +96,7 @@ final class GatewayIT {
                 });
     }
 
-    /** The name is not in the certificate, so only a node may say whom it speaks for. */
+    /** The user's name is not in the certificate, so only a node may act on a user's behalf. */
     @Test
     void theNodesCertificateSpeaksForAUser() throws Exception {
         TestAuthority authority = new TestAuthority(directory, "ca");

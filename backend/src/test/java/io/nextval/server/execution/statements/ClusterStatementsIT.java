@@ -60,7 +60,7 @@ class ClusterStatementsIT {
     }
 
     @Test
-    void announcesAHostAndSaysThatWithoutTlsNobodyNeedsIt() throws SQLException {
+    void announcesAHostAndNotesThatOnlyTlsNeedsIt() throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute("ALTER CLUSTER ADD HOST 'db4'");
             assertThat(statement.getWarnings().getMessage())

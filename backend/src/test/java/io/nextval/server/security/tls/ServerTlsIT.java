@@ -164,7 +164,7 @@ final class ServerTlsIT {
         }
     }
 
-    /** A pipe that nobody writes to, as a file of a mount that hangs. */
+    /** A pipe without a writer simulates a file on a hung mount. */
     @Test
     void servesWhileAFileDoesNotLetItselfBeRead() throws Exception {
         Path pipe = directory.resolve("pipe");

@@ -48,7 +48,7 @@ final class TlsNode implements AutoCloseable {
         return new TlsConfig(mode, own.cert(), own.key(), ca);
     }
 
-    /** JDBC URL with these properties behind the question mark. */
+    /** JDBC URL with these properties after the question mark. */
     String url(String properties) {
         return "jdbc:nextval://" + node.clientAddress() + "/public?" + properties;
     }

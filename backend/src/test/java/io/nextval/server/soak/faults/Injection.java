@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
  * A fault that is in effect. It ends in two steps, because a node may not recover from one fault
  * before the cause of another is gone too.
  *
- * @param nodes whom it hit, for a person
+ * @param nodes the affected nodes, for the report
  * @param repair removes the cause, and does not wait for other nodes
  * @param recovery waits until the nodes that it hit are back
  */

@@ -124,7 +124,7 @@ final class MachineFaults {
                 });
     }
 
-    /** A wrong clock is no excuse: these nodes still count as healthy. The repair jumps back. */
+    /** Nodes with a wrong clock still count as healthy. The repair sets the clock back. */
     static Optional<Injection> jumpClocks(Testbed bed, Random random) {
         List<NodeProcess> nodes = new ArrayList<>(bed.cluster().nodes());
         Collections.shuffle(nodes, random);

@@ -15,7 +15,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.Future;
 
-/** Changes of the members, made as the manual says, while other faults are in effect. */
+/** Membership changes, made as the manual says, while other faults are in effect. */
 final class MembershipFaults {
     /** Refused for now, or not finished yet: the operator repeats the statement. */
     private static final Set<String> REPEAT = Set.of("55000", "57014", "NV001");

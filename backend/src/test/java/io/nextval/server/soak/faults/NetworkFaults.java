@@ -54,7 +54,7 @@ final class NetworkFaults {
         return block(bed, side, ", bridged by " + bridge.id(), links, directions(links), random);
     }
 
-    /** Latency is no excuse: these nodes still count as healthy. */
+    /** Nodes with slow links still count as healthy. */
     static Optional<Injection> slow(Testbed bed, Random random) {
         List<NodeProcess> nodes = bed.cluster().nodes();
         List<NodeProcess> side = random.nextBoolean() ? nodes : minority(bed, nodes, random);

@@ -18,7 +18,7 @@ public final class RenamedSequence {
     /** The SQLSTATE for a name that the sequence does not have now. */
     public static final String UNDEFINED = "42P01";
 
-    /** The target group had no room in time, and nothing was changed. */
+    /** The target group had no capacity in time, and nothing was changed. */
     private static final String ABORTED = "54000";
 
     /** Their slots are far apart, so most renames change the group. */

@@ -31,7 +31,7 @@ class ReplicaStatesTest {
     @TempDir private Path directory = Path.of("");
 
     @Test
-    void convictsTheReplicaWhoseStateDiffersAtTheSameEntry() throws IOException {
+    void detectsAReplicaWhoseStateDiffersAtTheSameEntry() throws IOException {
         Path first = stored("n1", 1000);
         Path same = stored("n2", 1000);
         Path other = stored("n3", 1001);
@@ -43,7 +43,7 @@ class ReplicaStatesTest {
     }
 
     @Test
-    void convictsTheGroupThatOwnsOtherSlotsThanTheCatalogSays() {
+    void detectsAGroupWhoseSlotsDifferFromTheCatalog() {
         GroupState catalog = owning(0, Slots.COUNT - 1);
 
         assertThat(ReplicaStates.compareSlots(List.of(catalog, owning(1, Slots.COUNT - 1))))

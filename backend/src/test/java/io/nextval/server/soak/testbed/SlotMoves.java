@@ -25,7 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Sets the number of groups, and follows the slot moves that the cluster then makes. Any thread.
+ * Sets the number of groups, and follows the slot moves that the cluster then makes. Thread-safe.
  */
 public final class SlotMoves {
     /** For {@link #setGroups}: the cluster keeps its groups, and may add more. */
@@ -128,7 +128,7 @@ public final class SlotMoves {
                         });
     }
 
-    /** The moves as of the last {@link #refresh}, including those that nobody asked for. */
+    /** The moves as of the last {@link #refresh}, including automatic ones. */
     public Tally tally() {
         List<String> states = List.copyOf(decided.values());
         return new Tally(

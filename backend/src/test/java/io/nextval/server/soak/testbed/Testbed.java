@@ -155,7 +155,8 @@ public final class Testbed implements AutoCloseable {
 
     private void assertWholeAt(NodeProcess node) {
         int size = cluster.nodes().size();
-        // The second node learns if it joined a single one, and votes if a third one left.
+        // The second node is a learner if it joined a single node, and a voter if a third node
+        // left.
         List<Integer> voters =
                 size == 2 ? List.of(1, 2) : List.of(size >= 5 ? 5 : size >= 3 ? 3 : 1);
         Optional<Topology> topology = TestCluster.topology(node);
@@ -191,7 +192,7 @@ public final class Testbed implements AutoCloseable {
         return postgresPorts;
     }
 
-    /** A connection for an operator, who tries again while all nodes are down. */
+    /** Opens an operator's connection, and retries while all nodes are down. */
     public Connection connect() {
         return await("a connection")
                 .atMost(RECOVERY_LIMIT)

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Rows of values as lines of a golden file, and whether two such lines say the same. */
+/** Formats rows as lines of a golden file, and compares such lines. */
 final class Cells {
     private static final String ANY = "<any>";
 

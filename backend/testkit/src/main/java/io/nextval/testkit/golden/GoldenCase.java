@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * One statement of a golden file and what must come of it.
+ * One statement of a golden file and its expected outcome.
  *
  * @param line 1-based line of the statement in its file
  * @param session the connection to run it on
@@ -33,11 +33,11 @@ public record GoldenCase(
 
     /** How the outcome is compared with PostgreSQL's. */
     public enum Postgres {
-        /** It is the same. */
+        /** PostgreSQL has the same outcome. */
         SAME,
-        /** It is the same for other words. */
+        /** PostgreSQL has the same outcome for an equivalent statement. */
         OTHER_WORDS,
-        /** It is another one. */
+        /** PostgreSQL has a different outcome. */
         DIFFERS,
         /** The statement is not sent to PostgreSQL. */
         NOT_SENT

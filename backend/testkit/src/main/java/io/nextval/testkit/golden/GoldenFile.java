@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** A golden file, read: its statements, and its text with other outcomes. See the package. */
+/** A parsed golden file, which can be rewritten with new outcomes. */
 public final class GoldenFile {
     private static final List<String> OUTCOMES = List.of("ok", "|", "!", "~");
 

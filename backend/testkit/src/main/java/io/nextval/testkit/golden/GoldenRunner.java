@@ -23,7 +23,7 @@ public final class GoldenRunner {
             Path.of(System.getProperty("basedir", "."))
                     .resolve("src/test/resources/io/nextval/server/golden");
 
-    /** In the notice that tells of a sequence that was dropped before. */
+    /** Identifies the notice about a previously dropped sequence. */
     private static final String DROPPED = "but a dropped sequence of this name";
 
     private static final Set<String> KEPT_SCHEMAS =
@@ -43,7 +43,7 @@ public final class GoldenRunner {
          * A new connection.
          *
          * @param schema its default schema, empty for the server's own
-         * @param user whom it acts as, empty for one who may do everything
+         * @param user the session's user, empty for unrestricted access
          */
         Connection connect(String schema, String user) throws SQLException;
 
@@ -119,7 +119,7 @@ public final class GoldenRunner {
         return differences;
     }
 
-    /** Where a statement stands, what was expected of it and what came. */
+    /** Describes a statement's location, and its expected and actual outcomes. */
     public static String describe(
             GoldenFile file, GoldenCase golden, List<String> expected, List<String> actual) {
         return file.name()
@@ -133,7 +133,7 @@ public final class GoldenRunner {
                 + indented(actual);
     }
 
-    /** Outcomes that are not the expected ones: what is right keeps its form and its wildcards. */
+    /** Only the outcomes that differ, so that matching ones keep their layout and wildcards. */
     private static Map<Integer, List<String>> changed(
             GoldenFile file, Map<Integer, List<String>> outcomes) {
         Map<Integer, List<String>> changed = new LinkedHashMap<>(outcomes);
@@ -172,7 +172,7 @@ public final class GoldenRunner {
         return outcomes;
     }
 
-    /** Without what is told of sequences of the same name in other files, unless it is expected. */
+    /** Removes unexpected notices about sequences of the same name that other files dropped. */
     private static List<String> ofThisFile(List<String> outcome, GoldenCase golden) {
         return golden.expected().stream().anyMatch(line -> line.contains(DROPPED))
                 ? outcome
@@ -198,7 +198,7 @@ public final class GoldenRunner {
     private static void dropUsers(Statement statement) throws SQLException {
         List<String> users = names(statement, "SELECT rolname FROM pg_roles");
         if (users.isEmpty()) {
-            // The last superuser cannot be dropped, so that there must be one besides a file's.
+            // The last superuser cannot be dropped, so create one before dropping the file's users.
             statement.execute("CREATE USER nextval SUPERUSER");
         }
         for (String name : users) {

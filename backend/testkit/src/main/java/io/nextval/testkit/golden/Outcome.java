@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Runs one statement over JDBC and writes what comes of it as the lines of a golden file. */
+/** Runs one statement over JDBC and writes its outcome as the lines of a golden file. */
 public final class Outcome {
     private static final Pattern POSITION = Pattern.compile("\\n\\s+Position: (\\d+)");
     private static final Pattern DETAIL = more("Detail");
@@ -22,7 +22,7 @@ public final class Outcome {
 
     private Outcome() {}
 
-    /** Returns what comes of a statement. Only reading the warnings may throw. */
+    /** Returns the outcome of a statement. Only reading the warnings may throw. */
     public static List<String> of(Connection connection, String sql, GoldenCase how)
             throws SQLException {
         List<String> lines = new ArrayList<>();
@@ -65,7 +65,7 @@ public final class Outcome {
         return lines;
     }
 
-    /** What a label of the driver's message has behind it, up to the next label. */
+    /** Matches the text between a label of the driver's message and the next label. */
     private static Pattern more(String label) {
         return Pattern.compile(
                 "(?s)\\n\\s+" + label + ": (.*?)(?=\\n\\s+(?:Detail|Hint|Position|Where): |$)");

@@ -12,14 +12,14 @@ import java.util.Properties;
  * Compares golden files with PostgreSQL itself: the outcome of each statement must be the same,
  * except where a file says that it differs, and there it must differ.
  *
- * <p>The SQLSTATE and the words of errors and warnings are compared, details and hints are not; the
- * place of an error is, if PostgreSQL tells one for these words. 0AX00 stands for 0A000, for which
- * connection pools would drop the connection.
+ * <p>The SQLSTATE and the text of errors and warnings are compared, details and hints are not; an
+ * error's position is compared if PostgreSQL reports one for the same SQL. 0AX00 stands for 0A000,
+ * for which connection pools would drop the connection.
  */
 public final class PostgresRules {
     private PostgresRules() {}
 
-    /** Runs files against the PostgreSQL behind a URL; returns a text for each difference. */
+    /** Runs files against the PostgreSQL at a URL; returns a text for each difference. */
     public static List<String> differences(String url, List<GoldenFile> files) throws SQLException {
         List<String> differences = new ArrayList<>();
         for (GoldenFile file : files) {
@@ -37,7 +37,7 @@ public final class PostgresRules {
         return differences;
     }
 
-    /** Connects to the PostgreSQL behind a URL. */
+    /** Connects to the PostgreSQL at a URL. */
     public static GoldenRunner.Target target(String url) {
         return new Postgres(url);
     }
@@ -75,9 +75,9 @@ public final class PostgresRules {
         @Override
         public Connection connect(String schema, String user) throws SQLException {
             Properties properties = new Properties();
-            // A string is what the place where it stands makes of it, as in other drivers.
+            // Let the server infer the type of a string parameter, as other drivers do.
             properties.setProperty("stringtype", "unspecified");
-            // A user in the URL goes before one in the properties.
+            // A user in the URL overrides one in the properties.
             String asUser =
                     user.isEmpty() ? url : url.replaceFirst("\\buser=[^&]*", "user=" + user);
             if (!schema.isEmpty()) {

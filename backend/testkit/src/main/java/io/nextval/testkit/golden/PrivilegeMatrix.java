@@ -37,7 +37,7 @@ public final class PrivilegeMatrix implements AutoCloseable {
     }
 
     /**
-     * A cell of the table and what came of it.
+     * A cell of the table and its outcome.
      *
      * @param differs whether the file says that PostgreSQL has another outcome here
      */
@@ -118,7 +118,7 @@ public final class PrivilegeMatrix implements AutoCloseable {
         clear();
         create();
         Connection session = session(column.equals("superuser") ? ROOT : ASKING);
-        // A text of its own for each cell: what a driver keeps of a text is not asked for again.
+        // Each cell gets a distinct SQL text, so that the driver's cache cannot answer it.
         texts++;
         String sql = statement.replace(AGAIN, "") + " /* " + texts + " */";
         if (statement.startsWith(AGAIN)) {
@@ -189,7 +189,7 @@ public final class PrivilegeMatrix implements AutoCloseable {
         }
     }
 
-    /** A schema has the owner that made it, so a superuser for a moment makes it. */
+    /** A schema belongs to its creator, so the user briefly becomes a superuser to create it. */
     private void own() throws SQLException {
         run("ALTER SEQUENCE s OWNER TO " + ASKING);
         run("DROP SCHEMA z CASCADE");

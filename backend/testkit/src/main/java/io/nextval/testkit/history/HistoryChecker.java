@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Decides whether a recorded history keeps the promises. O(n log n) in the number of operations: a
- * million take a few seconds. It never convicts a history that a correct cluster can produce; what
+ * Decides whether a recorded history keeps the guarantees. O(n log n) in the number of operations:
+ * a million take a few seconds. It never rejects a history that a correct cluster can produce; what
  * it cannot see is an order between operations that overlap in time.
  */
 public final class HistoryChecker {

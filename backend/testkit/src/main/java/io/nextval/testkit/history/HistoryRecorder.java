@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Records a history while it happens. Any thread; each thread writes to a buffer of its own, so
+ * Records a history while it happens. Thread-safe; each thread writes to a buffer of its own, so
  * that recording hardly changes what it watches.
  */
 public final class HistoryRecorder {

@@ -22,7 +22,7 @@ public record Operation(
         }
     }
 
-    /** For a person, with times in milliseconds since {@code originNanos}. */
+    /** A readable description, with times in milliseconds since {@code originNanos}. */
     String describe(long originNanos) {
         String what =
                 switch (outcome) {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Makes up histories that a correct sequence can produce: a few clients call one after the other,
+ * Generates histories that a correct sequence can produce: a few clients call one after the other,
  * each call takes effect at one moment between its invocation and its return, and values are given
  * out in the order of those moments. A call without an answer may take effect later, or never.
  */

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The checker's verdict and its grounds. {@link #toString} is for a person.
+ * The checker's verdict and its evidence. {@link #toString} is human-readable.
  *
  * @param silences the longest of each sequence while a quorum was healthy and a caller waited
  */

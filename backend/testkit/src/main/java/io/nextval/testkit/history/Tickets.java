@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Folds the tries of each ticket into one operation, and holds that all answers to a ticket are
- * equal, a definite no included: a no never consumes.
+ * Merges the attempts of each ticket into one operation, and checks that all answers to a ticket
+ * are equal. That includes definite failures, which must consume no value.
  */
 final class Tickets {
     private final Findings findings;

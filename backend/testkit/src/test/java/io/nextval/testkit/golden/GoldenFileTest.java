@@ -29,7 +29,7 @@ class GoldenFileTest {
             """;
 
     @Test
-    void readsStatementsWithWhatIsSaidAboutThem() {
+    void readsStatementsAndTheirDirectives() {
         List<GoldenCase> cases = GoldenFile.parse("x.golden", TEXT).cases();
 
         assertThat(cases).hasSize(2);
@@ -70,7 +70,7 @@ class GoldenFileTest {
     }
 
     @Test
-    void valuesThatLookLikeTheFormAreTold() {
+    void escapesValuesThatLookLikeTheFileSyntax() {
         assertThat(Cells.text(null)).isEqualTo("null");
         assertThat(Cells.text("null")).isEqualTo("'null'");
         assertThat(Cells.text("")).isEqualTo("''");

@@ -25,7 +25,7 @@ class HistoryCheckerTest {
     }
 
     @Test
-    void convictsADuplicateAndNamesBothCalls() {
+    void detectsADuplicateAndNamesBothCalls() {
         Report report = check(call(0, 9, 1), call(0, 9, 2), call(0, 9, 2));
 
         assertThat(report.verdict()).isEqualTo(Report.Verdict.BROKEN);
@@ -36,21 +36,21 @@ class HistoryCheckerTest {
     }
 
     @Test
-    void convictsRangesThatOverlapByOneAtTheirEdge() {
+    void detectsRangesThatOverlapByOneAtTheirEdge() {
         Report report = check(range(0, 9, 1, 10), range(0, 9, 10, 10));
 
         assertThat(report.count(Violation.Kind.DUPLICATE)).isEqualTo(1);
     }
 
     @Test
-    void convictsARangeInsideAnEarlierOne() {
+    void detectsARangeInsideAnEarlierOne() {
         Report report = check(range(0, 9, 1, 10), call(0, 9, 2), call(0, 9, 9));
 
         assertThat(report.count(Violation.Kind.DUPLICATE)).isEqualTo(2);
     }
 
     @Test
-    void convictsACallThatBeganAfterAnotherReturnedAndGotLess() {
+    void detectsACallThatBeganAfterAnotherReturnedAndGotLess() {
         Report report = check(call(0, 1, 2), call(2, 3, 1));
 
         assertThat(report.counts()).containsOnlyKeys(Violation.Kind.ORDER);
@@ -62,7 +62,7 @@ class HistoryCheckerTest {
     }
 
     @Test
-    void convictsADescendingSequenceThatRises() {
+    void detectsADescendingSequenceThatRises() {
         History history =
                 history(
                         List.of(SequenceRule.strict("orders", 10, -1)),
@@ -74,7 +74,7 @@ class HistoryCheckerTest {
     }
 
     @Test
-    void convictsAnAnswerFromAnOlderEpoch() {
+    void detectsAnAnswerFromAnOlderEpoch() {
         History history =
                 history(
                         List.of(ORDERS, new SequenceRule("orders", 1, 100, 1, true)),
@@ -94,7 +94,7 @@ class HistoryCheckerTest {
     }
 
     @Test
-    void convictsAFirstValueThatIsNotTheStart() {
+    void detectsAFirstValueThatIsNotTheStart() {
         assertThat(check(call(0, 1, 2)).counts()).containsOnlyKeys(Violation.Kind.GAP);
     }
 
@@ -106,28 +106,28 @@ class HistoryCheckerTest {
     }
 
     @Test
-    void convictsAGapThatIsWiderThanTheUnansweredCalls() {
+    void detectsAGapThatIsWiderThanTheUnansweredCalls() {
         Report report = check(call(0, 1, 1), unknown(2, 9, 1), call(3, 4, 4));
 
         assertThat(report.counts()).containsOnlyKeys(Violation.Kind.GAP);
     }
 
     @Test
-    void convictsAGapThatWasSeenBeforeTheUnansweredCallBegan() {
+    void detectsAGapThatWasSeenBeforeTheUnansweredCallBegan() {
         Report report = check(call(0, 1, 1), call(2, 3, 3), unknown(4, 9, 1));
 
         assertThat(report.counts()).containsOnlyKeys(Violation.Kind.GAP);
     }
 
     @Test
-    void convictsASecondGapWhenTheOnlyUnansweredCallIsSpentOnTheFirst() {
+    void detectsASecondGapWhenTheOnlyUnansweredCallIsSpentOnTheFirst() {
         Report report = check(call(0, 1, 1), unknown(2, 99, 1), call(3, 4, 3), call(5, 6, 5));
 
         assertThat(report.count(Violation.Kind.GAP)).isEqualTo(1);
     }
 
     @Test
-    void convictsAGapOfACallThatWasDefinitelyRefused() {
+    void detectsAGapOfACallThatWasDefinitelyRefused() {
         Operation refused =
                 new Operation("a", "orders", 0, null, 2, 3, Range.asked(1), Outcome.FAILED);
 
@@ -137,14 +137,14 @@ class HistoryCheckerTest {
     }
 
     @Test
-    void convictsTwoAnswersToOneTicket() {
+    void detectsTwoAnswersToOneTicket() {
         Report report = check(ticket(0, 1, 1, "t"), ticket(2, 3, 2, "t"));
 
         assertThat(report.count(Violation.Kind.EXACTLY_ONCE)).isEqualTo(1);
     }
 
     @Test
-    void convictsANoThatConsumed() {
+    void detectsADefiniteFailureThatConsumedAValue() {
         Operation refused =
                 new Operation("a", "orders", 0, "t", 0, 1, Range.asked(1), Outcome.FAILED);
 
@@ -164,7 +164,7 @@ class HistoryCheckerTest {
     }
 
     @Test
-    void convictsValuesThatTheSequenceCanNotProduce() {
+    void detectsValuesThatTheSequenceCanNotProduce() {
         SequenceRule byTen = SequenceRule.strict("orders", 10, 10);
         History history = history(List.of(byTen), call(0, 1, 10), call(2, 3, 25), call(4, 5, 0));
 
@@ -172,7 +172,7 @@ class HistoryCheckerTest {
     }
 
     @Test
-    void convictsASequenceThatWasNeverDeclared() {
+    void detectsASequenceThatWasNeverDeclared() {
         Operation other = new Operation("a", "bills", 0, null, 0, 1, Range.of(1), Outcome.DEFINITE);
 
         assertThat(check(other).counts()).containsOnlyKeys(Violation.Kind.STRAY);
@@ -194,7 +194,7 @@ class HistoryCheckerTest {
     }
 
     @Test
-    void convictsAHealthyMajorityThatIsSilentForAMinute() {
+    void detectsAHealthyMajorityThatIsSilentForAMinute() {
         long second = Duration.ofSeconds(1).toNanos();
         History history =
                 new History(
@@ -209,7 +209,7 @@ class HistoryCheckerTest {
     }
 
     @Test
-    void convictsOneSilentSequenceThoughAnotherIsAnswered() {
+    void detectsOneSilentSequenceThoughAnotherIsAnswered() {
         long second = Duration.ofSeconds(1).toNanos();
         List<Operation> operations = new ArrayList<>(List.of(call(0, 12 * second, 1)));
         for (int i = 1; i < 20; i++) {
@@ -276,7 +276,7 @@ class HistoryCheckerTest {
     }
 
     @Test
-    void isUndecidedWhenNobodyGotAValue() {
+    void isUndecidedWhenNoCallGotAValue() {
         assertThat(check(unknown(0, 1, 1)).verdict()).isEqualTo(Report.Verdict.UNKNOWN);
     }
 

@@ -13,7 +13,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 
-/** The checker on random histories: valid ones pass, each planted violation is convicted. */
+/** The checker on random histories: valid ones pass, each planted violation is detected. */
 class HistoryPropertyTest {
     @Property(tries = 500)
     void acceptsEveryHistoryOfACorrectSequence(
@@ -29,7 +29,7 @@ class HistoryPropertyTest {
     }
 
     @Property(tries = 300)
-    void convictsAValueThatIsHandedOutTwice(@ForAll long seed) {
+    void detectsAValueThatIsHandedOutTwice(@ForAll long seed) {
         List<Operation> answered = answered(seed);
         Operation victim = answered.get(Math.floorMod(seed, answered.size()));
         Operation source = answered.get(Math.floorMod(seed * 31 + 7, answered.size()));
@@ -40,7 +40,7 @@ class HistoryPropertyTest {
     }
 
     @Property(tries = 300)
-    void convictsTwoConsecutiveCallsWhoseValuesAreSwapped(@ForAll long seed) {
+    void detectsTwoConsecutiveCallsWhoseValuesAreSwapped(@ForAll long seed) {
         List<Operation> answered = answered(seed);
         answered.sort(Comparator.comparingLong(Operation::invokeNanos));
         Operation first = answered.get(Math.floorMod(seed, answered.size()));
@@ -58,7 +58,7 @@ class HistoryPropertyTest {
     }
 
     @Property(tries = 300)
-    void convictsALostValueThatNobodyCanHaveTaken(@ForAll long seed) {
+    void detectsALostValueThatNoCallCanHaveTaken(@ForAll long seed) {
         List<Operation> answered = answered(seed);
         SequenceRule rule = rule(seed);
         Operation greatest =

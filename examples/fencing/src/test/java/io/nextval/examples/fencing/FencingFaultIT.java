@@ -17,7 +17,7 @@ final class FencingFaultIT {
     @RegisterExtension final Clusters clusters = new Clusters();
 
     @Test
-    void theFencedStoreRefusesTheHolderWhoWasStoppedPastItsLease() throws Exception {
+    void theFencedStoreRefusesAHolderThatWasPausedPastItsLease() throws Exception {
         Readme readme = Readme.ofThisModule();
         Map<String, String> url = Map.of("URL", clusters.start(1).url());
         Run run = readme.run(url);

@@ -31,7 +31,7 @@ final class LedgerFaultIT {
     @RegisterExtension final Clusters clusters = new Clusters();
 
     @Test
-    void replicasAreEqualAndNoEntryIsLostOrThereTwice() throws Exception {
+    void replicasAreEqualAndNoEntryIsLostOrDuplicated() throws Exception {
         Readme readme = Readme.ofThisModule();
         Path folder = clusters.newDirectory();
         String url = clusters.start(1).url();

@@ -25,7 +25,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The packed application, asked what its README asks. */
+/** Sends the README's requests to the packaged application. */
 @Timeout(240)
 final class OrdersFaultIT {
     private static final Pattern PORT = Pattern.compile("Tomcat started on port (\\d+)");

@@ -18,7 +18,7 @@ final class TicketsFaultIT {
     @RegisterExtension final Clusters clusters = new Clusters();
 
     @Test
-    void sellsEachTicketOnceAndTurnsNobodyAwayWhileSomeAreLeft() throws Exception {
+    void sellsEachTicketOnceAndRefusesNoBuyerWhileSomeAreLeft() throws Exception {
         Readme readme = Readme.ofThisModule();
         String url = clusters.start(1).url();
         Run run = readme.run(Map.of("URL", url));

@@ -133,7 +133,7 @@ final class Load implements AutoCloseable {
         }
     }
 
-    /** Class and SQLSTATE of an error and of the one behind it. */
+    /** Class and SQLSTATE of an error and of its cause. */
     static String describe(SQLException error) {
         String text = error.getClass().getSimpleName() + " " + error.getSQLState();
         for (Throwable cause = error.getCause(); cause != null; cause = cause.getCause()) {

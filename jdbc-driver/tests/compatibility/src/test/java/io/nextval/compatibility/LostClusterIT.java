@@ -40,7 +40,7 @@ final class LostClusterIT {
     }
 
     @Test
-    void hikariSaysWhoDoesNotAnswerWithinItsConnectionTimeout() throws SQLException {
+    void hikariNamesTheUnreachableNodeWithinItsConnectionTimeout() throws SQLException {
         HikariConfig config = new HikariConfig();
         config.setJdbcUrl(node.url());
         config.setConnectionTimeout(6_000);
@@ -59,7 +59,7 @@ final class LostClusterIT {
         }
     }
 
-    /** Of the first who borrows when the node is gone. */
+    /** The error of the first attempt to borrow a connection after the node has stopped. */
     private SQLException failure(DataSource pool) throws SQLException {
         pool.getConnection().close();
         node.close();

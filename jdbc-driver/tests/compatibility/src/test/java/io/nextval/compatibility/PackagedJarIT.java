@@ -43,7 +43,7 @@ final class PackagedJarIT {
     private static final Set<String> ANNOTATIONS =
             Set.of("org.jspecify.annotations", "org.jetbrains.annotations");
 
-    /** Packages that only those use who have the library that they are for. */
+    /** Packages that are used only with an optional library. */
     private static final Set<String> INTEGRATIONS =
             Set.of(
                     "io.nextval.flyway",
@@ -116,7 +116,7 @@ final class PackagedJarIT {
     }
 
     @Test
-    void showsNoDependencyToThoseWhoDependOnIt() throws IOException {
+    void exposesNoTransitiveDependency() throws IOException {
         String pom = DriverJar.text("META-INF/maven/io.nextval/nextval-jdbc/pom.xml");
         List<String> dependencies =
                 Pattern.compile("<dependency>(.*?)</dependency>", Pattern.DOTALL)

@@ -21,7 +21,7 @@ enum Pool {
             config.setUsername(user);
             config.setPassword(password);
             config.setConnectionTimeout(patience.toMillis());
-            // A pool on a server that is not there yet, or lets nobody in, fails at the first use.
+            // If the server is not up yet or refuses the login, the pool fails at its first use.
             config.setInitializationFailTimeout(-1);
             HikariDataSource pool = new HikariDataSource(config);
             return new Opened(pool, pool::close);
@@ -41,7 +41,9 @@ enum Pool {
         }
     };
 
-    /** While nodes are away, who has a connection waits inside the driver, and others for it. */
+    /**
+     * During an outage, threads with a connection wait in the driver, and the others in the pool.
+     */
     private static final Duration AS_LONG_AS_THE_DRIVER_RETRIES = Duration.ofSeconds(60);
 
     private final String title;

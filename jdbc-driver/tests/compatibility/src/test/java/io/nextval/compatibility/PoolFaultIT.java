@@ -124,7 +124,7 @@ final class PoolFaultIT {
     }
 
     /**
-     * A server for each pool: after wrong passwords it answers the same address later and later.
+     * Each pool gets its own server, because failed logins increase the delay for their address.
      */
     @ParameterizedTest
     @EnumSource

@@ -79,7 +79,7 @@ final class HibernateFaultIT {
         await("transactions").atMost(PATIENCE).until(() -> committed.get() >= enough);
     }
 
-    /** Until it is stopped; any exception ends it, and the test. */
+    /** Inserts until it is stopped. Any exception fails the test. */
     private List<Long> write(SessionFactory factory, int writer) {
         List<Long> ids = new ArrayList<>();
         while (!stopped.get()) {

@@ -23,7 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The wrapping driver with a cluster that wants a login, which is not the database's. */
+/** The wrapping driver with a cluster that requires other credentials than the database. */
 @Timeout(180)
 final class LoginFaultIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -63,7 +63,7 @@ final class MySqlDriverIT {
     }
 
     @Test
-    void isMySqlsDriverToWhoLooks() throws SQLException {
+    void identifiesItselfAsMySqlsDriver() throws SQLException {
         try (Connection connection = pool.getConnection()) {
             assertThat(connection.getMetaData().getDriverName()).isEqualTo("MySQL Connector/J");
             assertThat(connection.getMetaData().getURL()).startsWith("jdbc:mysql:");

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.util.Optional;
 
-/** As long as a node is of the released version, which knows no databases, they stay unnamed. */
+/** The cluster does not track databases while a node runs a release without that feature. */
 @Timeout(240)
 @Tag("matrix")
 final class SharedSequencesFaultIT {
@@ -24,7 +24,7 @@ final class SharedSequencesFaultIT {
     @RegisterExtension final Clusters clusters = new Clusters();
 
     @Test
-    void databasesAreToldApartOnceAllNodesCanDoIt() throws Exception {
+    void databasesAreDistinguishedOnceAllNodesSupportIt() throws Exception {
         Optional<Distribution> released = Distribution.firstRelease();
         assumeTrue(released.isPresent(), "no released version in -Dnextval.released");
         TestCluster cluster = clusters.prepare(3);

@@ -133,7 +133,7 @@ final class SharedSequencesIT {
     }
 
     @Test
-    void ofSeveralSequencesThoseAreDroppedThatNobodyElseHas() throws SQLException {
+    void dropsOnlyTheSequencesThatNoOtherDatabaseUses() throws SQLException {
         warnings(east, CREATE, "create sequence own_seq");
         draw(west);
         assertThatThrownBy(() -> warnings(east, "drop sequence own_seq, orders"))
@@ -151,7 +151,7 @@ final class SharedSequencesIT {
     }
 
     @Test
-    void whoeverDrewBeforeDatabasesWereToldApartIsNotForgotten() throws SQLException {
+    void remembersDrawsFromBeforeDatabasesWereTracked() throws SQLException {
         String direct = DIRECT + "?currentSchema=s" + schemas;
         Sql.execute(direct, CREATE);
         Sql.numbers(direct, DRAW);

@@ -35,7 +35,7 @@ final class PostgresServerIT {
     }
 
     @Test
-    void saysSoIfEveryPortIsTakenByWhoNeverAnswers() throws Exception {
+    void failsIfEveryPortIsTakenByASilentListener() throws Exception {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             assertThatExceptionOfType(IOException.class)
                     .isThrownBy(() -> PostgresServer.start(silent::getLocalPort, SHORT))

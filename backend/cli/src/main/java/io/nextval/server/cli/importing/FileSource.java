@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TreeSet;
 
-/** A dump as a source: what it has, under the names that a live database's would get here. */
+/** Reads sequences from a dump, and names them as an import from the live database would. */
 final class FileSource {
-    /** Where the text has foreign bytes, in the form that the reader keeps them in. */
+    /** The reader represents bytes that it cannot decode as characters in this range. */
     private static final char FIRST_BYTE = '\uDC80';
 
     private static final char LAST_BYTE = '\uDCFF';
@@ -29,7 +29,7 @@ final class FileSource {
         this.options = options;
     }
 
-    /** What is in these schemas; without any, in all that the file has. */
+    /** Reads the given schemas, or all of the file's schemas if the list is empty. */
     List<Finding> read(List<String> schemas) {
         for (String schema : schemas) {
             if (dump.found().stream().noneMatch(found -> isIn(found, schema))) {
@@ -132,7 +132,10 @@ final class FileSource {
         }
     }
 
-    /** As a live database shows it: only PostgreSQL knows whether the value before was given. */
+    /**
+     * The last value as a live database reports it. Only PostgreSQL records whether the value
+     * before the next one was issued.
+     */
     private @Nullable BigInteger last(Found found, BigInteger next) {
         boolean fresh = next.equals(found.start());
         return found.last() != null || fresh || dump.dialect() == Dialect.POSTGRESQL
@@ -140,7 +143,10 @@ final class FileSource {
                 : next.subtract(found.increment());
     }
 
-    /** A quoted name in capitals is another one here, by the database that wrote it. */
+    /**
+     * Whether the name is quoted and in upper case, so that its folding depends on the unknown
+     * dialect.
+     */
     private boolean isAmbiguous(Found found) {
         String name = found.object();
         return dump.dialect() == Dialect.STANDARD

@@ -1,10 +1,12 @@
 package io.nextval.server.cli.importing;
 
-/** Something in the source that counts, or that could not be read. */
+/** A sequence or auto-increment column of the source, or a failure to read one. */
 sealed interface Finding permits SourceSequence, Unreadable {
-    /** What it is there: {@code sequence shop.orders}, {@code column shop.orders.id}. */
+    /**
+     * Its description in the source: {@code sequence shop.orders}, {@code column shop.orders.id}.
+     */
     String source();
 
-    /** What it is called here. */
+    /** Its name in the cluster. */
     String name();
 }

@@ -2,9 +2,11 @@ package io.nextval.server.cli.importing;
 
 import java.util.Locale;
 
-/** How a name of the source becomes the name that the same unquoted SQL text means here. */
+/** Maps a source's name so that the same unquoted SQL finds the sequence in the cluster. */
 enum Folding {
-    /** Unquoted names were upper case there: such a name is lower case here, another one stays. */
+    /**
+     * The source folds unquoted names to upper case. Only all-upper-case names become lower case.
+     */
     UPPER_CASE_THERE {
         @Override
         String fold(String name) {
@@ -13,7 +15,7 @@ enum Folding {
                     : name;
         }
     },
-    /** Unquoted names stay as they are there: they are lower case here. */
+    /** The source keeps the case of unquoted names. All names become lower case. */
     AS_WRITTEN_THERE {
         @Override
         String fold(String name) {

@@ -10,7 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** H2, 2.0 and newer: sequences, and identity columns, which have none that shows. */
+/**
+ * Reads sequences and identity columns from H2 2.0 or later, which hides the columns' sequences.
+ */
 final class H2Catalog implements SourceCatalog {
     private static final String SEQUENCES =
             """

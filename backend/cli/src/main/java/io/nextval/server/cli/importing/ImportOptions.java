@@ -1,10 +1,10 @@
 package io.nextval.server.cli.importing;
 
 /**
- * How sequences are made here.
+ * How the import creates sequences in the cluster.
  *
- * @param margin how many values the source may still give while the import runs, and until its
- *     clients draw here
+ * @param margin how many values the source may still issue while the import runs, and until its
+ *     clients switch to the cluster
  * @param cache the CACHE of new sequences; 1 for none, which is the strict kind; 0 for that of a
  *     Nextval source, and otherwise none
  * @param dryRun whether nothing is written

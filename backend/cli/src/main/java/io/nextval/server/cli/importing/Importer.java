@@ -14,15 +14,14 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Brings sequences of a source into the cluster. The source is read to its end before anything is
- * written.
+ * Imports the sequences of a source into the cluster. Reads the whole source before writing
+ * anything.
  *
- * <p>Nothing ever goes backwards, whoever draws meanwhile. A sequence that is not there is made by
- * CREATE SEQUENCE, which fails if somebody else was first. One that is behind is moved on by
- * drawing the values up to its target in one request: values that are granted are granted to nobody
- * else, and what other clients draw between the look at it and the request only takes it further.
- * SETVAL and RESTART have no such condition, so they are not used. The target depends on the source
- * alone, so that the same import again finds everything where it has to be.
+ * <p>No sequence moves backward, even while clients draw from it. A missing sequence is created
+ * with CREATE SEQUENCE, which fails if another client created it first. An existing one is advanced
+ * by drawing all values up to its target in one request, so concurrent draws can only move it
+ * further. SETVAL and RESTART are unconditional, and are therefore not used. The target depends
+ * only on the source, which makes the import idempotent.
  */
 public final class Importer {
     private static final int NAME_BYTES_MAX = 63;
@@ -39,8 +38,8 @@ public final class Importer {
     }
 
     /**
-     * @param refusals why sequences must be left alone, by their names here
-     * @param loads the imports of a Nextval source's sequences, by their names here
+     * @param refusals why sequences must be left alone, by name in the cluster
+     * @param loads the imports of a Nextval source's sequences, by name in the cluster
      */
     Importer(
             TargetCluster cluster,
@@ -54,12 +53,12 @@ public final class Importer {
     }
 
     /**
-     * Imports.
+     * Imports from a live database.
      *
      * @param schemas of the source; empty for that of its connection
      * @throws SQLException if the source cannot be read; then nothing was written
-     * @throws io.nextval.server.config.StartupException if it is not a database that is known, or
-     *     there is no such schema
+     * @throws io.nextval.server.config.StartupException if the database is not supported, or there
+     *     is no such schema
      */
     public static List<Outcome> run(
             Connection source,
@@ -76,7 +75,7 @@ public final class Importer {
     }
 
     /**
-     * Imports what a dump has.
+     * Imports from a dump.
      *
      * @param schemas those that are wanted; empty for all
      */
@@ -97,7 +96,7 @@ public final class Importer {
                 .anyMatch(outcome -> outcome.detail().contains(CounterImport.SKIP_REMARK));
     }
 
-    /** Writes what was found; an error is an outcome. */
+    /** Imports the findings. Reports an error as an outcome instead of throwing it. */
     static List<Outcome> write(
             List<Finding> findings, TargetCluster cluster, ImportOptions options) {
         return write(findings, new Importer(cluster, options));
@@ -197,13 +196,13 @@ public final class Importer {
         if (outcome.kind() == Outcome.Kind.LEFT_ALONE
                 && BigInteger.valueOf(place.start()).equals(target)
                 && !options.dryRun()) {
-            // An import that made it was lost before it could say where RESTART begins.
+            // An earlier import may have failed between CREATE SEQUENCE and restoring START.
             keepStart(sequence, target);
         }
         return outcome;
     }
 
-    /** Moves one on that is here, if it is behind the target. */
+    /** Advances an existing sequence if it has not reached the target. */
     Outcome moveOn(SourceSequence sequence, BigInteger target, Place before) throws SQLException {
         if (!sequence.increment().equals(BigInteger.valueOf(before.increment()))) {
             return Outcome.failed(
@@ -245,7 +244,10 @@ public final class Importer {
         return Outcome.of(sequence, before, after.next(), Outcome.Kind.MOVED_ON, "");
     }
 
-    /** A sequence is made with its next value for START, so that nobody can draw one before it. */
+    /**
+     * Restores the source's START. The sequence was created with its target as START, so that no
+     * client could draw an earlier value.
+     */
     private void keepStart(SourceSequence sequence, BigInteger start) throws SQLException {
         if (sequence.start().equals(start)) {
             return;
@@ -265,7 +267,10 @@ public final class Importer {
         }
     }
 
-    /** The draw is done then, so that the same import again would find nothing to do. */
+    /**
+     * Invalidates cached blocks. A failure needs its own message, because a second import would
+     * find the sequence advanced and skip this step.
+     */
     private void endBlocks(String name, long cache) throws SQLException {
         try {
             cluster.endBlocks(name, cache);
@@ -279,7 +284,7 @@ public final class Importer {
         }
     }
 
-    /** Why a sequence cannot be made with this start; empty if it can. */
+    /** Why a sequence cannot be created with this start; empty if it can. */
     private String problem(SourceSequence sequence, BigInteger target) {
         if (sequence.increment().bitLength() >= Long.SIZE) {
             return "INCREMENT " + sequence.increment() + " does not fit into 64 bits";
@@ -304,7 +309,7 @@ public final class Importer {
                 + "; use a smaller --margin";
     }
 
-    /** Why a sequence cannot be moved on; empty if it can. */
+    /** Why a sequence cannot be advanced; empty if it can. */
     private String problem(SourceSequence sequence, BigInteger target, Place place) {
         String there = problem(sequence, target);
         if (!there.isEmpty()) {

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * MySQL and MariaDB: AUTO_INCREMENT columns, and sequences where there are some. A schema is what
- * they call a database.
+ * Reads AUTO_INCREMENT columns from MySQL and MariaDB, and sequences from MariaDB. Both call a
+ * schema a database.
  */
 final class MySqlCatalog implements SourceCatalog {
     private static final String COLUMNS =
@@ -27,9 +27,9 @@ final class MySqlCatalog implements SourceCatalog {
     private final boolean mySql;
 
     /**
-     * A catalog.
+     * Creates a catalog reader.
      *
-     * @param mySql whether it is MySQL, which shows old numbers of tables unless told not to
+     * @param mySql whether the source is MySQL, which reports stale table statistics by default
      */
     MySqlCatalog(boolean mySql) {
         this.mySql = mySql;
@@ -82,7 +82,7 @@ final class MySqlCatalog implements SourceCatalog {
         }
     }
 
-    /** MariaDB says the first value that no connection has in its cache. */
+    /** MariaDB reports the first value that is not cached. */
     private static Finding sequence(
             SourceReader reader, String schema, String sequence, String source, String name)
             throws SQLException {
@@ -97,7 +97,8 @@ final class MySqlCatalog implements SourceCatalog {
                     BigInteger next = SourceReader.integer(row, "next_not_cached_value");
                     BigInteger increment = SourceReader.integer(row, "increment");
                     if (increment.signum() == 0) {
-                        // Each server of a replicated database then has a step of its own.
+                        // INCREMENT 0 means that each server of a replicated database uses its own
+                        // increment.
                         increment = BigInteger.ONE;
                     }
                     BigInteger start = SourceReader.integer(row, "start_value");

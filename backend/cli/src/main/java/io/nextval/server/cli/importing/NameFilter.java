@@ -6,17 +6,17 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * Chooses names by patterns: {@code *} is any text, {@code ?} any character, case does not count.
+ * Selects names by case-insensitive patterns: {@code *} matches any text, {@code ?} any character.
  */
 public final class NameFilter implements Predicate<String> {
     private final List<Pattern> include;
     private final List<Pattern> exclude;
 
     /**
-     * A filter.
+     * Creates a filter.
      *
-     * @param include all that match one of these; empty for every name
-     * @param exclude but none that match one of these
+     * @param include the patterns to select; empty for all names
+     * @param exclude the patterns to omit from that selection
      */
     public NameFilter(List<String> include, List<String> exclude) {
         this.include = patterns(include);

@@ -10,9 +10,9 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Another cluster of Nextval, of any version. It has no columns that draw. */
+/** Reads the sequences of another Nextval cluster of any version. */
 final class NextvalCatalog implements SourceCatalog {
-    /** So many rows are well within what one result may have. */
+    /** Well below the size limit of one result. */
     private static final int PAGE_ROWS = 20_000;
 
     private static final String SEQUENCES =
@@ -91,7 +91,10 @@ final class NextvalCatalog implements SourceCatalog {
         return undrawn(reader, schema, source, row);
     }
 
-    /** Only the sequence itself tells where it begins if it was set and not drawn from since. */
+    /**
+     * Queries the sequence itself, because the view has no position for one that was set and not
+     * used since.
+     */
     private static Finding undrawn(SourceReader reader, String schema, String source, Row row)
             throws SQLException {
         List<SourceSequence> found = new ArrayList<>();

@@ -12,9 +12,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Oracle, 12c and newer. Without a cache, LAST_NUMBER is the value that comes next. With one it is
- * taken for a value that was given: it is the last one in the cache, or the one that comes next,
- * and to leave one out costs nothing.
+ * Reads sequences and identity columns from Oracle 12c or later. Without a cache, LAST_NUMBER is
+ * the next value. With a cache, it is either the last cached value or the next one, so the import
+ * treats it as issued. Skipping one value is harmless.
  */
 final class OracleCatalog implements SourceCatalog {
     private static final String SEQUENCES =
@@ -47,7 +47,7 @@ final class OracleCatalog implements SourceCatalog {
 
         SourceSequence at(String source, String nameHere) {
             BigInteger increment = number("increment_by");
-            // Oracle's RESTART begins at the bound that the sequence comes from.
+            // Oracle restarts an ascending sequence at MINVALUE, and a descending one at MAXVALUE.
             BigInteger first = number(increment.signum() < 0 ? "max_value" : "min_value");
             BigInteger last = number("last_number");
             if (number("cache_size").signum() == 0) {
@@ -101,7 +101,7 @@ final class OracleCatalog implements SourceCatalog {
         }
     }
 
-    /** The sequence of an identity column has a name that nobody chose. */
+    /** Uses the column's name, because the sequence of an identity column has a generated name. */
     private static void add(SourceReader reader, String schema, Column column, Row sequence)
             throws SQLException {
         String source = "column " + schema + "." + column.table + "." + column.column;

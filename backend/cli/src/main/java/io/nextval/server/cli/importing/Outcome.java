@@ -5,16 +5,16 @@ import org.jspecify.annotations.Nullable;
 import java.math.BigInteger;
 
 /**
- * What became of one sequence.
+ * The result of importing one sequence.
  *
- * @param source what it is there
- * @param name what it is called here
- * @param lastThere the value that was given last there; null if there is none or it is unknown
- * @param valueBefore the last value here before; null if it was not there
- * @param next the next value here, after the import or as it would be; null if unknown
- * @param kind what was done
- * @param step how far its values are apart; null if it could not be read
- * @param detail why it failed, or what a person should know; may be empty
+ * @param source its description in the source
+ * @param name its name in the cluster
+ * @param lastThere the last value that the source issued; null if none or unknown
+ * @param valueBefore the cluster's last value before the import; null if the sequence did not exist
+ * @param next the cluster's next value after the import, predicted in a dry run; null if unknown
+ * @param kind the action taken
+ * @param step its increment; null if it could not be read
+ * @param detail the reason for a failure, or a remark for the user; may be empty
  */
 public record Outcome(
         String source,
@@ -33,7 +33,7 @@ public record Outcome(
         WOULD_CREATE("would be created"),
         WOULD_MOVE_ON("would be moved on"),
         FAILED("failed"),
-        /** The cluster was lost at a sequence before this one. */
+        /** The cluster became unreachable at an earlier sequence. */
         NOT_TRIED("not tried"),
         /** This kind and the next two are about a user, a role or a privilege on a schema. */
         RESTORED("restored"),
@@ -50,7 +50,7 @@ public record Outcome(
             return this == RESTORED || this == WOULD_RESTORE || this == WITHHELD;
         }
 
-        /** In words, for a person. */
+        /** The text that the report shows. */
         public String words() {
             return words;
         }
@@ -82,13 +82,13 @@ public record Outcome(
         return new Outcome(source, name, null, null, null, kind, null, detail);
     }
 
-    /** The same with one more remark. */
+    /** Returns a copy with one more remark. */
     Outcome with(String more) {
         String both = detail.isEmpty() ? more : detail + "; " + more;
         return new Outcome(source, name, lastThere, valueBefore, next, kind, step, both);
     }
 
-    /** What was done, and why not. */
+    /** The action taken, followed by the detail if there is one. */
     public String action() {
         return detail.isEmpty() ? kind.words() : kind.words() + ": " + detail;
     }

@@ -3,7 +3,7 @@ package io.nextval.server.cli.importing;
 import java.math.BigInteger;
 
 /**
- * Where a sequence of the cluster is.
+ * The position and options of a sequence in the cluster.
  *
  * @param start where RESTART begins
  * @param cached whether drivers may have blocks of it
@@ -31,7 +31,7 @@ record Place(
         return increment > 0 ? further > 0 : further < 0;
     }
 
-    /** How many draws make a target, or a value behind it, the next one. */
+    /** The number of draws until the next value is at or beyond the target. */
     BigInteger drawsTo(BigInteger target) {
         BigInteger distance = target.subtract(next()).abs();
         BigInteger step = BigInteger.valueOf(increment).abs();

@@ -64,7 +64,7 @@ final class PostgresCatalog implements SourceCatalog {
 
     @Override
     public void read(SourceReader reader, String schema) throws SQLException {
-        // Rather an error than the maximum of those rows that a policy lets this user see.
+        // Fail rather than take the maximum of only the rows that a policy shows this user.
         reader.query("SELECT set_config('row_security', 'off', true)", row -> {});
         List<Definition> definitions = new ArrayList<>();
         reader.query(SEQUENCES, row -> definitions.add(Definition.of(row)), schema);

@@ -3,15 +3,15 @@ package io.nextval.server.cli.importing;
 import java.util.function.Predicate;
 
 /**
- * What is read of a source.
+ * Selects what to read from a source.
  *
- * @param wanted says for a name here whether it is to be imported; what is not is not even read
- * @param columnNames what a numbered column without a sequence of its own is called here, with
- *     {@code {table}} and {@code {column}}
- * @param compareColumns whether the greatest value of a column counts
+ * @param wanted selects sequences by their name in the cluster; the others are not read
+ * @param columnNames the name template for an auto-increment column without a sequence, with {@code
+ *     {table}} and {@code {column}}
+ * @param compareColumns whether to advance a sequence past the values in its column
  */
 public record ReadOptions(Predicate<String> wanted, String columnNames, boolean compareColumns) {
-    /** As PostgreSQL calls the sequence of a serial or identity column. */
+    /** PostgreSQL's name for the sequence of a serial or identity column. */
     public static final String COLUMN_NAMES = "{table}_{column}_seq";
 
     String columnName(String table, String column) {

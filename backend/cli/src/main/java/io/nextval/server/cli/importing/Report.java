@@ -24,7 +24,7 @@ public final class Report {
     private static final int FIRST_NUMBER = 2;
     private static final int LAST_NUMBER = 4;
 
-    /** How it is printed. */
+    /** The output format. */
     public enum Format {
         TEXT,
         /** With an apostrophe before a name that a spreadsheet would take for a formula. */

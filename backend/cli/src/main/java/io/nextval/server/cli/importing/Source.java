@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Reads a database in one read-only transaction, at one moment where the vendor has that. The
- * position of a sequence is outside of transactions everywhere: it is that of the moment it is
- * read, after the snapshot began.
+ * Reads a database in one read-only transaction, from one snapshot if the vendor supports that.
+ * Sequence positions are never transactional: each is current when it is read, which is after the
+ * snapshot began.
  */
 final class Source {
     private final Connection connection;
@@ -77,8 +77,8 @@ final class Source {
     }
 
     /**
-     * Reads schemas; without names, that of the connection. The transaction is over when it
-     * returns.
+     * Reads the given schemas, or the connection's schema if the list is empty. Ends the
+     * transaction before returning.
      */
     List<Finding> read(List<String> schemas, ReadOptions options) throws SQLException {
         makeReadOnly();
@@ -98,8 +98,8 @@ final class Source {
     }
 
     /**
-     * MySQL's driver, once it knows that a connection is read-only, refuses savepoints as it
-     * refuses writes. So the server is told, which refuses writes alone.
+     * MySQL's driver rejects savepoints on a read-only connection. So for MySQL this sets the mode
+     * on the server, which rejects only writes.
      */
     private void makeReadOnly() throws SQLException {
         if (!(catalog instanceof MySqlCatalog)) {
@@ -111,7 +111,7 @@ final class Source {
         }
     }
 
-    /** Through the given catalog. */
+    /** Reads the schemas through the given catalog. */
     List<Finding> read(SourceCatalog through, List<String> schemas, ReadOptions options)
             throws SQLException {
         SourceReader reader = new SourceReader(connection, options, quote);

@@ -4,9 +4,9 @@ import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
 
-/** How one vendor's catalog tells what counts in a schema. Only reads. */
+/** Lists the sequences and auto-increment columns in one vendor's system catalog. Never writes. */
 interface SourceCatalog {
-    /** The schema as the source writes it; null if there is none of this name. */
+    /** The schema's name as the source spells it; null if it does not exist. */
     @Nullable String schema(SourceReader reader, String name) throws SQLException;
 
     /** Adds to the reader's findings all sequences and numbered columns of a schema. */

@@ -17,8 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads of a source, each on a savepoint: what cannot be read becomes a finding, and the reads
- * after it go on in the same transaction. A connection that is lost ends the reading.
+ * Queries a source, with a savepoint for each sequence. A failed read becomes a finding, and the
+ * transaction continues. A lost connection ends the reading.
  */
 final class SourceReader {
 
@@ -32,15 +32,15 @@ final class SourceReader {
         Finding read() throws SQLException;
     }
 
-    /** Takes what it wants of the current row. */
+    /** Processes the current row. */
     interface RowTaker {
         void take(ResultSet row) throws SQLException;
     }
 
     /**
-     * A reader.
+     * Creates a reader.
      *
-     * @param quote what the source puts around a name
+     * @param quote the source's identifier quote
      */
     SourceReader(Connection connection, ReadOptions options, String quote) {
         this.connection = connection;
@@ -56,7 +56,7 @@ final class SourceReader {
         return findings;
     }
 
-    /** Reads what is wanted; an error is a finding too. */
+    /** Reads a sequence unless the filter excludes it. Records an error as a finding. */
     void add(String source, String name, Read read) throws SQLException {
         if (!options.wanted().test(name)) {
             return;
@@ -76,7 +76,7 @@ final class SourceReader {
         }
     }
 
-    /** All rows of a query with parameters. */
+    /** Runs a query with parameters, and passes each row to the taker. */
     void query(String sql, RowTaker taker, String... parameters) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             for (int i = 0; i < parameters.length; i++) {
@@ -91,7 +91,7 @@ final class SourceReader {
         }
     }
 
-    /** A node of Nextval without a majority lists what it knew last: nothing to go on from. */
+    /** Rejects a stale listing, which a Nextval node without a quorum returns with a warning. */
     private static void refuseOld(@Nullable SQLWarning warning) throws SQLException {
         if (warning != null && SqlState.MAY_BE_OLD.equals(warning.getSQLState())) {
             throw new SQLException(warning.getMessage(), SqlState.CANNOT_CONNECT_NOW);
@@ -105,7 +105,7 @@ final class SourceReader {
         return found[0];
     }
 
-    /** A setting of the session. */
+    /** Executes a statement that changes a session setting. */
     void execute(String sql) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute(sql);
@@ -150,7 +150,7 @@ final class SourceReader {
         return quote + name.replace(quote, quote + quote) + quote;
     }
 
-    /** A whole number of a column; the source must have one there. */
+    /** Reads an integer column; throws if it is NULL. */
     static BigInteger integer(ResultSet row, String column) throws SQLException {
         BigDecimal number = row.getBigDecimal(column);
         if (number == null) {

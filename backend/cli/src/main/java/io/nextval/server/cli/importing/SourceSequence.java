@@ -7,14 +7,14 @@ import java.math.BigInteger;
 import java.math.RoundingMode;
 
 /**
- * A sequence of the source, or a column that the source numbers. Numbers are as wide as the source
- * has them: Oracle's bounds have 28 digits, MySQL's columns may be unsigned.
+ * A sequence or auto-increment column of the source. Values may exceed 64 bits: Oracle's bounds
+ * have 28 digits, MySQL's columns may be unsigned.
  *
  * @param type {@code smallint}, {@code integer} or {@code bigint}
  * @param start where RESTART without a number begins
- * @param last the value that was given last, as far as the source says; null if there is none
- * @param next the value that the source would give next, past a bound if there is none left
- * @param note what a person should know of it; empty if there is nothing
+ * @param last the last issued value that the source reports; null if there is none
+ * @param next the value that the source would issue next, past a bound if there is none left
+ * @param note a remark for the user; may be empty
  */
 record SourceSequence(
         String source,
@@ -37,7 +37,7 @@ record SourceSequence(
         }
     }
 
-    /** One that there is nothing to say about. */
+    /** Creates a sequence without a note. */
     SourceSequence(
             String source,
             String name,
@@ -57,9 +57,9 @@ record SourceSequence(
     }
 
     /**
-     * The same, but further on than a value that its column has. The step of the values stays: a
-     * sequence that gives odd numbers goes on with odd numbers. One that cycles goes where it is,
-     * since it will meet the old values again anyway.
+     * Returns this sequence advanced past a value of its column. It advances by whole increments,
+     * so a sequence of odd numbers stays odd. A sequence with CYCLE is unchanged, since it repeats
+     * values anyway.
      */
     SourceSequence beyond(@Nullable BigDecimal extreme) {
         if (extreme == null || cycle) {
@@ -87,7 +87,7 @@ record SourceSequence(
                 note);
     }
 
-    /** Where the sequence has to begin here: so many values behind the next one of the source. */
+    /** The first value for the cluster: {@code margin} values after the source's next value. */
     BigInteger target(long margin) {
         BigInteger from = next;
         if (cycle && isPast(next)) {

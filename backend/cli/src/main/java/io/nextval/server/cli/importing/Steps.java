@@ -4,13 +4,13 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What to know of sequences that were made with a step, as Hibernate's own generators use them. */
+/** Advice on sequences with an increment above 1, as Hibernate's own generators use them. */
 public final class Steps {
     private static final int NAMES_MAX = 5;
 
     private Steps() {}
 
-    /** Advice for a person; empty if there is none to give. */
+    /** The advice for the user; empty if there is none. */
     public static String advice(List<Outcome> outcomes) {
         List<String> names = new ArrayList<>();
         String example = "";

@@ -14,7 +14,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 
-/** The cluster: reads, makes and moves on the sequences of one schema. */
+/** Reads, creates and advances the sequences of one schema in the cluster. */
 final class TargetCluster {
     private static final BigInteger LEAST = BigInteger.valueOf(Long.MIN_VALUE);
     private static final BigInteger GREATEST = BigInteger.valueOf(Long.MAX_VALUE);
@@ -46,7 +46,7 @@ final class TargetCluster {
         return schema;
     }
 
-    /** Where a sequence is; null if there is none. */
+    /** The position of a sequence; null if it does not exist. */
     @Nullable Place place(String name) throws SQLException {
         String definition =
                 "SELECT start_value, increment, min_value, max_value, cycle, strictness, cache,"
@@ -62,7 +62,8 @@ final class TargetCluster {
                 if (!row.wasNull()) {
                     return place(row, drawn, true);
                 }
-                // Nothing was drawn since it was made or set, or this user may not know.
+                // The sequence is unused since it was created or set, or this user lacks the
+                // privilege.
                 try (Statement position = connection.createStatement();
                         ResultSet value =
                                 position.executeQuery(
@@ -88,10 +89,10 @@ final class TargetCluster {
     }
 
     /**
-     * Makes a sequence as it is there, beginning at a value. Bounds that 64 bits do not hold are
-     * those of 64 bits.
+     * Creates a sequence with the source's options and the given start. Clamps its bounds to {@code
+     * bigint}.
      *
-     * @param cache of how many values drivers may reserve blocks; 1 for none, 0 if not said
+     * @param cache the size of the blocks that drivers may reserve; 1 for none, 0 if unspecified
      */
     void create(SourceSequence sequence, BigInteger start, int cache) throws SQLException {
         execute(creation(sequence, start, cache));
@@ -119,18 +120,15 @@ final class TargetCluster {
                 + (cache > 1 ? " CACHE " + cache : "");
     }
 
-    /**
-     * Makes RESTART begin where it does there. The next value stays; bounds that 64 bits do not
-     * hold are those of 64 bits.
-     */
+    /** Sets the value at which RESTART begins, clamped to {@code bigint}. Keeps the next value. */
     void startAt(String name, BigInteger start) throws SQLException {
         execute("ALTER SEQUENCE " + quoted(name) + " START WITH " + start.max(LEAST).min(GREATEST));
     }
 
     /**
-     * Passes the values before a target in one step, all or none. Accounts record them as one
-     * skipped range; without accounts they are drawn, which every version and USAGE alone allow,
-     * unless the sequence is LOADING.
+     * Atomically skips the values before a target. A sequence that has accounts or is LOADING needs
+     * {@code advance}, which records one skipped range in the accounts. Otherwise this draws the
+     * values, which works in every version and needs only USAGE.
      */
     void skip(String name, Place from, BigInteger target) throws SQLException {
         SequenceDefinition definition = definition(name);
@@ -189,7 +187,7 @@ final class TargetCluster {
         return SourceReader.reason(e) + " (" + e.getSQLState() + ")";
     }
 
-    /** The same for a statement that the cluster has refused; throws if the cluster is lost. */
+    /** Formats an error for the report, or rethrows it if the cluster is unreachable. */
     static String refusal(SQLException e) throws SQLException {
         if (isLost(e)) {
             throw e;

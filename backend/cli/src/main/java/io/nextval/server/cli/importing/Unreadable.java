@@ -1,8 +1,8 @@
 package io.nextval.server.cli.importing;
 
 /**
- * A sequence whose place could not be read.
+ * A sequence whose position could not be read.
  *
- * @param reason in words, with what to do if that is known
+ * @param reason the cause, with the remedy if one is known
  */
 record Unreadable(String source, String name, String reason) implements Finding {}

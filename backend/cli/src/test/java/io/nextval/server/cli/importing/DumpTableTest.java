@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What is found in the dumps of each tool: {@code found.txt} beside them. With {@code
+ * Compares the sequences found in each tool's dumps with {@code found.txt}. With {@code
  * -Dnextval.golden.write=true} the file is written, to be reviewed as a diff.
  */
 @Timeout(60)

@@ -11,7 +11,7 @@ import java.util.List;
 @Timeout(60)
 final class NameFilterTest {
     @Test
-    void choosesByPatternsInWhichNothingElseHasAMeaning() {
+    void treatsOnlyWildcardsAsSpecial() {
         NameFilter filter = new NameFilter(List.of("order*", "a.b"), List.of("*_?"));
         assertThat(filter.test("orders")).isTrue();
         assertThat(filter.test("ORDERS")).isTrue();
@@ -23,7 +23,7 @@ final class NameFilterTest {
     }
 
     @Test
-    void foldsToWhatUnquotedTextMeansHere() {
+    void foldsNamesSoThatUnquotedSqlFindsThem() {
         assertThat(Folding.UPPER_CASE_THERE.fold("ORDER_LINES")).isEqualTo("order_lines");
         assertThat(Folding.UPPER_CASE_THERE.fold("OrderLines")).isEqualTo("OrderLines");
         assertThat(Folding.AS_WRITTEN_THERE.fold("OrderLines")).isEqualTo("orderlines");

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 
-/** Where a sequence of the source goes on, and how a sequence here gets there. */
+/** The target value of a source's sequence, and the draws that advance the cluster to it. */
 @Timeout(60)
 final class SourceSequenceTest {
     private static SourceSequence sequence(long increment, boolean cycle, long next) {
@@ -32,7 +32,7 @@ final class SourceSequenceTest {
     }
 
     @Test
-    void keepsItsStepBehindAGreaterValueOfAColumn() {
+    void advancesPastAColumnValueByWholeIncrements() {
         assertThat(sequence(10, false, 5).beyond(new BigDecimal("25")).next()).isEqualTo(35);
         assertThat(sequence(10, false, 5).beyond(new BigDecimal("24.5")).next()).isEqualTo(35);
         assertThat(sequence(10, false, 5).beyond(new BigDecimal("24")).next()).isEqualTo(25);
@@ -59,7 +59,10 @@ final class SourceSequenceTest {
                 .hasMessage("the increment of sequence s is 0");
     }
 
-    /** As the log would apply it: draws from where it is, after others drew too. */
+    /**
+     * Simulates the log: draws start at the current position, which other clients may have
+     * advanced.
+     */
     @Property
     void drawsReachTheTargetAndGoLessThanAStepPastIt(
             @ForAll @LongRange(min = -10_000, max = 10_000) long value,

@@ -31,7 +31,7 @@ final class FileImportIT {
     }
 
     @Test
-    void bringsTheSameFromAScriptOfH2AsFromTheDatabase() throws Exception {
+    void importsTheSameFromAnH2ScriptAsFromTheDatabase() throws Exception {
         String url = "jdbc:h2:mem:script";
         Path script = directory.resolve("script.sql");
         try (Connection source = DriverManager.getConnection(url)) {
@@ -51,7 +51,7 @@ final class FileImportIT {
     }
 
     @Test
-    void bringsADumpOnceOnlyAndNeverBackwards() throws Exception {
+    void importOfADumpIsIdempotentAndNeverMovesBackward() throws Exception {
         String dump =
                 file(
                         "shop.sql",
@@ -165,7 +165,7 @@ final class FileImportIT {
     }
 
     @Test
-    void namesTheLineAndNeedsNoValuesOfColumnsIfToldSo() throws Exception {
+    void namesTheLineAndIgnoresColumnValuesOnRequest() throws Exception {
         String script =
                 file(
                         "line.sql",
@@ -199,7 +199,7 @@ final class FileImportIT {
                 "CREATE SEQUENCE :schema.bills; | unresolved placeholder",
                 "CREATE SEQUENCE &owner..bills NOORDER; | unresolved placeholder"
             })
-    void refusesAFileThatIsNoFinishedScript(String text, String message) throws Exception {
+    void refusesAFileThatIsNotACompleteScript(String text, String message) throws Exception {
         ImportRun run = ImportRun.of(file("other.sql", text), TO);
 
         assertThat(run.err()).contains(message);
@@ -208,7 +208,7 @@ final class FileImportIT {
     }
 
     @Test
-    void saysWhatMakesAFilePlainText() throws Exception {
+    void explainsHowToConvertAFileToPlainText() throws Exception {
         Path packed = directory.resolve("dump.sql.gz");
         try (GZIPOutputStream out = new GZIPOutputStream(Files.newOutputStream(packed))) {
             out.write("CREATE SEQUENCE a;".getBytes(StandardCharsets.UTF_8));

@@ -235,7 +235,7 @@ final class FolderImportIT {
     }
 
     @Test
-    void takesNoBackticksInCommentsForMySql() throws Exception {
+    void doesNotDetectMySqlFromBackticksInComments() throws Exception {
         write("1_a/migration.sql", "CREATE TABLE \"User\" (\"id\" SERIAL, \"old\" TEXT);");
         write(
                 "2_b/migration.sql",

@@ -27,7 +27,7 @@ final class H2ImportIT {
     }
 
     @Test
-    void bringsSequencesAndIdentityColumnsOnceOnly() throws Exception {
+    void importsSequencesAndIdentityColumnsIdempotently() throws Exception {
         in(
                 "brings",
                 (source, cluster, from, to) -> {
@@ -52,7 +52,7 @@ final class H2ImportIT {
     }
 
     @Test
-    void refusesNamesThatMeetOrAreTooLong() throws Exception {
+    void refusesNamesThatCollideOrAreTooLong() throws Exception {
         in(
                 "names",
                 (source, cluster, from, to) -> {

@@ -21,10 +21,10 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** {@code nextval import} whose cluster dies under it. */
+/** The cluster fails during {@code nextval import}. */
 @Timeout(400)
 final class LostClusterFaultIT {
-    /** How many sequences come before and behind the one at which the nodes are killed. */
+    /** How many sequences come before and after the one at which the nodes are killed. */
     private static final int EACH = 20;
 
     private static final long MOVED_ON_TO = 5000 + 1000;
@@ -34,11 +34,11 @@ final class LostClusterFaultIT {
     @TempDir private Path directory = Path.of("");
 
     /**
-     * The sequence in the middle is here already, and a driver has a block of it. So the import
-     * waits at it until the block is over, and that is when all nodes are killed.
+     * The middle sequence already exists, and a driver holds a block of it. All nodes are killed
+     * while the import waits for that block's lease to expire.
      */
     @Test
-    void goesOnWhereItWasWhenAllNodesAreKilledInTheMiddle() throws Exception {
+    void resumesAfterAllNodesAreKilledDuringTheImport() throws Exception {
         TestCluster cluster = clusters.start(1, "--block_validity=60000");
         String source = source();
         try (Connection holder = DriverManager.getConnection(cluster.url())) {
@@ -91,7 +91,7 @@ final class LostClusterFaultIT {
         assertThat(places(cluster)).isEqualTo(drawn);
     }
 
-    /** A database with sequences that come before, at and behind the middle by their names. */
+    /** Creates a database whose sequences sort before, at and after the middle one. */
     private String source() throws SQLException {
         String url = "jdbc:h2:file:" + directory.resolve("source");
         try (Connection source = DriverManager.getConnection(url)) {
@@ -122,7 +122,7 @@ final class LostClusterFaultIT {
         }
     }
 
-    /** The last values of all sequences here, or the first ones of those never drawn from. */
+    /** The last value of each sequence in the cluster, or its first value if it is unused. */
     private static Map<String, Long> places(TestCluster cluster) throws SQLException {
         Map<String, Long> places = new TreeMap<>();
         try (Connection connection = DriverManager.getConnection(cluster.url());

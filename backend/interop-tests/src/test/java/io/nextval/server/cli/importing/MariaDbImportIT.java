@@ -84,7 +84,7 @@ final class MariaDbImportIT {
     }
 
     @Test
-    void bringsSequencesAndAutoIncrementColumnsOnceOnly() throws Exception {
+    void importsSequencesAndAutoIncrementColumnsIdempotently() throws Exception {
         Sql.run(
                 source,
                 "CREATE DATABASE shop",
@@ -144,7 +144,7 @@ final class MariaDbImportIT {
         assertThat(Sql.next(cluster, "invoice_id_seq")).isEqualTo(121);
     }
 
-    /** It refuses more on a read-only connection than MariaDB's driver does: savepoints, too. */
+    /** Unlike MariaDB's driver, it also rejects savepoints on a read-only connection. */
     @Test
     void readsThroughMySqlsDriverAsWell() throws Exception {
         Sql.run(

@@ -89,7 +89,7 @@ final class PasswordFaultIT {
     }
 
     @Test
-    void asksForBothAtATerminalAndShowsNeither() throws Exception {
+    void promptsForBothPasswordsAndShowsNeither() throws Exception {
         Terminal terminal = open(arguments("--from-password", "-W"));
         try {
             terminal.awaitText("Password of the source: ");
@@ -112,7 +112,7 @@ final class PasswordFaultIT {
     }
 
     @Test
-    void saysWhichOfThemIsWrongAndShowsNeither() throws Exception {
+    void reportsWhichPasswordIsWrongAndShowsNeither() throws Exception {
         Terminal terminal =
                 open(arguments("--from-password", "--password-file", hereFile.toString()));
         try {
@@ -140,7 +140,7 @@ final class PasswordFaultIT {
     }
 
     @Test
-    void takesThemFromFilesAndFromTheEnvironment() throws Exception {
+    void readsPasswordsFromFilesAndTheEnvironment() throws Exception {
         Path thereFile = Files.writeString(directory.resolve("there"), THERE + "\n");
         ImportRun files =
                 run(
@@ -164,7 +164,7 @@ final class PasswordFaultIT {
 
     /** Other users of the machine see the arguments of a process. */
     @Test
-    void takesNoneFromTheCommandLine() throws Exception {
+    void refusesPasswordsOnTheCommandLine() throws Exception {
         for (String option : List.of("--from-password=hush", "--password=hush", "-W=hush")) {
             ImportRun run = run(Map.of(), arguments(option));
             assertThat(run.exitCode()).isEqualTo(2);

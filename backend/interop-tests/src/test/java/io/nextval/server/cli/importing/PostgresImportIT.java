@@ -69,7 +69,7 @@ final class PostgresImportIT {
     }
 
     @Test
-    void bringsEverySequenceAMarginFurtherOnceOnly() throws Exception {
+    void importsEverySequenceWithTheMarginIdempotently() throws Exception {
         Sql.run(
                 source,
                 "CREATE SCHEMA a",
@@ -137,7 +137,7 @@ final class PostgresImportIT {
     }
 
     @Test
-    void beginsAnewWhereItDidThere() throws Exception {
+    void restartUsesTheStartValueOfTheSource() throws Exception {
         Sql.run(
                 source,
                 "CREATE SCHEMA yearly",
@@ -150,7 +150,7 @@ final class PostgresImportIT {
     }
 
     @Test
-    void movesOnByAnyDistanceInOneStep() throws Exception {
+    void advancesByAnyDistanceInOneStep() throws Exception {
         Sql.run(
                 source,
                 "CREATE SCHEMA far",
@@ -163,7 +163,7 @@ final class PostgresImportIT {
     }
 
     @Test
-    void leavesOutWhatIsAtItsEndThere() throws Exception {
+    void failsASequenceThatIsExhaustedInTheSource() throws Exception {
         Sql.run(
                 source,
                 "CREATE SCHEMA ends",
@@ -176,7 +176,7 @@ final class PostgresImportIT {
     }
 
     @Test
-    void movesOnASequenceWhoseDriversHaveBlocks() throws Exception {
+    void advancesASequenceWhoseDriversHoldBlocks() throws Exception {
         Sql.run(source, "CREATE SCHEMA blocks", "CREATE SEQUENCE blocks.cached START 100");
         ImportRun created = run("blocks", "--margin", "0", "--cache", "500");
         assertThat(created.line("cached")).endsWith("created");
@@ -188,7 +188,7 @@ final class PostgresImportIT {
     }
 
     @Test
-    void tellsWhatItMayNotReadAndGoesOn() throws Exception {
+    void reportsMissingPrivilegesAndContinues() throws Exception {
         Sql.run(
                 source,
                 "CREATE SCHEMA rights",
@@ -243,9 +243,9 @@ final class PostgresImportIT {
         assertThat(target.err()).contains("cannot connect to jdbc:nextval://127.0.0.1:1/public");
     }
 
-    /** What clients draw here meanwhile is never given again, and never goes backwards. */
+    /** Values that clients draw during the import are unique and increasing. */
     @Test
-    void clientsDrawWhileItMovesTheSequenceOn() throws Exception {
+    void clientsDrawWhileTheImportAdvancesTheSequence() throws Exception {
         Sql.run(source, "CREATE SCHEMA busy", "CREATE SEQUENCE busy.drawn");
         Sql.run(cluster, "CREATE SEQUENCE drawn");
         Set<Long> values = new ConcurrentSkipListSet<>();

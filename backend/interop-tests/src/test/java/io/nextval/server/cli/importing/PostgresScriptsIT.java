@@ -20,7 +20,9 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 
-/** The import of a script gives what the import of a PostgreSQL gives that has run it, or fails. */
+/**
+ * Importing a script either fails, or matches the import of a PostgreSQL database that has run it.
+ */
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class PostgresScriptsIT {

@@ -65,7 +65,7 @@ final class PostgresShapesIT {
     }
 
     @Test
-    void printsTheTableOfThePage() throws Exception {
+    void printsTheDocumentedTable() throws Exception {
         in(
                 "shop",
                 (source, cluster, from, to) -> {
@@ -94,11 +94,9 @@ final class PostgresShapesIT {
         return block.group(1);
     }
 
-    /**
-     * The steps of the page's cut-over, with a margin that turns out too small, and the way back.
-     */
+    /** The documented cut-over, with a margin that turns out too small, and the rollback. */
     @Test
-    void noNumberIsGivenTwiceOnTheWayOfThePage() throws Exception {
+    void theDocumentedCutOverIssuesNoNumberTwice() throws Exception {
         in(
                 "cutover",
                 (source, cluster, from, to) -> {
@@ -176,7 +174,7 @@ final class PostgresShapesIT {
     }
 
     @Test
-    void makesNeitherOfTwoWithOneNameInTwoSchemas() throws Exception {
+    void createsNeitherSequenceWhenNamesFromTwoSchemasCollide() throws Exception {
         in(
                 "twice",
                 (source, cluster, from, to) -> {

@@ -5,7 +5,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 
-/** Statements of tests. */
+/** SQL helpers for tests. */
 final class Sql {
     private Sql() {}
 
@@ -25,7 +25,7 @@ final class Sql {
         }
     }
 
-    /** Draws the next value here. */
+    /** Draws the next value from the cluster. */
     static long next(Connection cluster, String sequence) throws SQLException {
         return number(cluster, "SELECT nextval('" + sequence + "')");
     }

@@ -69,7 +69,7 @@ final class WrongInputIT {
         "postgresql://db/shop",
         "''"
     })
-    void readsNoSourceOfAnotherKind(String from) {
+    void refusesAnUnsupportedSource(String from) {
         ImportRun run = ImportRun.of(from, TO);
         assertThat(run.exitCode()).isEqualTo(2);
         assertThat(run.err()).contains("for the source; it must be a JDBC URL");
@@ -92,7 +92,7 @@ final class WrongInputIT {
     }
 
     @Test
-    void leavesOutWhatDoesNotFitIntoSixtyFourBits() throws Exception {
+    void skipsSequencesThatExceedSixtyFourBits() throws Exception {
         try (Connection source = DriverManager.getConnection("jdbc:h2:mem:wide")) {
             Sql.run(
                     source,

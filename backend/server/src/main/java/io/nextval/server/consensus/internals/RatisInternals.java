@@ -247,7 +247,7 @@ public final class RatisInternals {
 
     /**
      * Completes once the log's worker has done all the writes and truncations that are queued now.
-     * It queues a purge of nothing behind them.
+     * It queues an empty purge after them.
      */
     public static CompletableFuture<?> queuedWrites(RaftLog log) {
         return get(

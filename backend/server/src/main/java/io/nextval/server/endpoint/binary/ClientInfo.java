@@ -3,12 +3,12 @@ package io.nextval.server.endpoint.binary;
 import io.nextval.server.security.auth.SessionUser;
 
 /**
- * What a connection agreed on, and whom it acts for.
+ * The result of a connection's handshake.
  *
  * @param version the protocol version that both sides speak on it
- * @param sessionUser whom it acts for
+ * @param sessionUser the connection's user
  * @param applicationName what the client calls its program, empty if it does not; unchecked
- * @param address where it comes from, {@code HOST:PORT}
+ * @param address the client's address, {@code HOST:PORT}
  */
 public record ClientInfo(
         int version, SessionUser sessionUser, String applicationName, String address) {

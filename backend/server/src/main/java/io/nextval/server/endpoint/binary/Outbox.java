@@ -22,8 +22,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Replies on their way to one channel. Whoever has an answer encodes it and leaves it here; the
- * event loop is woken once for all that came meanwhile, and flushes once.
+ * Queues the replies for one channel. The thread that has a reply encodes and adds it. The event
+ * loop wakes and flushes once for all queued replies.
  *
  * <p>{@code scheduled} is lowered before the queue is drained, so a reply that is added during the
  * drain is either seen by it or schedules the next one.
@@ -68,7 +68,7 @@ final class Outbox {
         return client;
     }
 
-    /** Sends the answer to a call that was begun. Any thread. */
+    /** Sends the answer to a call that was begun. Thread-safe. */
     void reply(ClientCall call, int requestId, Frame frame) {
         if (channel.isActive()) {
             send(call, encode(requestId, frame));

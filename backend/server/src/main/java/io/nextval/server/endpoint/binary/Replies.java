@@ -3,7 +3,10 @@ package io.nextval.server.endpoint.binary;
 import io.nextval.server.monitoring.instruments.EntryTimes;
 import io.nextval.wire.Frame;
 
-/** The way back to one client. Any thread; never blocks; silent if the client is gone. */
+/**
+ * Sends replies to one client. Thread-safe and non-blocking; discards them if the client has
+ * disconnected.
+ */
 public interface Replies {
 
     /** Sends the answer to the request with this id. Answers leave in the order of these calls. */

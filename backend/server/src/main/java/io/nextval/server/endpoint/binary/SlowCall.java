@@ -53,7 +53,7 @@ record SlowCall(
         return entry == null ? 0 : answered - entry.applied();
     }
 
-    /** In one line: what was asked, how long it took, where the time went, and who asked. */
+    /** One line with the request, its duration, the time per phase, and the client. */
     String text(SlowCalls.Names names) {
         StringBuilder line = new StringBuilder(160);
         appendRequest(line, names);

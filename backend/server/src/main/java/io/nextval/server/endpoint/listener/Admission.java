@@ -9,8 +9,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Counts the connections of a node and those that have not logged in, and says whether there is
- * room for one more. Any thread; called a few times in a connection's life.
+ * Counts a node's connections and pending logins, and decides whether to admit another.
+ * Thread-safe; called a few times per connection.
  */
 public final class Admission {
     private final Map<String, Integer> loginsPerHost = new HashMap<>();
@@ -22,7 +22,7 @@ public final class Admission {
     public enum Verdict {
         /** It may log in. */
         ADMITTED,
-        /** It is told that there is no room for it. */
+        /** The client gets an error that names the limit. */
         REFUSED,
         /** It is closed without a word. */
         CLOSED
@@ -46,7 +46,7 @@ public final class Admission {
             return verdict;
         }
 
-        /** Why there is no room; null if there is. */
+        /** Why the connection was refused; null if it was admitted. */
         public @Nullable String refusal() {
             return refusal;
         }

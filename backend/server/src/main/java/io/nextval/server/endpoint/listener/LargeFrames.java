@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The memory of a port for large frames: taken when the length of one is read, before anything is
- * kept for it, and given back when it was answered or its connection has ended. Any thread.
+ * kept for it, and given back when it was answered or its connection has ended. Thread-safe.
  */
 public final class LargeFrames {
     public static final int LARGE_BYTES = ServerLimits.LARGE_FRAME_BYTES.asInt();

@@ -2,7 +2,7 @@ package io.nextval.server.endpoint.listener;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** A number of bytes that the connections of a port share. Any thread. */
+/** A number of bytes that the connections of a port share. Thread-safe. */
 public final class MemoryPool {
     /** Larger takers leave a quarter of the pool, so that they cannot keep usual requests out. */
     private static final long SMALL_BYTES = 16 << 10;

@@ -18,13 +18,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The memory of a node for replies that were made and not read yet. Any thread.
+ * Limits a node's memory for replies that clients have not read yet. Thread-safe.
  *
- * <p>A client that reads as fast as it asks is never counted: what is flushed to it is gone at
- * once. A client that is behind is counted with what its channel holds at the last look, after each
- * flush and once a second; so the sum may be too high for a moment, and is taken anew before
- * anybody is closed for it. Large replies count from the moment they are encoded, since many may
- * wait for one event loop.
+ * <p>A client that keeps up is never counted, because its replies leave with the flush. For a
+ * slower client, the channel's pending bytes are sampled after each flush and once a second. The
+ * sum may thus be too high for a moment, so it is recomputed before a connection is closed. Large
+ * replies count from the moment they are encoded, since many may wait for one event loop.
  */
 public final class UnreadReplies {
     private static final Logger LOG = LoggerFactory.getLogger(UnreadReplies.class);

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/** Finds out, for each request, what the user of its connection is now. Any thread. */
+/** Finds out, for each request, what the user of its connection is now. Thread-safe. */
 public final class Actors {
     private final ClusterView view;
 

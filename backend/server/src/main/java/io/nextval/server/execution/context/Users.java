@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The users that exist, as the catalog said just now, and who of them asks. Immutable. */
+/** The catalog's current users, and the user of the request. Immutable. */
 public final class Users {
 
     private final List<UserInfo> all;
@@ -24,7 +24,7 @@ public final class Users {
         this.actor = actor;
     }
 
-    /** Whom the statement is run for. */
+    /** The user that runs the statement. */
     public Actor actor() {
         return actor;
     }
@@ -36,9 +36,9 @@ public final class Users {
     }
 
     /**
-     * The user that a statement says.
+     * Resolves a statement's reference to a user.
      *
-     * @throws SqlException 42704 if there is none, or nobody logged in and CURRENT_USER was said
+     * @throws SqlException 42704 if the user does not exist, or for CURRENT_USER without a login
      */
     public UserInfo of(UserReference reference) throws SqlException {
         return switch (reference.kind()) {

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * Looks for the sequence that was probably meant by a name that does not exist. Names near each
  * other may be in any group, so all are asked; a hint is not worth much waiting, so few look at a
- * time and none for long. Any thread.
+ * time and none for long. Thread-safe.
  */
 public final class NearestNames {
     private static final int LOOKING_MAX = 8;

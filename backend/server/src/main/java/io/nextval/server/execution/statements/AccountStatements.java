@@ -57,7 +57,8 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Runs settle, void, forget and advance, which go through the log of the sequence's group, and
- * settled, which any node answers from its copy when that has all that was done before. Any thread.
+ * settled, which any node answers from its copy when that has all that was done before.
+ * Thread-safe.
  */
 final class AccountStatements {
     private static final int READING = Privileges.USAGE | Privileges.SELECT;

@@ -41,7 +41,7 @@ import java.util.stream.Stream;
  * Finds out which sequence a name in backticks means. In MariaDB {@code `ORDERS`} and {@code
  * ORDERS} are one name, so it is the one in lower case; but a sequence that has exactly the written
  * name is meant if it is the only one of the two. If there are both it is an error: the same text
- * would draw from another sequence once the second was made. Any thread.
+ * would draw from another sequence once the second was made. Thread-safe.
  */
 final class BacktickNames {
 

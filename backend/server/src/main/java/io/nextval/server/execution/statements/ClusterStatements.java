@@ -42,7 +42,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
-/** Plans and explains ALTER CLUSTER. Any thread; never waits. */
+/** Plans and explains ALTER CLUSTER. Thread-safe; never waits. */
 final class ClusterStatements {
     private static final List<ResultColumn> LINES = List.of(new ResultColumn("QUERY PLAN", "text"));
 
@@ -123,10 +123,10 @@ final class ClusterStatements {
     }
 
     /**
-     * The cluster, when no group is in the middle of a change: waits for that, on no thread. Each
-     * change takes a moment, unless a node that it needs is gone; then the cluster as it is in the
-     * end. Nothing, at once, if this node does not lead the catalog: only its leader knows who
-     * answers.
+     * Completes with the cluster's state once no group is changing its configuration. Does not
+     * block. A change is brief unless a node that it needs is down; the result is then the state at
+     * the deadline. Completes empty at once if this node does not lead the catalog, because only
+     * that leader knows which nodes respond.
      */
     private CompletableFuture<Optional<NodeRemovalPlan.Cluster>> settled(long endNanos) {
         Optional<NodeRemovalPlan.Cluster> now = cluster();

@@ -178,7 +178,7 @@ final class CounterParts {
         return new Page(items, summary, null);
     }
 
-    /** Adds accounts from a number on, and returns that of the first one without room. */
+    /** Adds accounts from a number on, and returns that of the first one that does not fit. */
     private @Nullable Long collect(
             AccountList accounts, @Nullable Long from, int room, List<AccountEntry> to) {
         Long forgotten = accounts.forgotten();

@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
 /**
  * Warns of the idempotency keys and accounts that a DROP of several sequences or of a schema
  * forgets. It counts them just before the statement runs; a group counts for a single sequence
- * itself. Any thread; never waits.
+ * itself. Thread-safe; never waits.
  */
 final class DropWarnings {
     /** The warning is not worth a long wait, least of all on each retry of the statement. */

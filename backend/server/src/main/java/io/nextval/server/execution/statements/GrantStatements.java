@@ -30,7 +30,7 @@ import java.util.Set;
  */
 final class GrantStatements {
 
-    /** Everybody may look into every schema, so there is nothing to keep of USAGE on one. */
+    /** Every user has USAGE on every schema, so that privilege is not stored. */
     private static final Frame NOTHING_TO_GRANT =
             new Result(
                     List.of(),

@@ -18,8 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Plans ALTER CLUSTER SET GROUPS and SET LEADER ZONE. Any thread; never blocks. The caller has read
- * the catalog, so this node's replica of it is current, and has checked for a superuser.
+ * Plans ALTER CLUSTER SET GROUPS and SET LEADER ZONE. Thread-safe; never blocks. The caller has
+ * read the catalog, so this node's replica of it is current, and has checked for a superuser.
  *
  * <p>A value that is already set is never refused: the statement may be a retry of the one that set
  * it.

@@ -28,7 +28,7 @@ import io.nextval.wire.Ticket;
 import java.util.function.UnaryOperator;
 
 /**
- * Turns RENAME TO and SET SCHEMA into a cross-group transaction. Any thread; never blocks.
+ * Turns RENAME TO and SET SCHEMA into a cross-group transaction. Thread-safe; never blocks.
  *
  * <p>A retry must get the answer of its first attempt, even if the schema was dropped or a
  * privilege revoked in between. Only the catalog's log knows that answer. So a statement that fails

@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.LongAdder;
 
 /**
  * The statements parsed last, by their text; those about users are not kept, since they may hold a
- * password. Any thread.
+ * password. Thread-safe.
  */
 final class StatementCache {
     private static final int TEXTS_MAX = 1_024;

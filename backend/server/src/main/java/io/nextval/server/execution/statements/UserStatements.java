@@ -255,7 +255,7 @@ final class UserStatements {
                                                 outcome)));
     }
 
-    /** Only a superuser gives a sequence to somebody else. */
+    /** Only a superuser may transfer a sequence to another user. */
     private static StatementRouter.Outcome checked(
             @Nullable SequenceInfo sequence,
             AlterSequenceOwner alter,

@@ -16,13 +16,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Says who a client is, by the setting {@code auth}. One for each node; any thread, never blocks.
+ * Authenticates clients according to the setting {@code auth}. One per node; thread-safe and
+ * non-blocking.
  *
- * <p>A user that does not exist is challenged with a mock verifier, as in PostgreSQL. Its salt must
- * be the same at every try and at every node, or trying twice would tell who exists; so it is made
- * of the name and of a secret that all nodes share: the keys of the oldest user that has a
- * password. It wants as many iterations as one of the users, picked by the name, so that strangers
- * have each count about as often as users have it, and none tells who exists.
+ * <p>An unknown user is challenged with a mock verifier, as in PostgreSQL. Its salt must be the
+ * same at every attempt and on every node, or two attempts would reveal which users exist. So the
+ * salt is derived from the name and a secret that all nodes share: the keys of the oldest user with
+ * a password. The iteration count is that of a real user, chosen by the name, so the counts of
+ * unknown and real users have about the same distribution.
  */
 public final class Authenticator {
     private static final ScramMechanism SHA_256 = ScramMechanism.SCRAM_SHA_256;
@@ -39,7 +40,7 @@ public final class Authenticator {
         new SecureRandom().nextBytes(ownSecret);
     }
 
-    /** How clients show who they are. */
+    /** The authentication method. */
     public Auth auth() {
         return auth;
     }
@@ -132,7 +133,7 @@ public final class Authenticator {
     /**
      * Begins a login with a password.
      *
-     * @throws LoginException if nobody can log in, or nobody of this name
+     * @throws LoginException if logins are not possible, at all or under this name
      */
     public Login login(LoginConnection connection, String user) throws LoginException {
         if (user.isEmpty()) {

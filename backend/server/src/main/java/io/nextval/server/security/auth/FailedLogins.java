@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How long a login that failed waits for its answer, because of those that failed before: for each
- * address and user, and for each address as a whole, so that trying many users helps nobody. A
- * network of IPv6 counts as one address. Any thread.
+ * Computes the delay of the reply to a failed login from the earlier failures. It counts per
+ * address and user, and also per address, so that trying many users gains nothing. An IPv6 network
+ * counts as one address. Thread-safe.
  *
- * <p>The right password never waits: else a program with a wrong one would hold back all programs
- * of its host, and anybody could lock anybody out.
+ * <p>A correct password is never delayed. Otherwise one misconfigured program would slow all
+ * programs on its host, and an attacker could lock users out.
  */
 public final class FailedLogins {
     /**
@@ -37,7 +37,7 @@ public final class FailedLogins {
                 }
             };
 
-    /** The address as a whole has an empty user, which nobody else has. */
+    /** The key for a whole address has an empty user name, which no real user has. */
     private record Key(String host, String user) {}
 
     private record Entry(int failures, long lastNanos) {}

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * One login with a password, from the mechanisms that are offered to the user who knew it. Used by
- * one thread at a time; its futures complete on any.
+ * One password login, from the offer of mechanisms to the authenticated user. Used by one thread at
+ * a time; its futures may complete on any thread.
  */
 public final class Login {
     private final Authenticator authenticator;
@@ -31,10 +31,10 @@ public final class Login {
     /**
      * A login that succeeded.
      *
-     * @param sessionUser who it is
+     * @param sessionUser the authenticated user
      * @param data the server's last message
      * @param password what this node can log in with elsewhere in the user's name, as long as the
-     *     password stays
+     *     password is unchanged
      */
     public record Success(SessionUser sessionUser, String data, Password password) {}
 
@@ -77,7 +77,7 @@ public final class Login {
         }
         unconfirmed = !lookup.current();
         LoginUser found = Authenticator.find(users, user);
-        // The mock is made for everybody, so that the time tells nothing.
+        // Always compute the mock, so that timing does not reveal whether the user exists.
         Verifier mock = authenticator.mock(users, user);
         String text = found == null ? null : found.verifier();
         Verifier real = text == null ? null : Verifier.parse(text);

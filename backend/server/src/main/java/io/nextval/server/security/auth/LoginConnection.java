@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param certificateName the common name of the client's verified certificate; null without one
  * @param node true if the certificate is that of a node of the cluster, which may speak for users
  */
-@SuppressWarnings("ArrayRecordComponent") // nobody compares connections
+@SuppressWarnings("ArrayRecordComponent") // connections are never compared
 public record LoginConnection(
         String network,
         String address,

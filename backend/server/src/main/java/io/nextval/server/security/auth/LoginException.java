@@ -80,7 +80,7 @@ public final class LoginException extends Exception {
         return new LoginException(SqlState.INVALID_AUTHORIZATION, message, reason);
     }
 
-    /** Nobody can log in yet. */
+    /** The node cannot authenticate clients yet. */
     static LoginException starting(String message) {
         return new LoginException(SqlState.CANNOT_CONNECT_NOW, message, message);
     }

@@ -3,8 +3,8 @@ package io.nextval.server.security.auth;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A user's catalog entry, as far as a login needs it. It holds a secret and does not imply that
- * anybody has authenticated; a successful login yields a {@link SessionUser}.
+ * A user's catalog entry, as far as a login needs it. It holds a secret and does not imply that a
+ * client has authenticated; a successful login yields a {@link SessionUser}.
  *
  * @param id the user's id in the catalog
  * @param name the user's name

@@ -26,13 +26,13 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Checks passwords that clients send as they are, which browsers do with each request. Any thread,
- * never blocks: the hash, which a driver computes by itself, costs the server milliseconds here, on
- * a thread of its own and for few of an address at once.
+ * Checks plaintext passwords, which browsers send with each request. Thread-safe and non-blocking.
+ * Hashing, which a driver does itself, costs the server milliseconds here, so it runs on a separate
+ * thread, with a limit per address.
  *
- * <p>So the right password is remembered for some minutes: as a hash together with the verifier
- * that it fitted to, under a key that this process made up and tells nobody. With another verifier,
- * or without its user, it is found no more.
+ * <p>A correct password is therefore cached for a few minutes, as a hash of the password and its
+ * verifier under a random key that never leaves this process. The entry stops matching when the
+ * verifier changes or the user is dropped.
  */
 public final class PasswordLogins implements AutoCloseable {
     private static final ScramMechanism SHA_256 = ScramMechanism.SCRAM_SHA_256;

@@ -12,7 +12,7 @@ import java.security.SecureRandom;
 
 /**
  * Verifiers of passwords for SCRAM-SHA-256, as PostgreSQL writes them: {@code
- * SCRAM-SHA-256$iterations:salt$StoredKey:ServerKey}, the last three in base64. Any thread, but
+ * SCRAM-SHA-256$iterations:salt$StoredKey:ServerKey}, the last three in base64. Thread-safe, but
  * {@link #verifier} takes milliseconds: never on an event loop.
  */
 public final class Scram {
@@ -63,8 +63,8 @@ public final class Scram {
     }
 
     /**
-     * Why a verifier is not taken although it is well-formed, in words for the user; null if it is
-     * taken, or is none.
+     * The reason to reject a well-formed verifier; null if it is acceptable, or the text is not a
+     * verifier.
      */
     public static @Nullable String refusal(String text) {
         Verifier verifier = Verifier.parse(text);

@@ -5,7 +5,7 @@ package io.nextval.server.security.auth;
  * holds no credentials and no privileges. A {@link LoginUser} is the input of a login, and {@code
  * Actor} adds the user's current privileges for one request.
  *
- * @param userId the user's id in the catalog, or {@link #NOBODY} if nobody logged in, in which case
+ * @param userId the user's id in the catalog, or {@link #NOBODY} without a login, in which case
  *     everything is allowed
  * @param userName the user's name, or the unverified name given by a client that did not log in;
  *     may be empty
@@ -19,7 +19,7 @@ public record SessionUser(long userId, String userName) {
         return new SessionUser(NOBODY, claimedName);
     }
 
-    /** Returns false if nobody logged in, in which case everything is allowed. */
+    /** Returns false if the client did not log in, in which case everything is allowed. */
     public boolean loggedIn() {
         return userId != NOBODY;
     }

@@ -5,10 +5,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.Base64;
 
 /**
- * A password's verifier, taken apart. It proves who knows the password and does not tell it; but
- * whoever has it can pretend to be the server, and can try passwords at leisure. It is never shown.
+ * A parsed SCRAM verifier. It checks a password without revealing it, but allows impersonating the
+ * server and guessing passwords offline. It is therefore never shown.
  */
-@SuppressWarnings("ArrayRecordComponent") // nobody compares verifiers, and nobody changes them
+@SuppressWarnings("ArrayRecordComponent") // verifiers are never compared or modified
 record Verifier(int iterations, byte[] salt, byte[] storedKey, byte[] serverKey) {
     private static final String PREFIX = "SCRAM-SHA-256$";
     private static final int KEY_BYTES = 32;

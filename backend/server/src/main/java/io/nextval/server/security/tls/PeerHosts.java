@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 
 /**
  * The hosts of the cluster's nodes: whose certificate is for one of them is let in at the Raft
- * port. Those of the settings always count, the others change with the cluster. Any thread.
+ * port. Those of the settings always count, the others change with the cluster. Thread-safe.
  */
 final class PeerHosts {
     /** What can be copied into a statement; a certificate may name anything. */

@@ -37,7 +37,7 @@ import java.util.function.Function;
 
 import javax.net.ssl.SSLParameters;
 
-/** TLS of one node, towards clients and towards the other nodes. Any thread. */
+/** TLS of one node, towards clients and towards the other nodes. Thread-safe. */
 public final class ServerTls implements AutoCloseable {
     /** A node without any TLS. */
     public static final ServerTls OFF = new ServerTls(TlsConfig.Mode.OFF, null);
@@ -54,7 +54,7 @@ public final class ServerTls implements AutoCloseable {
     private final @Nullable CertificateReloader files;
     private final LogRateLimiter gate = new LogRateLimiter();
 
-    /** Of clients, so of anybody: they may be many, and wait for everybody else. */
+    /** A separate pool, because unauthenticated clients may start many handshakes. */
     private final ThreadPoolExecutor clientHandshakes = handshakes("tls-client-handshake");
 
     private final ThreadPoolExecutor peerHandshakes = handshakes("tls-peer-handshake");
@@ -122,7 +122,7 @@ public final class ServerTls implements AutoCloseable {
         return clientHandshakes;
     }
 
-    /** True if the nodes prove to each other who they are. */
+    /** Whether the nodes use mutual TLS. */
     public boolean mutualBetweenNodes() {
         return files != null && files.current().peerServer() != null;
     }

@@ -34,7 +34,8 @@ public final class TlsFailures {
     private TlsFailures() {}
 
     /**
-     * True if nobody refused anything: one side left or was silent, as when a node starts or stops.
+     * Whether one side disconnected or timed out without rejecting the other, as when a node starts
+     * or stops.
      */
     public static boolean isBrokenOff(Throwable failure) {
         Throwable root = failure;

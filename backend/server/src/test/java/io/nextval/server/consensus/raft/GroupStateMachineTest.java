@@ -173,7 +173,7 @@ class GroupStateMachineTest {
         }
     }
 
-    /** A long log asks for a snapshot with each entry, and a full disk has no room for any. */
+    /** A long log asks for a snapshot with each entry, and a full disk has no space for any. */
     @Test
     void doesNotTryAgainWithTheNextEntryAfterASnapshotFailed() throws Exception {
         ThreadPoolExecutor saver =

@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 
-/** Who may come in under each setting of {@code auth}, and what those who may not are told. */
+/** Which clients each setting of {@code auth} admits, and the errors that the others get. */
 @Timeout(60)
 final class AuthenticatorTest {
     private static final LoginUser ANNA = new LoginUser(7, "anna", Scram.verifier("secret"));
@@ -119,7 +119,7 @@ final class AuthenticatorTest {
         return authenticator(Auth.SCRAM, new Fixed());
     }
 
-    /** Logs in, and gives who it is. */
+    /** Logs in, and returns the authenticated user. */
     private static SessionUser login(Authenticator scram, String user, String password)
             throws LoginException {
         ScramTalk talk = ScramTalk.plain();
@@ -131,7 +131,7 @@ final class AuthenticatorTest {
     }
 
     @Test
-    void letsInWhoKnowsThePassword() throws LoginException {
+    void acceptsTheCorrectPassword() throws LoginException {
         assertThat(login(scram(), "anna", "secret")).isEqualTo(new SessionUser(7, "anna"));
     }
 
@@ -141,7 +141,7 @@ final class AuthenticatorTest {
     }
 
     @Test
-    void tellsAllWhoFailTheSame() {
+    void reportsAllFailuresWithTheSameError() {
         for (String user : List.of("anna", "bert", "nobody")) {
             assertThatThrownBy(() -> login(scram(), user, "wrong"))
                     .isInstanceOfSatisfying(
@@ -174,7 +174,7 @@ final class AuthenticatorTest {
         return talk.salt(scram.login(HERE, user).choose("SCRAM-SHA-256", talk.first()).join());
     }
 
-    /** Else trying twice, or at two nodes, would tell who exists. */
+    /** Otherwise two attempts, or attempts at two nodes, would reveal which users exist. */
     @Test
     void challengesAStrangerWithTheSameSaltEverywhere() throws LoginException {
         assertThat(salt(scram(), "nobody")).isEqualTo(salt(scram(), "nobody"));
@@ -228,7 +228,7 @@ final class AuthenticatorTest {
     }
 
     @Test
-    void letsNobodyInBeforeThereAreUsers() throws LoginException {
+    void refusesLoginsBeforeThereAreUsers() throws LoginException {
         Authenticator starting = authenticator(Auth.SCRAM, new Unknown(false));
         assertThatThrownBy(() -> starting.login(HERE, "anna"))
                 .isInstanceOfSatisfying(
@@ -287,9 +287,9 @@ final class AuthenticatorTest {
         assertThat(trust.identify(HERE, "").join()).isEqualTo(SessionUser.nobody(""));
     }
 
-    /** Who is nobody may do everything, for as long as the connection lives. */
+    /** An anonymous connection has all privileges for its whole lifetime. */
     @Test
-    void takesNoUserForNobodyUnderTrustWhileTheNodeStarts() {
+    void doesNotTreatAUserAsAnonymousUnderTrustWhileTheNodeStarts() {
         Authenticator behind = authenticator(Auth.TRUST, new Fixed(List.of(), List.of(ANNA)));
         assertThat(behind.identify(HERE, "anna").join()).isEqualTo(new SessionUser(7, "anna"));
         Authenticator starting = authenticator(Auth.TRUST, new Unknown(false));

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 
-/** Who shares a look; the pause between two ends when the test says so. */
+/** Which callers share a read. The test controls the pause between two reads. */
 @Timeout(60)
 class CoalescedReadTest {
     private final List<CompletableFuture<String>> looks = new ArrayList<>();
@@ -29,7 +29,7 @@ class CoalescedReadTest {
     }
 
     @Test
-    void looksAtOnceForWhoAsksAlone() {
+    void readsAtOnceForASingleCaller() {
         CompletableFuture<String> answer = shared.now();
         looks.get(0).complete("a");
         assertThat(answer).isCompletedWithValue("a");
@@ -40,7 +40,7 @@ class CoalescedReadTest {
     }
 
     @Test
-    void answersAllWhoAskSoonAfterByOneLookThatBeganLater() {
+    void answersSubsequentCallersWithOneLaterRead() {
         var unused = shared.now();
         List<CompletableFuture<String>> answers = new ArrayList<>();
         for (int i = 0; i < 50; i++) {

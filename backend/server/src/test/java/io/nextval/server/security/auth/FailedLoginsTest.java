@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Timeout;
 
 import java.util.concurrent.TimeUnit;
 
-/** How long whoever guesses has to wait. */
+/** The delays after failed logins. */
 @Timeout(60)
 final class FailedLoginsTest {
     private final FailedLogins failed = new FailedLogins();

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Passwords that come as they are: who gets in, what is remembered, and for how long. */
+/** Checking and caching of plaintext passwords. */
 @Timeout(60)
 final class PasswordLoginsTest {
     private static final LoginConnection HERE =
@@ -56,7 +56,7 @@ final class PasswordLoginsTest {
     }
 
     @Test
-    void letsInWhoKnowsThePasswordAndRemembersHim() {
+    void acceptsAndCachesTheCorrectPassword() {
         assertThat(logins.remembered("anna", "secret")).isNull();
         assertThat(logins.check(HERE, "anna", "secret").join())
                 .isEqualTo(new SessionUser(7, "anna"));
@@ -66,7 +66,7 @@ final class PasswordLoginsTest {
     }
 
     @Test
-    void forgetsAPasswordThatWasChangedAndAUserWhoWasDropped() {
+    void forgetsAChangedPasswordAndADroppedUser() {
         logins.check(HERE, "anna", "secret").join();
         List<LoginUser> before = users;
         users = List.of(new LoginUser(7, "anna", Scram.verifier("secret")));
@@ -78,7 +78,7 @@ final class PasswordLoginsTest {
     }
 
     @Test
-    void refusesEverybodyElseInTheSameWords() {
+    void refusesAllOtherLoginsWithTheSameMessage() {
         for (String user : List.of("anna", "bert", "nobody")) {
             for (String password : List.of("", "wrong", "x".repeat(5_000), "\u0000\ud800")) {
                 assertThatThrownBy(() -> logins.check(HERE, user, password).join())

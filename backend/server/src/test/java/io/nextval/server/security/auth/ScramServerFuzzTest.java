@@ -27,7 +27,7 @@ class ScramServerFuzzTest {
             Objects.requireNonNull(Verifier.parse(Scram.verifier(PASSWORD)));
 
     @FuzzTest
-    void nobodyGetsInWithoutThePassword(byte[] input) {
+    void noLoginSucceedsWithoutThePassword(byte[] input) {
         List<String> lines = new String(input, StandardCharsets.UTF_8).lines().toList();
         String first = lines.isEmpty() ? "" : lines.get(0);
         String last = lines.size() < 2 ? "" : lines.get(1);
@@ -36,11 +36,11 @@ class ScramServerFuzzTest {
     }
 
     @Test
-    void nobodyGetsInWithADamagedMessage() throws Exception {
+    void noLoginSucceedsWithADamagedMessage() throws Exception {
         FuzzSeeds.damaged(
-                FuzzSeeds.files(getClass(), "nobodyGetsInWithoutThePassword"),
+                FuzzSeeds.files(getClass(), "noLoginSucceedsWithoutThePassword"),
                 300,
-                this::nobodyGetsInWithoutThePassword);
+                this::noLoginSucceedsWithoutThePassword);
     }
 
     private static void talk(ScramTalk talk, String first, String last, boolean bound) {

@@ -108,7 +108,7 @@ final class ScramTest {
                 .isEqualTo(talk.expectedFinal(challenge, "pencil"));
     }
 
-    /** Somebody between client and server has another certificate. */
+    /** A man in the middle has a different certificate. */
     @Test
     void refusesAnExchangeThatIsBoundToAnotherConnection() throws LoginException {
         ScramTalk talk = ScramTalk.bound(new byte[] {9});

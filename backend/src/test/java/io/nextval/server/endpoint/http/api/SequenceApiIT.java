@@ -582,7 +582,7 @@ final class SequenceApiIT {
     }
 
     @Test
-    void aUserMayDoWhatHeMayDoElsewhere() throws Exception {
+    void enforcesTheSamePrivilegesAsSql() throws Exception {
         call("PUT", "/v1/sequences/hers");
         call("PUT", "/v1/sequences/his");
         String url = "jdbc:nextval://" + node.clientAddress() + "/";
@@ -606,7 +606,7 @@ final class SequenceApiIT {
     }
 
     @Test
-    void givesNumbersAsStringsToWhoAsks() throws Exception {
+    void returnsNumbersAsStringsOnRequest() throws Exception {
         String wide = "/v1/sequences/wide";
         String[] json = {"Accept", "application/json"};
         assertThat(call(boss, "PUT", wide + "?start=9007199254740993&numbers=string").body())

@@ -67,7 +67,7 @@ final class PlaceIT {
     }
 
     @Test
-    void aNewSequenceBeginsBehindTheRowsOfTheLoadScript() throws SQLException {
+    void aNewSequenceStartsAfterTheRowsOfTheLoadScript() throws SQLException {
         try (SessionFactory factory = create("1, 2, 7", Shelf.class)) {
             assertThat(persisted(factory)).isEqualTo(8);
         }
@@ -75,7 +75,7 @@ final class PlaceIT {
     }
 
     @Test
-    void aNewSequenceBeginsBehindTheRowsOfEachSubclass() throws SQLException {
+    void aNewSequenceStartsAfterTheRowsOfEachSubclass() throws SQLException {
         numbers.execute("DROP SEQUENCE IF EXISTS assets");
         Map<String, Object> settings =
                 Map.of(
@@ -92,7 +92,7 @@ final class PlaceIT {
     }
 
     @Test
-    void aSequenceThatIsBehindTheRowsIsNamedWithTheWayOut() throws SQLException {
+    void aSequenceThatLagsTheRowsIsReportedWithARemedy() throws SQLException {
         numbers.execute("CREATE SEQUENCE shelves");
         try (SessionFactory factory = create("1, 2, 7", Shelf.class)) {
             assertThat(factory.isOpen()).isTrue();

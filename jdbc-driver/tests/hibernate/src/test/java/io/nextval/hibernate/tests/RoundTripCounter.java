@@ -93,7 +93,7 @@ final class RoundTripCounter implements Closeable {
         thread.start();
     }
 
-    /** Who spoke last on a connection. */
+    /** Which side of a connection sent last. */
     private static final class Conversation {
         private boolean answered = true;
 

@@ -17,7 +17,7 @@ import java.sql.SQLException;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Ids of tenants who share tables. */
+/** Ids of tenants that share tables. */
 @Timeout(120)
 @TestInstance(Lifecycle.PER_CLASS)
 final class TenantIT {

@@ -32,7 +32,7 @@ final class HealthFaultIT {
     @RegisterExtension final Clusters clusters = new Clusters();
 
     @Test
-    void tellsWhetherTheClusterIsThereAndWhetherItHasAMajority() throws Exception {
+    void reportsWhetherTheClusterIsReachableAndHasAQuorum() throws Exception {
         TestCluster cluster = clusters.start(3);
         cluster.awaitLeadersWhereTheyBelong();
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");

@@ -6,7 +6,7 @@ import org.springframework.transaction.annotation.Transactional;
 
 import java.util.List;
 
-/** Draws numbers in transactions. Any thread. */
+/** Draws numbers in transactions. Thread-safe. */
 @Service
 class OrderService {
     private final JdbcClient client;

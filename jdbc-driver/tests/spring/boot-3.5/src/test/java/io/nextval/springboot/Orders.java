@@ -5,7 +5,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Orders in the application's database with numbers from a sequence of Nextval. Any thread. */
+/** Orders in the application's database with numbers from a sequence of Nextval. Thread-safe. */
 @Service
 class Orders {
     private final JdbcClient database;

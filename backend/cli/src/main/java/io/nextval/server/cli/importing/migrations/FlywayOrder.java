@@ -28,7 +28,7 @@ final class FlywayOrder {
         this.listing = listing;
     }
 
-    /** The migrations and callbacks; none if this is no folder of Flyway. */
+    /** The migrations and callbacks; none if this is not a Flyway folder. */
     List<Path> files() throws IOException {
         if (listing.named(MIGRATION + REST).isEmpty()) {
             return List.of();

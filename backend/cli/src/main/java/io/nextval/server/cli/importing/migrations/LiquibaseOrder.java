@@ -56,7 +56,7 @@ final class LiquibaseOrder {
         this.encoding = encoding;
     }
 
-    /** None if this is no folder of Liquibase. */
+    /** The files in order; none if this is not a Liquibase folder. */
     List<Path> files() throws IOException {
         Map<Path, String> texts = new LinkedHashMap<>();
         for (Path file : listing.named("(?i).*\\.(xml|ya?ml|json)")) {

@@ -38,7 +38,7 @@ public record MigrationFolder(
     /**
      * Recognises the tool by the names of the files.
      *
-     * @param encoding of the files; null to find it out
+     * @param encoding of the files; null to detect it
      * @throws io.nextval.server.config.StartupException if the folder has no migrations, or their
      *     order is unclear
      */

@@ -102,7 +102,10 @@ public final class ChangeSets {
         return line.toString();
     }
 
-    /** Leaves out the current line and so many more. Their line feeds keep the numbers right. */
+    /**
+     * Skips the current line and {@code more} further lines. Keeps their line feeds for line
+     * numbering.
+     */
     private void skip(int more) throws IOException {
         sql.append('\n');
         for (int i = 0; i < more && in.peek() != Characters.END; i++) {

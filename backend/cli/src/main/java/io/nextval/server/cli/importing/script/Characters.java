@@ -5,11 +5,11 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.io.Reader;
 
-/** The characters of a text, with a look ahead. Each line ends with a line feed. */
+/** A character stream with lookahead. Each line ends with a line feed. */
 final class Characters {
     static final int END = -1;
 
-    /** How far ahead {@link #peek(int)} sees, and what is read to recognise a text. */
+    /** The lookahead of {@link #peek(int)}, and the size of the sample for dialect detection. */
     static final int AHEAD = 1 << 16;
 
     private static final int WORD_AHEAD = 64;
@@ -28,7 +28,7 @@ final class Characters {
         this(in, AHEAD, 1);
     }
 
-    /** Characters with less of a look ahead, which begin on this line. */
+    /** Creates a stream with a smaller lookahead that starts at the given line number. */
     Characters(Reader in, int ahead, long line) {
         this.line = line;
         this.in = in;
@@ -56,7 +56,7 @@ final class Characters {
         return c;
     }
 
-    /** Gives the characters that are read from here on to these words; null for no more. */
+    /** Copies all further characters to {@code words}; null stops the recording. */
     void record(@Nullable Words words) {
         if (recorded != null) {
             recorded.add(' ');
@@ -64,7 +64,7 @@ final class Characters {
         recorded = words;
     }
 
-    /** The next characters after any spaces, up to a space or a semicolon; they stay. */
+    /** Peeks at the next characters after any spaces, up to a space or a semicolon. */
     String ahead() throws IOException {
         StringBuilder next = new StringBuilder();
         for (int i = 0;
@@ -80,17 +80,17 @@ final class Characters {
         return next.toString();
     }
 
-    /** The next character, which stays. */
+    /** Returns the next character without consuming it. */
     int peek() throws IOException {
         return at < end || fill(1) ? buffer[at] : END;
     }
 
-    /** The character behind so many others, fewer than {@link #AHEAD}. */
+    /** Peeks at the character at an offset, which must be less than {@link #AHEAD}. */
     int peek(int offset) throws IOException {
         return at + offset < end || fill(offset + 1) ? buffer[at + offset] : END;
     }
 
-    /** Whether the next characters are these; they stay. */
+    /** Whether the input continues with this text. Consumes nothing. */
     boolean begins(String text) throws IOException {
         for (int i = 0; i < text.length(); i++) {
             if (peek(i) != text.charAt(i)) {
@@ -120,13 +120,13 @@ final class Characters {
         return false;
     }
 
-    /** At most so many of the next characters, which stay. */
+    /** Peeks at up to {@code count} characters. */
     String upcoming(int count) throws IOException {
         fill(Math.min(count, ahead));
         return new String(buffer, at, Math.min(Math.min(count, ahead), end - at));
     }
 
-    /** Has so many characters, unless the text ends before. */
+    /** Buffers {@code count} characters; false if the text ends first. */
     private boolean fill(int count) throws IOException {
         while (end - at < count && !ended) {
             if (at > 0) {

@@ -10,7 +10,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A column of a file: what fills it, and how far its values go. Partitions share their parent's.
+ * A column in a file, with its default and the range of its values. Partitions share their parent's
+ * columns.
  */
 final class Column {
     String name;
@@ -44,7 +45,10 @@ final class Column {
     /** The sequences that are dropped with it. */
     final Set<Counter> owned = new LinkedHashSet<>();
 
-    /** A sequence that has the name which its own would have: some tools export a serial so. */
+    /**
+     * A sequence with the name that a serial column's would have. Some tools export serials this
+     * way.
+     */
     @Nullable Counter namesake;
 
     Column(String name) {
@@ -92,7 +96,7 @@ final class Column {
         }
     }
 
-    /** One row leaves the value to the database. */
+    /** Records a row that takes the column's default. */
     void takeDefault(Line line) {
         if (identity != null) {
             drawn(identity.draw(), line);
@@ -104,7 +108,7 @@ final class Column {
         }
     }
 
-    /** One row gives the value. */
+    /** Records a row with an explicit value. */
     void take(Expression value, Line line) {
         BigInteger drawn = value.runOnce(line);
         switch (value.kind()) {
@@ -134,7 +138,7 @@ final class Column {
         }
     }
 
-    /** An unknown number of rows leave the value to the database. */
+    /** Records an unknown number of rows that take the default. */
     void takeDefaults(Unknown why) {
         if (identity != null) {
             identity.lose(why);

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** What follows the name of a column in CREATE TABLE and ALTER TABLE. */
+/** Parses column definitions in CREATE TABLE and ALTER TABLE. */
 final class ColumnDefinitions {
     private static final int NAME_BYTES_MAX = 63;
     private static final Set<String> SERIALS =
@@ -73,9 +73,9 @@ final class ColumnDefinitions {
     /**
      * Reads up to and including the comma or parenthesis after the definition.
      *
-     * @param quoted whether the column's name is
+     * @param quoted whether the column's name is quoted
      * @param change whether it follows ALTER COLUMN, and so may have options without IDENTITY
-     * @return whether it says AUTO_INCREMENT
+     * @return whether it has AUTO_INCREMENT
      */
     boolean read(Table table, Column column, boolean quoted, int depth, boolean change)
             throws IOException {
@@ -269,7 +269,7 @@ final class ColumnDefinitions {
         }
     }
 
-    /** The counter of an identity column; the column is one from here on. */
+    /** Makes the column an identity column, and returns its counter. */
     Counter number(Table table, Column column, boolean quoted) {
         if (column.identity == null) {
             column.identity = newCounter(table, column, quoted);

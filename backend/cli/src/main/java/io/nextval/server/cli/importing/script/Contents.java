@@ -54,18 +54,18 @@ final class Contents {
         return code;
     }
 
-    /** From here on, names are of this database. */
+    /** Sets the current database. */
     void database(String name) {
         database = name;
         path(List.of());
     }
 
-    /** From here on, names without a schema are of these; none for the default. */
+    /** Sets the search path; an empty list means the default. */
     void path(List<String> schemas) {
         path(schemas, false);
     }
 
-    /** The same; a local path ends with its transaction. */
+    /** Sets the search path. A local path ends with its transaction. */
     void path(List<String> schemas, boolean local) {
         path = schemas.isEmpty() ? List.of(dialect.home()) : schemas;
         sessionPath = local ? sessionPath : path;
@@ -99,17 +99,17 @@ final class Contents {
         }
     }
 
-    /** A reason that lies in the current statement. */
+    /** A reason that refers to the current statement's line. */
     Unknown because(String cause) {
         return new Unknown(line, cause);
     }
 
-    /** There is data. */
+    /** Records that the file contains table data. */
     void hasRows() {
         rows = true;
     }
 
-    /** It says of a column how far it is. */
+    /** Records that the file gives the position of an auto-increment column. */
     void hasPositions() {
         positions = true;
     }
@@ -138,8 +138,8 @@ final class Contents {
     }
 
     /**
-     * The same, or else the one that the name must mean if the file is to load: a file need not say
-     * which schema is the default. If that could be several, all of them fail.
+     * Looks on the search path, and then in other schemas, because a file need not name its default
+     * schema. If several objects match, all of them fail.
      */
     <T extends Named> @Nullable T find(Namespace<T> among, List<String> name) {
         T found = exactly(among, name);
@@ -163,7 +163,7 @@ final class Contents {
         return candidates.size() == 1 ? candidates.get(0) : null;
     }
 
-    /** The sequence of a name; one without a definition if there is none so far. */
+    /** Looks up a sequence, and adds an undefined one if it is missing. */
     Counter counter(List<String> name) {
         Counter known = find(counters, name);
         String object = name.get(name.size() - 1);
@@ -175,7 +175,7 @@ final class Contents {
         return known != null ? known : counters.add(new Counter(place(name), true, dialect));
     }
 
-    /** The table of a name; one without a definition if there is none so far. */
+    /** Looks up a table, and adds an undefined one if it is missing. */
     Table table(List<String> name) {
         Table known = find(tables, name);
         if (known == null) {
@@ -236,7 +236,7 @@ final class Contents {
         }
     }
 
-    /** Anything may have happened to a sequence, or to a table and the sequences of its columns. */
+    /** Marks as unknown a sequence, or a table and the sequences of its columns. */
     void fail(Named object, Unknown why) {
         if (object instanceof Counter counter) {
             counter.fail(why);
@@ -249,7 +249,7 @@ final class Contents {
         }
     }
 
-    /** Anything may have happened. */
+    /** Marks all objects as unknown. */
     void failAll(Unknown why) {
         mayHaveMore(why);
         counters.all().forEach(counter -> counter.fail(why));
@@ -304,7 +304,7 @@ final class Contents {
         return found;
     }
 
-    /** Oracle and old versions of H2 make sequences for columns, with names that nobody chose. */
+    /** Oracle and old versions of H2 give the sequences of identity columns generated names. */
     private void nameAfterColumns() {
         for (Table table : tables.all()) {
             for (Column column : table.columns) {
@@ -320,7 +320,7 @@ final class Contents {
         boolean columns =
                 counters.all().stream().anyMatch(counter -> counter.place.column() != null);
         if (columns && dialect == Dialect.ORACLE) {
-            // An identity column says itself how far it is.
+            // The definition of the identity column has the position.
             counters.all().stream()
                     .filter(counter -> isMadeUp(counter.place))
                     .forEach(counters::remove);

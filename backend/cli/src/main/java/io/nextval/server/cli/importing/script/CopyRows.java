@@ -3,7 +3,7 @@ package io.nextval.server.cli.importing.script;
 import java.io.IOException;
 import java.util.List;
 
-/** The rows behind PostgreSQL's COPY: tabs between values, up to a line with {@code \.}. */
+/** Reads the rows after PostgreSQL's COPY: tabs between values, up to a line with {@code \.}. */
 final class CopyRows {
     /** Longer than any number. */
     private static final int KEPT_CHARS = 64;
@@ -19,9 +19,9 @@ final class CopyRows {
     private final StringBuilder value = new StringBuilder();
 
     /**
-     * Rows.
+     * Creates a reader.
      *
-     * @param columns that the values are of, in their order
+     * @param columns the target columns, in order
      * @param rowEnd runs after each row
      */
     CopyRows(Characters in, String file, Spaces spaces, List<Column> columns, Runnable rowEnd) {
@@ -32,7 +32,7 @@ final class CopyRows {
         this.columns = columns;
     }
 
-    /** Begins behind the semicolon. */
+    /** Starts reading after the semicolon. */
     void read() throws IOException {
         if (in.begins("\\.")) { // the statement lacks its semicolon, and has run over its rows
             in.skip(2);

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import java.math.BigInteger;
 import java.util.Locale;
 
-/** What a file has said so far of a sequence or of a numbered column. */
+/** The state of a sequence or auto-increment column at the current point of a file. */
 final class Counter extends Named {
     private static final int BIGINT_BITS = 64;
 
@@ -25,7 +25,7 @@ final class Counter extends Named {
     @Nullable BigInteger maximum;
     @Nullable BigInteger start;
 
-    /** The values of a column whose explicit values move the counter on, as with AUTO_INCREMENT. */
+    /** The values of a column whose explicit values advance the counter, as with AUTO_INCREMENT. */
     @Nullable Extremes follows;
 
     @Nullable Column owner;
@@ -56,7 +56,7 @@ final class Counter extends Named {
         this.dialect = dialect;
     }
 
-    /** Becomes a new counter like another one, for a column with these values. */
+    /** Copies the options of another counter, for a column with these values. */
     void copyOptions(Counter other, Extremes column) {
         unsigned = other.unsigned;
         increment = other.increment;
@@ -69,12 +69,12 @@ final class Counter extends Named {
         follows = other.follows == null ? null : column;
     }
 
-    /** It was given this value last. */
+    /** Sets the last issued value. */
     void gave(BigInteger value) {
         at(value, null);
     }
 
-    /** It gives this value next; null for its start. */
+    /** Sets the next value; null means the start value. */
     void gives(@Nullable BigInteger value) {
         at(null, value == null ? start() : value);
     }
@@ -145,12 +145,12 @@ final class Counter extends Named {
         }
     }
 
-    /** Its position is unknown from here on. */
+    /** Marks the position as unknown. */
     void lose(Unknown why) {
         lost = lost == null ? why : lost;
     }
 
-    /** Nothing is known about it from here on. */
+    /** Marks both the definition and the position as unknown. */
     void fail(Unknown why) {
         failed = failed == null ? why : failed;
     }
@@ -223,14 +223,14 @@ final class Counter extends Named {
         };
     }
 
-    /** What it is in PostgreSQL's words. */
+    /** The name of its type in PostgreSQL. */
     private String typeName() {
         int bits = dialect.columnsHaveSequences() ? bits(type) : BIGINT_BITS;
         return bits == 16 ? "smallint" : bits == 32 ? "integer" : "bigint";
     }
 
     /**
-     * All that the file has said, at its end.
+     * The counter's state at the end of the file.
      *
      * @param remedy what to do if it is unknown
      * @param database what to call its database; empty if there is no need to

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Statements that change rows: how far the values of columns go. Rows are never kept. */
+/** Parses statements that change rows, to track each column's range of values. Keeps no rows. */
 final class DataStatements {
     /** Between the verb and the table. */
     private static final Set<String> MODIFIERS =
@@ -142,7 +142,7 @@ final class DataStatements {
 
     private Table target() throws IOException {
         while (tokens.next() && MODIFIERS.contains(tokens.word())) {
-            // These change nothing that counts.
+            // These modifiers do not affect sequences.
         }
         tokens.back();
         List<String> name = tokens.requiredName();
@@ -172,7 +172,7 @@ final class DataStatements {
         return listed;
     }
 
-    /** The name may begin with that of the table, or go on with a field. */
+    /** The name may have the table as a prefix, or a field as a suffix. */
     private Column column(Table table, List<String> name) {
         return table.column(
                 dialect,

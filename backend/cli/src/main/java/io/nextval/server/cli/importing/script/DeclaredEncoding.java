@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What a dump says of its own encoding, in its first statements. */
+/** Finds the encoding that a dump declares in its first statements. */
 final class DeclaredEncoding {
     private static final int BYTES = 1 << 14;
     private static final Pattern STATEMENT =
@@ -20,7 +20,7 @@ final class DeclaredEncoding {
 
     private DeclaredEncoding() {}
 
-    /** The encoding; null for UTF-8, and if the text says none. The stream stays where it is. */
+    /** The declared encoding; null for UTF-8 or none. Does not advance the stream. */
     static @Nullable Charset of(BufferedInputStream in) throws IOException {
         in.mark(BYTES);
         String start = new String(in.readNBytes(BYTES), StandardCharsets.ISO_8859_1);

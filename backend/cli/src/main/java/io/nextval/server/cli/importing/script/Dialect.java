@@ -7,9 +7,9 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * Whose SQL a file is written in, with what that means for its names and quotes.
+ * The SQL dialect of a file, which determines how names and quotes are read.
  *
- * <p>The first mark of each is what its own tool writes at the top of a dump, and decides alone.
+ * <p>Each dialect's first pattern matches the header of its dump tool, and is conclusive.
  */
 public enum Dialect {
     POSTGRESQL(
@@ -75,14 +75,14 @@ public enum Dialect {
             "^CREATE (MEMORY|CACHED) TABLE\\b",
             "^CREATE USER IF NOT EXISTS .* SALT\\b",
             "\\bSYSTEM_SEQUENCE_"),
-    /** SQL that says nothing of where it comes from. */
+    /** SQL without vendor-specific features. */
     STANDARD("");
 
     private static final int CERTAIN = 100;
 
     private final String words;
 
-    @SuppressWarnings("ImmutableEnumChecker") // toList makes it
+    @SuppressWarnings("ImmutableEnumChecker") // toList returns an immutable list
     private final List<Pattern> marks;
 
     Dialect(String words, String... marks) {
@@ -91,15 +91,12 @@ public enum Dialect {
         this.marks = Arrays.stream(marks).map(mark -> Pattern.compile(mark, flags)).toList();
     }
 
-    /** The database's name, for a person. */
+    /** The database's display name. */
     public String words() {
         return words;
     }
 
-    /**
-     * Those that the beginning of a text speaks for most: one, or several if it cannot be told, or
-     * none.
-     */
+    /** The dialects that best match the beginning of a text: none, one, or several in a tie. */
     public static List<Dialect> of(String beginning) {
         List<Dialect> best = new ArrayList<>();
         int most = 1;
@@ -166,18 +163,18 @@ public enum Dialect {
         return found;
     }
 
-    /** A name as the database there has it. */
+    /** A name as the source database stores it. */
     String name(String text, boolean quoted) {
         return switch (this) {
             case POSTGRESQL, STANDARD -> quoted ? text : text.toLowerCase(Locale.ROOT);
-            // Old versions of db2look fill a schema's name up with blanks.
+            // Old versions of db2look pad schema names with blanks.
             case DB2 -> quoted ? text.stripTrailing() : text.toUpperCase(Locale.ROOT);
             case ORACLE, H2 -> quoted ? text : text.toUpperCase(Locale.ROOT);
             case MYSQL, SQL_SERVER -> text;
         };
     }
 
-    /** Where names without a schema belong, unless the file says another one. */
+    /** The default schema, unless the file sets another. */
     String home() {
         return switch (this) {
             case POSTGRESQL -> "public";
@@ -187,7 +184,7 @@ public enum Dialect {
         };
     }
 
-    /** Two names of one thing are equal in this form. */
+    /** Normalises a name for comparison. */
     String key(String name) {
         return this == MYSQL || this == SQL_SERVER ? name.toLowerCase(Locale.ROOT) : name;
     }
@@ -202,7 +199,7 @@ public enum Dialect {
         return this == POSTGRESQL || this == MYSQL || this == STANDARD;
     }
 
-    /** Whether a dump's START is where the sequence is, unless it says another value. */
+    /** Whether START in a dump is the current position, unless the dump gives another. */
     boolean startIsPosition() {
         return this == ORACLE || this == H2;
     }

@@ -1,19 +1,19 @@
 package io.nextval.server.cli.importing.script;
 
 /**
- * What a file means when it defines a sequence and does not say how far it is. Some tools say it
- * only of sequences that were used, and some never.
+ * Decides whether a sequence without a position in the file is unused. Some tools write positions
+ * only for used sequences, and some never do.
  *
  * @param exported see {@link Dialect#isExport}
- * @param rows whether the file has data
- * @param positions whether it says of any column how far it is
+ * @param rows whether the file has table data
+ * @param positions whether the file gives the position of any auto-increment column
  */
 record Doubts(Dialect dialect, boolean exported, boolean rows, boolean positions) {
     /**
-     * An answer.
+     * The decision.
      *
      * @param atStart whether the sequence is taken to be at its start
-     * @param doubt what a person should know; empty if the file is clear
+     * @param doubt a warning for the user; empty if the file is clear
      */
     record Answer(boolean atStart, String doubt) {}
 
@@ -42,7 +42,7 @@ record Doubts(Dialect dialect, boolean exported, boolean rows, boolean positions
                 true, "assumed unused, because the file does not give its current position");
     }
 
-    /** What any of these files can have at its end, whatever database it is from. */
+    /** A remedy that works in every dialect. */
     private static String wayOut(boolean column) {
         return "add ALTER "
                 + (column ? "TABLE … ALTER COLUMN …" : "SEQUENCE …")

@@ -24,9 +24,9 @@ public record Dump(Dialect dialect, List<Found> found) {
      * Reads a text to its end.
      *
      * @param name of the file, for errors
-     * @param encoding null to find it out
-     * @param given whose dialect it is; null to recognise it
-     * @throws StartupException if the dialect cannot be told
+     * @param encoding null to detect it
+     * @param given the dialect; null to detect it
+     * @throws StartupException if the dialect cannot be detected
      */
     public static Dump read(
             InputStream in, String name, @Nullable Charset encoding, @Nullable Dialect given)
@@ -35,7 +35,7 @@ public record Dump(Dialect dialect, List<Found> found) {
     }
 
     /**
-     * The same, for a reader who may not care about the values of columns.
+     * Reads a text to its end, and optionally tolerates unknown column values.
      *
      * @param columns false if unknown values do not matter where the file gives a position
      */

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * What matters of a value or a default: whether it is a literal or a bare draw, and which sequences
+ * A summary of a value or a default: whether it is a literal or a bare draw, and which sequences
  * and routines it uses. Nothing is computed.
  */
 final class Expression {
@@ -118,8 +118,8 @@ final class Expression {
     }
 
     /**
-     * Reads the next expression in place of the one before. The token that ends it is read next: a
-     * comma, a closing parenthesis, or one of the words.
+     * Reads the next expression into this object. The token that ends it is read next: a comma, a
+     * closing parenthesis, or one of the words.
      *
      * @param depth of the parentheses around it
      */

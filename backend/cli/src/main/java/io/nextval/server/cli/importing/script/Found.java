@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import java.math.BigInteger;
 
 /**
- * A sequence or a numbered column, as a file describes it. Numbers are as wide as they are there.
+ * A sequence or a numbered column, as a file describes it. Values may exceed 64 bits.
  *
  * @param database empty if the file names none, or has only one
  * @param schema empty if the file names none
@@ -13,9 +13,9 @@ import java.math.BigInteger;
  * @param column null for a sequence
  * @param quoted whether the name was in quotes each time that it was written
  * @param type {@code smallint}, {@code integer} or {@code bigint}
- * @param last the value that was given last; null if there is none, or the file does not say it
- * @param next the value that comes next; null if the file does not say it
- * @param said whether the file says how far it is; else {@code next} is its start
+ * @param last the last issued value; null if there is none, or the file does not give it
+ * @param next the value that comes next; null if the file does not give it
+ * @param said whether the file gives its position; otherwise {@code next} is its start
  * @param least the least value of its columns in the file's data; null if there is none
  * @param greatest the greatest one
  * @param doubt why {@code next} is not known, or may be wrong; empty if it is neither
@@ -39,7 +39,7 @@ public record Found(
         @Nullable BigInteger greatest,
         String doubt) {
 
-    /** Stands for the sequences that a statement may define which was not understood. */
+    /** A placeholder for the sequences that an unrecognised statement may define. */
     static Found unread(String reason) {
         BigInteger one = BigInteger.ONE;
         return new Found(

@@ -10,9 +10,9 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * The words, names, texts and symbols of a script, one at a time. Statements end where the vendor's
- * console would end them: at a semicolon, a {@code GO}, a lone slash, or what DELIMITER says. Of a
- * long text only the beginning is kept.
+ * Splits a script into words, names, strings and symbols. Statements end where the vendor's console
+ * would end them: at a semicolon, a {@code GO}, a lone slash, or what DELIMITER says. Long strings
+ * are truncated.
  */
 class Lexer {
     /** What a token is. */
@@ -104,7 +104,7 @@ class Lexer {
         kind = Kind.WORD;
     }
 
-    /** The characters after the token, up to a space; they stay. */
+    /** Peeks at the characters after the token, up to a space. */
     String ahead() throws IOException {
         return in.ahead();
     }
@@ -128,7 +128,7 @@ class Lexer {
         return held;
     }
 
-    /** Whether a backslash in a text takes the next character as it is, from here on. */
+    /** Turns backslash escapes in strings on or off. */
     void escapes(boolean on) {
         escapes = on;
     }
@@ -197,7 +197,7 @@ class Lexer {
         return text.toString();
     }
 
-    /** The same, valid until the next token. */
+    /** The token's text without a copy; valid until the next token. */
     CharSequence view() {
         return text;
     }
@@ -216,7 +216,7 @@ class Lexer {
         return kind == Kind.SYMBOL && text.charAt(0) == symbol;
     }
 
-    /** How many parentheses are open behind the token. */
+    /** How many parentheses are open after the token. */
     int depth() {
         return depth;
     }
@@ -230,7 +230,7 @@ class Lexer {
         return ended;
     }
 
-    /** Whether the last line of a tool that writes one has come. */
+    /** Whether the dump tool's closing line has been read. */
     boolean hasLastLine() {
         return spaces.hasLastLine();
     }
@@ -258,12 +258,12 @@ class Lexer {
         return kind != Kind.END;
     }
 
-    /** Makes {@link #next} give the token once more. */
+    /** Pushes the token back, so that {@link #next} returns it again. */
     void back() {
         again = true;
     }
 
-    /** Ends the statement: what comes next, or was given back, begins another one. */
+    /** Ends the statement: what comes next, or was pushed back, begins another one. */
     void endHere() {
         held |= again;
         heldKind = kind;
@@ -379,7 +379,7 @@ class Lexer {
                 || (next == '(' && c == '$' && dialect != Dialect.ORACLE);
     }
 
-    /** Scripts for DB2 end statements so, if they have bodies with semicolons. */
+    /** DB2 scripts end statements with an at sign if routine bodies contain semicolons. */
     private boolean isAtAlone(int c) throws IOException {
         return c == '@' && dialect == Dialect.DB2 && in.restIsBlank(1);
     }
@@ -436,7 +436,7 @@ class Lexer {
         }
     }
 
-    /** Texts and names with letters in front: N'…', E'…', Q'[…]', U&"…". */
+    /** Reads strings and names with a prefix: N'…', E'…', Q'[…]', U&"…". */
     private boolean prefixed(String prefix) throws IOException {
         int c = in.peek();
         if (c == '&' && prefix.equals("U") && (in.peek(1) == '\'' || in.peek(1) == '"')) {
@@ -493,7 +493,7 @@ class Lexer {
         }
     }
 
-    /** The rest of the line, behind what is kept already. */
+    /** Appends the rest of the line to the token. */
     private void restOfLine() throws IOException {
         kind = Kind.COMMAND;
         for (int c = in.peek(); c != '\n' && c != Characters.END; c = in.peek()) {

@@ -35,7 +35,7 @@ final class Namespace<T extends Named> {
         return all.isEmpty();
     }
 
-    /** Replaces one that has the same place. */
+    /** Adds an object, replacing any with the same qualified name. */
     T add(T object) {
         index(object);
         all.add(object);

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * Where something is in the databases of a file.
+ * The qualified name of a table, sequence or column in a file.
  *
  * @param parts database, schema and object, the first two empty if unknown
  * @param column null for a table or a sequence
@@ -36,7 +36,7 @@ record Place(List<String> parts, @Nullable String column) {
         return new Place(parts, name);
     }
 
-    /** Equal for two names of one thing. */
+    /** Normalises the name for comparison. */
     Place key(Dialect dialect) {
         return new Place(
                 parts.stream().map(dialect::key).toList(),

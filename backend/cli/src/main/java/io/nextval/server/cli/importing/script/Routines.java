@@ -56,7 +56,7 @@ final class Routines {
     /** After CREATE TRIGGER, whose table follows ON, or CREATE RULE, whose table follows TO. */
     void trigger(String beforeTable) throws IOException {
         while (tokens.next() && !tokens.word().equals(beforeTable)) {
-            // It counts for every event.
+            // The trigger is assumed to fire on every event.
         }
         List<String> table = tokens.name();
         Words words = body(0, false);

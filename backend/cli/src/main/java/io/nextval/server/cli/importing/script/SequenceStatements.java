@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 
-/** CREATE SEQUENCE, ALTER SEQUENCE, and the options of identity columns, in all vendors' words. */
+/** CREATE SEQUENCE, ALTER SEQUENCE, and the options of identity columns, in all dialects. */
 final class SequenceStatements {
     private static final BigInteger MARIADB_CACHE = BigInteger.valueOf(1_000);
 
@@ -155,7 +155,8 @@ final class SequenceStatements {
             case "INCREMENT" -> {
                 tokens.accept("BY");
                 BigInteger increment = number(counter);
-                // MariaDB's 0: each server of a replicated database has a step of its own.
+                // MariaDB's 0 means that each server of a replicated database uses its own
+                // increment.
                 counter.increment =
                         increment == null || increment.signum() == 0 ? BigInteger.ONE : increment;
             }

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What is between tokens, and the ends of texts: blanks, comments, dollar quotes, delimiters. */
+/** Skips whitespace, comments and dollar-quoted strings, and recognises statement delimiters. */
 final class Spaces {
     /** A version that no server has: MariaDB's way to write a comment for its client. */
     private static final int NO_VERSION = 999_999;
@@ -39,7 +39,7 @@ final class Spaces {
         this.file = file;
     }
 
-    /** Whether there was the line that the tools of PostgreSQL and MariaDB write at the end. */
+    /** Whether the closing line of a PostgreSQL or MariaDB dump has been read. */
     boolean hasLastLine() {
         return lastLine;
     }
@@ -85,12 +85,12 @@ final class Spaces {
         }
     }
 
-    /** A text without what looks like comments, also in strings: for recognising, not reading. */
+    /** Removes anything that looks like a comment, even in strings. Suitable only for detection. */
     static String withoutComments(String text) {
         return COMMENT.matcher(text).replaceAll(" ");
     }
 
-    /** Text that was copied from a page has spaces that do not break, and marks within. */
+    /** Includes no-break spaces and byte order marks, which occur in pasted text. */
     static boolean isSpace(int c) {
         return c <= ' ' || c == 0xA0 || c == 0xFEFF;
     }
@@ -182,7 +182,7 @@ final class Spaces {
         in.skip(tag.length());
         int matched = 0;
         while (matched < tag.length()) {
-            // A tag has dollars at its ends alone, so only a dollar can begin it anew.
+            // A tag has dollar signs only at its ends, so only a dollar sign can restart a match.
             char c = readInside("a string in " + tag);
             matched = c == tag.charAt(matched) ? matched + 1 : c == '$' ? 1 : 0;
         }
@@ -194,7 +194,7 @@ final class Spaces {
         openedAt = in.line();
     }
 
-    /** The next character of something that has to end before the file does. */
+    /** Reads a character within a construct, such as a string; throws at the end of the file. */
     char readInside(String what) throws IOException {
         int c = in.read();
         if (c == Characters.END) {

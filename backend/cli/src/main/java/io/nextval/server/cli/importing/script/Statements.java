@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Goes through the statements of a file. Each is understood, or known to be harmless, or makes
- * unknown whatever it may change.
+ * Interprets the statements of a file. One that is neither understood nor known to be harmless
+ * marks everything that it may change as unknown.
  */
 final class Statements {
     /** First words of statements that change neither a sequence nor the values of a column. */

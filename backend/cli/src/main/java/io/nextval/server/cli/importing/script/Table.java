@@ -49,7 +49,7 @@ final class Table extends Named {
         return null;
     }
 
-    /** The column of this name; it is made if there is none. */
+    /** Looks up a column, and adds it if it is missing. */
     Column column(Dialect dialect, String name) {
         Column column = find(dialect, name);
         if (column == null) {
@@ -67,7 +67,7 @@ final class Table extends Named {
         return column;
     }
 
-    /** It may have any rows from here on. */
+    /** Marks the table's rows as unknown. */
     void takeUnknownRows(Unknown why) {
         unknownRows = unknownRows == null ? why : unknownRows;
         columns.forEach(column -> column.takeDefaults(why));

@@ -222,7 +222,7 @@ final class TableChanges {
         }
     }
 
-    /** The rows that are there get the default of a new column. */
+    /** Existing rows get the default of a new column. */
     private void fill(Table table, Column column) {
         Unknown why = contents.because("a column is added to an unknown number of rows");
         for (Table part : table.descendants()) {
@@ -268,7 +268,7 @@ final class TableChanges {
         }
     }
 
-    /** In MySQL a name without a schema is of the current one, also as a new name. */
+    /** MySQL resolves an unqualified name in the current schema, even the target of a rename. */
     private Place renamed(Named object, List<String> name) {
         return name.size() > 1 || dialect == Dialect.MYSQL
                 ? contents.place(name)

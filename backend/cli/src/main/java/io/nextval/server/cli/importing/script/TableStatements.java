@@ -7,7 +7,7 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Set;
 
-/** CREATE TABLE: which columns there are, and what numbers them. */
+/** Parses CREATE TABLE for its columns and their sequences. */
 final class TableStatements {
     /** What begins a part of CREATE TABLE that is no column. */
     private static final Set<String> CONSTRAINTS =

@@ -35,12 +35,12 @@ final class Tokens extends Lexer {
         this.file = file;
     }
 
-    /** The parts of a name that this text has in it, such as {@code 'public.orders'}. */
+    /** Parses the current string as a qualified name, such as {@code 'public.orders'}. */
     List<String> nameInText() throws IOException {
         return inText().name();
     }
 
-    /** The tokens within the current text. */
+    /** Tokenises the current string. */
     Tokens inText() {
         Tokens tokens =
                 new Tokens(
@@ -53,14 +53,14 @@ final class Tokens extends Lexer {
 
     void skipStatement() throws IOException {
         while (next()) {
-            // What is left does not count.
+            // Discard the token.
         }
     }
 
     /** Moves to the comma or parenthesis that ends the current item of a list. */
     void skipItem(int listDepth) throws IOException {
         while (next() && !endsItem(listDepth)) {
-            // What is left does not count.
+            // Discard the token.
         }
     }
 
@@ -69,7 +69,7 @@ final class Tokens extends Lexer {
         if (accept('(')) {
             int inside = depth();
             while (next() && depth() >= inside) {
-                // What is in them does not count.
+                // Discard the token.
             }
         }
     }
@@ -97,7 +97,7 @@ final class Tokens extends Lexer {
         return is;
     }
 
-    /** Moves on if IF EXISTS or IF NOT EXISTS comes next. */
+    /** Consumes IF EXISTS or IF NOT EXISTS if it comes next. */
     boolean acceptIfExists() throws IOException {
         if (!accept("IF")) {
             return false;
@@ -106,7 +106,7 @@ final class Tokens extends Lexer {
         return accept("EXISTS");
     }
 
-    /** Moves on if the next token is this word. */
+    /** Consumes the next token if it is this word. */
     boolean accept(String word) throws IOException {
         if (next() && word().equals(word)) {
             return true;
@@ -115,7 +115,7 @@ final class Tokens extends Lexer {
         return false;
     }
 
-    /** Moves on if the next token is this name, quoted or not. A quoted keyword is no keyword. */
+    /** Consumes the next token if it is this name, quoted or not. A quoted keyword is a name. */
     boolean acceptName(String name) throws IOException {
         if (next() && identifier().equals(name)) {
             return true;
@@ -130,7 +130,7 @@ final class Tokens extends Lexer {
         return is;
     }
 
-    /** Moves on if the next token is this symbol. */
+    /** Consumes the next token if it is this symbol. */
     boolean accept(char symbol) throws IOException {
         if (next() && isSymbol(symbol)) {
             return true;
@@ -139,7 +139,7 @@ final class Tokens extends Lexer {
         return false;
     }
 
-    /** A whole number, signed or not, that may come next; null if it does not. */
+    /** Reads an integer with an optional sign; null if none comes next. */
     @Nullable BigInteger number() throws IOException {
         accept('=');
         boolean negative = accept('-');
@@ -157,14 +157,14 @@ final class Tokens extends Lexer {
         return null;
     }
 
-    /** The parts of a name that comes next, as the database there has them. */
+    /** Reads a qualified name, folded as the source database folds it. */
     List<String> name() throws IOException {
         next();
         return nameHere();
     }
 
     /**
-     * The same where the statement needs one.
+     * Reads a qualified name that the statement requires.
      *
      * @throws NameExpected if there is none
      * @throws UnreadableTextException if a variable of a console or a template stands for it

@@ -6,7 +6,10 @@ final class Unicode {
 
     private Unicode() {}
 
-    /** What {@code U&'…'} says: {@code \00e9}, {@code \+01f600}, and {@code \\} for a backslash. */
+    /**
+     * Decodes the escapes of {@code U&'…'}: {@code \00e9}, {@code \+01f600}, and {@code \\} for a
+     * backslash.
+     */
     static String unescape(String text) {
         StringBuilder plain = new StringBuilder();
         for (int i = 0; i < text.length(); i++) {

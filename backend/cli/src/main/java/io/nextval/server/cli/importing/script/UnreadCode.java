@@ -6,8 +6,8 @@ import java.util.Set;
 
 /**
  * Code that the reader does not interpret: procedural blocks, routines, views, triggers and
- * statements of unknown form. When such code runs, whatever it may change becomes unknown. What
- * that is, its words tell; the words of the routines that it names count too.
+ * statements of unknown form. When such code runs, whatever it may change becomes unknown. The
+ * affected objects are those that it mentions, directly or through the routines that it names.
  */
 final class UnreadCode {
     /** With these, code may run any other code. */
@@ -54,7 +54,10 @@ final class UnreadCode {
     private final Namespace<Routine> routines =
             new Namespace<>(Dialect.MYSQL, this::alias); // ignores case
 
-    /** By the current statement. A table's defaults and triggers may write to it again. */
+    /**
+     * The tables that the current statement has written. Defaults and triggers may write them
+     * again.
+     */
     private final Set<Table> written = new HashSet<>();
 
     UnreadCode(Contents contents) {
@@ -69,7 +72,7 @@ final class UnreadCode {
     }
 
     /**
-     * Code that has the one name may mean the other: a view keeps its objects when they are
+     * Makes one name also refer to another, because a view follows its objects when they are
      * renamed.
      */
     void alias(String name, String meant) {

@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 
-/** No file makes the reader fail, hang, or keep what is in tables. */
+/** No file makes the reader fail, hang, or retain table data. */
 @Timeout(60)
 @Tag("thorough")
 final class DumpFuzzTest {
@@ -143,7 +143,7 @@ final class DumpFuzzTest {
         }
     }
 
-    /** A beginning, and then one text so many times. */
+    /** A stream of a prefix followed by a repeated text. */
     private static final class Repeated extends InputStream {
         private final byte[] start;
         private final byte[] text;

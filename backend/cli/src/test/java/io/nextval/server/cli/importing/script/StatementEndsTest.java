@@ -53,7 +53,7 @@ final class StatementEndsTest {
 
     @ParameterizedTest
     @EnumSource(Dialect.class)
-    void takesNoClauseForAStatement(Dialect dialect) throws IOException {
+    void doesNotMistakeAClauseForAStatement(Dialect dialect) throws IOException {
         for (String first : statements("first", dialect)) {
             assertThat(read(SETUP + first + end(dialect) + LAST, dialect))
                     .as(first)
