@@ -237,9 +237,9 @@ final class BatchRun {
         }
         beginStep();
         try {
-            PreparedProgram program = statement.compile(sql, List.of());
+            PreparedProgram program = statement.compiler().compile(sql, List.of());
             StatementBase.checkGiven(program, entry.parameters());
-            return entry.compiled(statement.named(program, entry.parameters()));
+            return entry.compiled(statement.compiler().named(program, entry.parameters()));
         } finally {
             statement.end();
         }

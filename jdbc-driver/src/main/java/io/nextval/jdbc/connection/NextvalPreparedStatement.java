@@ -116,7 +116,7 @@ public final class NextvalPreparedStatement extends ParameterSetters {
 
     private @Nullable ResultSetMetaData firstRows(Statements text) throws SQLException {
         for (Statements.Part part : text.parts()) {
-            PreparedProgram known = compile(part.sql(), List.of());
+            PreparedProgram known = compiler().compile(part.sql(), List.of());
             if (known.givesRows()) {
                 return new NextvalResultSetMetaData(known.columns());
             }
@@ -131,7 +131,7 @@ public final class NextvalPreparedStatement extends ParameterSetters {
         if (text != null) {
             List<String> types = new ArrayList<>();
             for (Statements.Part part : text.parts()) {
-                types.addAll(compile(part.sql(), List.of()).program().parameterTypes());
+                types.addAll(compiler().compile(part.sql(), List.of()).program().parameterTypes());
             }
             return new NextvalParameterMetaData(types);
         }
@@ -280,7 +280,7 @@ public final class NextvalPreparedStatement extends ParameterSetters {
         if (program != null || several != null) {
             return several;
         }
-        PreparedProgram known = known(sql);
+        PreparedProgram known = compiler().known(sql);
         if (known != null) {
             take(known);
             return null;
@@ -296,10 +296,10 @@ public final class NextvalPreparedStatement extends ParameterSetters {
     /** What the text means, which must be one statement; its parameters need no values yet. */
     public PreparedProgram program() throws SQLException {
         PreparedProgram known = program;
-        if (known != null && isCurrent(known)) {
+        if (known != null && compiler().isCurrent(known)) {
             return known;
         }
-        known = compile(sql, List.of());
+        known = compiler().compile(sql, List.of());
         take(known);
         return known;
     }
@@ -337,10 +337,10 @@ public final class NextvalPreparedStatement extends ParameterSetters {
         if (known.program().nameParameters().isEmpty()) {
             return known;
         }
-        List<NameArgument> names = names(known, values);
+        List<NameArgument> names = compiler().names(known, values);
         PreparedProgram latest = named;
         if (latest == null || !latest.names().equals(names)) {
-            latest = compile(sql, names);
+            latest = compiler().compile(sql, names);
             named = latest;
         }
         return latest;

@@ -40,15 +40,15 @@ public final class NextvalStatement extends StatementBase {
     private boolean execute(String sql, TextRun.Wanted wanted) throws SQLException {
         begin();
         try {
-            PreparedProgram program = known(sql);
+            PreparedProgram program = compiler().known(sql);
             if (program == null) {
                 Statements text = Statements.of(sql);
                 if (!text.isOne()) {
                     return new TextRun(this, text, NO_PARAMETERS, wanted).run();
                 }
-                program = compile(sql, List.of());
+                program = compiler().compile(sql, List.of());
             }
-            return run(named(program, NO_PARAMETERS), NO_PARAMETERS, wanted);
+            return run(compiler().named(program, NO_PARAMETERS), NO_PARAMETERS, wanted);
         } finally {
             end();
         }
@@ -105,7 +105,7 @@ public final class NextvalStatement extends StatementBase {
     /** What the text means is found out when the batch is executed. */
     @Override
     public void addBatch(String sql) throws SQLException {
-        Statements text = known(sql) == null ? Statements.of(sql) : null;
+        Statements text = compiler().known(sql) == null ? Statements.of(sql) : null;
         if (text == null || text.isOne()) {
             batch().add(new StatementBatch.Entry(sql, null, NO_PARAMETERS));
         } else if (text.parameters() > 0) {

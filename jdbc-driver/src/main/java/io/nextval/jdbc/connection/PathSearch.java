@@ -45,7 +45,7 @@ final class PathSearch {
         SQLException missing = null;
         for (String schema : path) {
             try {
-                PreparedProgram program = statement.compile(schema, sql, names);
+                PreparedProgram program = statement.compiler().compile(schema, sql, names);
                 if (hasAll(program)) {
                     return program;
                 }
@@ -111,7 +111,9 @@ final class PathSearch {
     private boolean exists(SequenceRef sequence) throws SQLException {
         String name = Names.quoted(sequence.schema()) + '.' + Names.quoted(sequence.name());
         String sql = "SELECT nextval('" + name.replace("'", "''") + "')";
-        return statement.exists(statement.compile(sequence.schema(), sql, List.of()));
+        return statement
+                .compiler()
+                .exists(statement.compiler().compile(sequence.schema(), sql, List.of()));
     }
 
     private static boolean isMissing(String state) {

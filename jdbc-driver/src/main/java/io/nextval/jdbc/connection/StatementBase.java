@@ -5,19 +5,14 @@ import io.nextval.client.Client;
 import io.nextval.client.ClientException;
 import io.nextval.client.Deadline;
 import io.nextval.client.PreparedProgram;
-import io.nextval.jdbc.rows.Evaluation;
 import io.nextval.jdbc.rows.KeyRows;
 import io.nextval.jdbc.rows.Rows;
-import io.nextval.jdbc.rows.Session;
 import io.nextval.jdbc.rows.SteppedRows;
 import io.nextval.jdbc.values.Errors;
 import io.nextval.jdbc.values.Warnings;
 import io.nextval.jdbc.values.Wrappers;
 import io.nextval.wire.Notice;
-import io.nextval.wire.Result;
 import io.nextval.wire.Retry;
-import io.nextval.wire.program.ColumnSource;
-import io.nextval.wire.program.NameArgument;
 import io.nextval.wire.program.ResultColumn;
 
 import org.jspecify.annotations.Nullable;
@@ -26,16 +21,16 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** What statements and prepared statements share: running programs, and what these give. */
+/** Executes programs and holds their results, for plain and prepared statements. */
 abstract class StatementBase extends StatementSettings {
     static final @Nullable Object[] NO_PARAMETERS = {};
     private static final KeyRows NO_KEYS = new KeyRows();
 
     private final NextvalConnection connection;
+    private final ProgramCompiler compiler;
     private final ProgramRunner programs;
     final Deadline deadline = new Deadline();
     @Nullable Warnings warnings;
@@ -53,7 +48,12 @@ abstract class StatementBase extends StatementSettings {
 
     StatementBase(NextvalConnection connection) {
         this.connection = connection;
+        this.compiler = new ProgramCompiler(this, connection, deadline);
         this.programs = new ProgramRunner(this, connection, deadline);
+    }
+
+    final ProgramCompiler compiler() {
+        return compiler;
     }
 
     final ProgramRunner programs() {
@@ -64,115 +64,21 @@ abstract class StatementBase extends StatementSettings {
         return connection;
     }
 
-    /** What the text means, with these names of sequences in place of their parameters. */
-    final PreparedProgram compile(String sql, List<NameArgument> names) throws SQLException {
-        checkOpen();
-        if (sql == null) {
-            throw Errors.missing("the SQL text");
-        }
-        List<String> path = connection.session().path();
-        return path.size() == 1
-                ? compile(path.get(0), sql, names)
-                : new PathSearch(this, path).compile(sql, names);
-    }
-
-    /** The same if this is the schema of names without one. */
-    final PreparedProgram compile(String schema, String sql, List<NameArgument> names)
-            throws SQLException {
-        deadline.start(timeoutNanos());
-        try {
-            PreparedProgram program = connection.client().compile(schema, sql, names, deadline);
-            if (deadline.isOver()) {
-                throw notExecuted();
-            }
-            return program;
-        } catch (ClientException e) {
-            throw translated(NamePositions.placed(e, schema, sql, names));
-        } finally {
-            deadline.end();
-        }
-    }
-
-    /** What the text means if that is remembered; then it is one statement. */
-    final @Nullable PreparedProgram known(String sql) throws SQLException {
-        checkOpen();
-        if (sql == null) {
-            throw Errors.missing("the SQL text");
-        }
-        Session session = connection.session();
-        return session.searches() ? null : connection.client().known(session.schema(), sql);
-    }
-
-    /** Whether the program means what its text means now. */
-    final boolean isCurrent(PreparedProgram program) {
-        Session session = connection.session();
-        return program.schema().equals(session.schema()) && !session.searches();
-    }
-
-    /** Whether the sequences of a SELECT are there; nothing is drawn. */
-    final boolean exists(PreparedProgram select) throws SQLException {
-        deadline.start(timeoutNanos());
-        try {
-            Result unused = programs.ask(select, NO_PARAMETERS);
-            return true;
-        } catch (ClientException e) {
-            if (e.sqlState().equals(Errors.UNDEFINED)) {
-                return false;
-            }
-            throw translated(e);
-        } finally {
-            deadline.end();
-        }
-    }
-
-    /** The program with the names of sequences that its parameters give. */
-    final PreparedProgram named(PreparedProgram program, @Nullable Object[] parameters)
-            throws SQLException {
-        List<NameArgument> names = names(program, parameters);
-        return names.isEmpty() ? program : compile(program.sql(), names);
-    }
-
-    final List<NameArgument> names(PreparedProgram program, @Nullable Object[] parameters)
-            throws SQLException {
-        if (program.program().nameParameters().isEmpty()) {
-            return List.of();
-        }
-        checkGiven(program, parameters);
-        List<NameArgument> names = new ArrayList<>();
-        for (int parameter : program.program().nameParameters()) {
-            ColumnSource computed = program.program().computedName(parameter);
-            Object value =
-                    computed == null
-                            ? parameters[parameter - 1]
-                            : new Evaluation(
-                                            connection.client(),
-                                            connection.session(),
-                                            program,
-                                            parameters)
-                                    .name(computed);
-            if (value == null) {
-                throw computed == null ? Errors.noName(parameter) : Errors.nullName();
-            }
-            names.add(new NameArgument(parameter, value.toString()));
-        }
-        return names;
-    }
-
-    /** Runs the program, if it gives what is wanted. */
+    /** Runs the program, if it returns the expected kind of result. */
     final boolean run(PreparedProgram program, @Nullable Object[] parameters, TextRun.Wanted wanted)
             throws SQLException {
         wanted.check(program);
         return run(program, parameters);
     }
 
-    /** Makes rows that no execution gave the statement's result. */
+    /** Sets the statement's result to rows that do not come from an execution. */
     public final ResultSet show(List<ResultColumn> columns, Rows rows) {
         NextvalResultSet shown = new NextvalResultSet(this, columns, rows);
         result = shown;
         return shown;
     }
 
-    /** Of a query that was just run. */
+    /** The result of the query that was just run. */
     final NextvalResultSet rows() throws SQLException {
         NextvalResultSet rows = result;
         if (rows == null) {
@@ -187,7 +93,7 @@ abstract class StatementBase extends StatementSettings {
         return runNext(program, parameters);
     }
 
-    /** Forgets what the last execution gave. */
+    /** Discards the results and warnings of the last execution. */
     final void startOver() throws SQLException {
         checkOpen();
         dropResult();
@@ -196,7 +102,7 @@ abstract class StatementBase extends StatementSettings {
         }
     }
 
-    /** Runs a program, with what was done before it left as it is. */
+    /** Runs a program, and keeps the earlier results and warnings. */
     final boolean runNext(PreparedProgram program, @Nullable Object[] parameters)
             throws SQLException {
         return (CallMetrics.OF_JVM == null || batchRun != null)
@@ -236,8 +142,8 @@ abstract class StatementBase extends StatementSettings {
         }
     }
 
-    /** Finding out what the text means took all of the time, or was all before a cancel. */
-    private static ClientException notExecuted() {
+    /** The error for a timeout or cancellation between compilation and execution. */
+    static ClientException notExecuted() {
         return new ClientException(
                 ClientException.NO_ANSWER,
                 Retry.SAFE,
@@ -287,7 +193,7 @@ abstract class StatementBase extends StatementSettings {
         return taken;
     }
 
-    /** Gives the caller the first of these; true if it is rows. Of none, nothing was changed. */
+    /** Makes the first result current; true if it has rows. Without any, the update count is 0. */
     final boolean show(OtherResults results) {
         OtherResults.Result first = results.next();
         others = results;
@@ -315,7 +221,7 @@ abstract class StatementBase extends StatementSettings {
         }
     }
 
-    /** The batch to come. */
+    /** The pending batch. */
     final StatementBatch batch() {
         return batch;
     }
@@ -423,7 +329,7 @@ abstract class StatementBase extends StatementSettings {
         return fatal;
     }
 
-    /** The connection is of no use any more. */
+    /** Reports that the connection is broken. */
     void failed(SQLException error) {
         connection.owner().failed(error);
     }

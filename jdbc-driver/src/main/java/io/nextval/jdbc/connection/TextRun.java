@@ -97,7 +97,7 @@ final class TextRun {
         for (at = 0; at < parts.size(); at++) {
             statement.nextStep(startedNanos);
             try {
-                programs[at] = statement.compile(parts.get(at).sql(), List.of());
+                programs[at] = statement.compiler().compile(parts.get(at).sql(), List.of());
             } catch (SQLException e) {
                 if (at == 0 || !mayBeCured(String.valueOf(e.getSQLState()))) {
                     throw e;
@@ -142,10 +142,11 @@ final class TextRun {
     private void execute(@Nullable PreparedProgram compiled, @Nullable Object[] parameters)
             throws SQLException {
         PreparedProgram program = compiled;
-        if (program == null || !statement.isCurrent(program)) {
-            program = statement.compile(parts.get(at).sql(), List.of());
+        if (program == null || !statement.compiler().isCurrent(program)) {
+            program = statement.compiler().compile(parts.get(at).sql(), List.of());
             wanted.check(program);
         }
-        boolean unused = statement.runNext(statement.named(program, parameters), parameters);
+        boolean unused =
+                statement.runNext(statement.compiler().named(program, parameters), parameters);
     }
 }
