@@ -1,13 +1,10 @@
 package io.nextval.server.endpoint.http.api;
 
+import static io.nextval.server.endpoint.http.api.ApiNode.PASSWORD;
+import static io.nextval.server.endpoint.http.api.ApiNode.encoded;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.config.Auth;
-import io.nextval.server.config.HostPort;
-import io.nextval.server.config.NodeConfig;
-import io.nextval.server.config.SecurityConfig;
-import io.nextval.server.config.TlsConfig;
-import io.nextval.server.node.Node;
 import io.nextval.timeouts.Timeouts;
 
 import org.junit.jupiter.api.AfterAll;
@@ -21,21 +18,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.BufferedReader;
-import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.Socket;
-import java.net.URLEncoder;
 import java.net.http.HttpHeaders;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,143 +35,102 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /**
- * Numbers over HTTP from a node that wants passwords, as it is beside its own page. Every answer is
- * held against the OpenAPI file that the node serves, and each that the file promises must come.
+ * The HTTP API for sequences. Every response must match the OpenAPI file, and every response in
+ * that file must occur.
  */
 @Timeout(180)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class SequenceApiIT {
-    private static final HostPort ANY = new HostPort("127.0.0.1", 0);
-
-    /** On a slow machine the first look at a sequence may take longer than a call. */
-    private static final int BUSY = 503;
-
-    private static final int TRIES = 5;
-    private static final String PASSWORD = "öffne: dich";
-
     @TempDir static Path directory;
-    private Node node;
-    private HttpCaller nobody;
-    private HttpCaller boss;
-    private Description description;
+    private ApiNode api;
 
     @BeforeAll
     void start() throws Exception {
-        Path password = Files.writeString(directory.resolve("password"), PASSWORD + "\n");
-        NodeConfig config =
-                new NodeConfig("n1", directory.resolve("n1"), ANY, null, ANY, ANY, Map.of())
-                        .with(
-                                new SecurityConfig(
-                                        Auth.SCRAM, "boss", password, false, TlsConfig.OFF));
-        node = Node.start(config);
-        assertThat(node.awaitReady(Duration.ofSeconds(90))).isTrue();
-        nobody = new HttpCaller("http://" + node.httpAddress());
-        boss = nobody.as("boss", PASSWORD);
-        description = new Description(nobody.call("GET", "/openapi.yaml").body());
+        api = new ApiNode(directory);
     }
 
     @AfterAll
     void stop() {
-        node.close();
-    }
-
-    private HttpResponse<String> call(
-            HttpCaller caller, String method, String path, String... headers) throws Exception {
-        HttpResponse<String> answer = caller.call(method, path, headers);
-        description.check(method, answer);
-        for (int i = 0; i < TRIES && answer.statusCode() == BUSY; i++) {
-            answer = caller.call(method, path, headers);
-            description.check(method, answer);
-        }
-        return answer;
-    }
-
-    private HttpResponse<String> call(String method, String path, String... headers)
-            throws Exception {
-        return call(boss, method, path, headers);
-    }
-
-    private static String encoded(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+        api.close();
     }
 
     @Test
     void answersAllThatItsDescriptionPromisesAndNothingElse() throws Exception {
-        call("PUT", "/v1/sequences/few?maxvalue=3&type=smallint&cycle=false");
-        assertThat(call("PUT", "/v1/sequences/few?maxvalue=3").statusCode()).isEqualTo(200);
-        assertThat(call("PUT", "/v1/sequences/few?maxvalue=4").body())
+        api.call("PUT", "/v1/sequences/few?maxvalue=3&type=smallint&cycle=false");
+        assertThat(api.call("PUT", "/v1/sequences/few?maxvalue=3").statusCode()).isEqualTo(200);
+        assertThat(api.call("PUT", "/v1/sequences/few?maxvalue=4").body())
                 .contains("already exists with maxvalue 3");
-        assertThat(call("POST", "/v1/sequences/few/next").body()).isEqualTo("1\n");
-        assertThat(call("POST", "/v1/sequences/few/next?count=3").statusCode()).isEqualTo(409);
-        assertThat(call("POST", "/v1/sequences/few/next?count=2").body()).isEqualTo("2\n3\n");
-        assertThat(call("GET", "/v1/sequences/few").body()).contains("\"last_value\":3,");
+        assertThat(api.call("POST", "/v1/sequences/few/next").body()).isEqualTo("1\n");
+        assertThat(api.call("POST", "/v1/sequences/few/next?count=3").statusCode()).isEqualTo(409);
+        assertThat(api.call("POST", "/v1/sequences/few/next?count=2").body()).isEqualTo("2\n3\n");
+        assertThat(api.call("GET", "/v1/sequences/few").body()).contains("\"last_value\":3,");
 
-        call("PUT", "/v1/sequences/json");
+        api.call("PUT", "/v1/sequences/json");
         String[] json = {"Accept", "application/json"};
-        assertThat(call("POST", "/v1/sequences/json/next", json).body())
+        assertThat(api.call("POST", "/v1/sequences/json/next", json).body())
                 .isEqualTo("{\"value\":1}\n");
-        assertThat(call("POST", "/v1/sequences/json/next?count=2", json).body())
+        assertThat(api.call("POST", "/v1/sequences/json/next?count=2", json).body())
                 .isEqualTo("{\"values\":[2,3]}\n");
-        assertThat(call("GET", "/v1/sequences?after=few").body())
+        assertThat(api.call("GET", "/v1/sequences?after=few").body())
                 .contains("public.json")
                 .doesNotContain("public.few");
 
-        assertThat(call("POST", "/v1/sequences/fwe/next").body())
+        assertThat(api.call("POST", "/v1/sequences/fwe/next").body())
                 .contains("\"sqlstate\":\"42P01\"", "did you mean few?");
-        call("GET", "/v1/sequences/nothing");
-        call("PUT", "/v1/sequences/nowhere.few");
-        call("GET", "/v1/sequences/a%20b");
-        call("PUT", "/v1/sequences/wrong?start=x");
-        call("POST", "/v1/sequences/few/next?count=10001");
-        call("GET", "/v1/sequences?after=..");
-        for (String path : description.paths()) {
-            for (String method : description.methods(path)) {
-                call(nobody, method, path.replace("{sequence}", "few"));
+        api.call("GET", "/v1/sequences/nothing");
+        api.call("PUT", "/v1/sequences/nowhere.few");
+        api.call("GET", "/v1/sequences/a%20b");
+        api.call("PUT", "/v1/sequences/wrong?start=x");
+        api.call("POST", "/v1/sequences/few/next?count=10001");
+        api.call("GET", "/v1/sequences?after=..");
+        for (String path : api.description().paths()) {
+            for (String method : api.description().methods(path)) {
+                api.call(api.anonymous(), method, path.replace("{sequence}", "few"));
                 refusalsOfHttp(method, path.replace("{sequence}", "few"));
             }
         }
-        call("PUT", "/v1/sequences/single?maxvalue=2&start=2");
+        api.call("PUT", "/v1/sequences/single?maxvalue=2&start=2");
         for (String operation :
                 List.of("GET peekcode", "POST nextcode", "GET peekcode", "POST nextcode")) {
             String[] parts = operation.split(" ", -1);
-            call(parts[0], "/v1/sequences/single/" + parts[1], json);
-            call(parts[0], "/v1/sequences/single/" + parts[1] + "?on_date=x");
-            call(parts[0], "/v1/sequences/nothing/" + parts[1]);
+            api.call(parts[0], "/v1/sequences/single/" + parts[1], json);
+            api.call(parts[0], "/v1/sequences/single/" + parts[1] + "?on_date=x");
+            api.call(parts[0], "/v1/sequences/nothing/" + parts[1]);
         }
-        call("PUT", "/v1/sequences/coded?format=" + encoded("C{N}"));
-        call("POST", "/v1/sequences/coded/nextcode");
+        api.call("PUT", "/v1/sequences/coded?format=" + encoded("C{N}"));
+        api.call("POST", "/v1/sequences/coded/nextcode");
         for (String query :
                 List.of(
                         "coded/number_of?code=C1",
                         "coded/number_of?code=C2",
                         "coded/number_of",
                         "single/number_of?code=2")) {
-            call("GET", "/v1/sequences/" + query, json);
+            api.call("GET", "/v1/sequences/" + query, json);
         }
         String[] foreign = {"Sec-Fetch-Site", "cross-site"};
         settleAndVoid(foreign);
-        call("PUT", "/v1/sequences/foreign", foreign);
-        call("POST", "/v1/sequences/few/next", foreign);
-        call("POST", "/v1/sequences/few/nextcode", foreign);
+        api.call("PUT", "/v1/sequences/foreign", foreign);
+        api.call("POST", "/v1/sequences/few/next", foreign);
+        api.call("POST", "/v1/sequences/few/nextcode", foreign);
         // Where others come from by name, and where nodes are lost: HttpCallsIT, LostMajorityIT.
         // No request causes 500.
-        assertThat(description.unseen())
+        assertThat(api.description().unseen())
                 .allMatch(what -> what.matches("GET .* 403|.* 50[034]"), "comes from elsewhere");
     }
 
     private void settleAndVoid(String[] foreign) throws Exception {
-        sql("CREATE SEQUENCE bills WITH ACCOUNTS WITH SERIES PER YEAR FORMAT 'B/{YYYY}/{N}'");
+        api.sql("CREATE SEQUENCE bills WITH ACCOUNTS WITH SERIES PER YEAR FORMAT 'B/{YYYY}/{N}'");
         String bills = "/v1/sequences/bills/";
         for (String key : List.of("a", "b", "c")) {
-            call("POST", bills + "nextcode?series=x&on_date=2025-12-31&key=" + key);
+            api.call("POST", bills + "nextcode?series=x&on_date=2025-12-31&key=" + key);
         }
-        assertThat(call("POST", bills + "settle?series=x&key=a").body()).isEqualTo("1\n");
-        assertThat(call("POST", bills + "settle?series=x&code=B/2025/1").body()).isEqualTo("0\n");
+        assertThat(api.call("POST", bills + "settle?series=x&key=a").body()).isEqualTo("1\n");
+        assertThat(api.call("POST", bills + "settle?series=x&code=B/2025/1").body())
+                .isEqualTo("0\n");
         assertThat(
-                        call(
+                        api.call(
                                         "POST",
                                         bills
                                                 + "void?series=x&number=2&on_date=2025-01-01&reason="
@@ -187,30 +138,31 @@ final class SequenceApiIT {
                                 .body())
                 .isEqualTo("1\n");
         HttpResponse<String> late =
-                call(
+                api.call(
                         "POST",
                         bills + "void?series=x&key=c&on_date=2026-01-01&reason=late",
                         "Accept",
                         "application/json");
         assertThat(late.body()).startsWith("{\"changed\":1,\"warning\"");
         assertThat(late.headers().firstValue("Nextval-Warning").orElseThrow()).contains("01NV6");
-        assertThat(call("POST", bills + "settle?series=x&key=b").statusCode()).isEqualTo(409);
-        assertThat(call("POST", bills + "void?series=x&key=a&reason=r").statusCode())
+        assertThat(api.call("POST", bills + "settle?series=x&key=b").statusCode()).isEqualTo(409);
+        assertThat(api.call("POST", bills + "void?series=x&key=a&reason=r").statusCode())
                 .isEqualTo(409);
-        assertThat(call("POST", bills + "void?series=x&key=a").body())
+        assertThat(api.call("POST", bills + "void?series=x&key=a").body())
                 .contains("reason is missing");
-        assertThat(call("POST", bills + "settle?series=x&key=a&number=1").body())
+        assertThat(api.call("POST", bills + "settle?series=x&key=a&number=1").body())
                 .contains("exactly one");
-        assertThat(call("POST", bills + "settle?series=x&key=unknown").statusCode()).isEqualTo(400);
+        assertThat(api.call("POST", bills + "settle?series=x&key=unknown").statusCode())
+                .isEqualTo(400);
         for (String operation : List.of("settle?key=a", "void?key=a&reason=r")) {
-            call("POST", "/v1/sequences/nothing/" + operation);
-            call("POST", bills + operation, foreign);
+            api.call("POST", "/v1/sequences/nothing/" + operation);
+            api.call("POST", bills + operation, foreign);
         }
     }
 
     /** Provokes the statuses that the port gives before it runs an operation. */
     private void refusalsOfHttp(String method, String path) throws Exception {
-        description.check(method, boss.call("DELETE", path));
+        api.description().check(method, api.boss().call("DELETE", path));
         String start = method + " " + path;
         String version = " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n";
         String large = "x".repeat(8_200);
@@ -222,7 +174,8 @@ final class SequenceApiIT {
                                 + version
                                 + "Content-Type: application/json\r\nContent-Length: 2\r\n\r\n{}",
                         start + version + "Cookie: " + large + "\r\n\r\n")) {
-            try (Socket socket = new Socket(node.httpAddress().host(), node.httpAddress().port())) {
+            try (Socket socket =
+                    new Socket(api.node().httpAddress().host(), api.node().httpAddress().port())) {
                 socket.setSoTimeout(60_000);
                 socket.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));
                 // Every body here is one line. Reading beyond it could meet a reset.
@@ -236,12 +189,13 @@ final class SequenceApiIT {
                     String[] header = line.split(": ", 2);
                     headers.put(header[0], List.of(header[1]));
                 }
-                description.check(
-                        method,
-                        path,
-                        status,
-                        HttpHeaders.of(headers, (name, value) -> true),
-                        answer.readLine());
+                api.description()
+                        .check(
+                                method,
+                                path,
+                                status,
+                                HttpHeaders.of(headers, (name, value) -> true),
+                                answer.readLine());
             }
         }
     }
@@ -254,31 +208,37 @@ final class SequenceApiIT {
                         + encoded("INV/{YY}-{EE}/{N:6}");
         String fields =
                 "\"with_series\":true,\"per\":\"year\",\"starting_month\":4,\"time_zone\":\"Asia/Kolkata\",\"format\":\"INV/{YY}-{EE}/{N:6}\",";
-        assertThat(call("PUT", inv + options).body()).endsWith(fields + "\"counters\":0}\n");
-        assertThat(call("PUT", inv + options).statusCode()).isEqualTo(200);
-        assertThat(call("PUT", inv + "?per=year").body()).contains("exists with starting_month 4");
-        assertThat(call("PUT", inv + "?with_series=false").statusCode()).isEqualTo(409);
+        assertThat(api.call("PUT", inv + options).body()).endsWith(fields + "\"counters\":0}\n");
+        assertThat(api.call("PUT", inv + options).statusCode()).isEqualTo(200);
+        assertThat(api.call("PUT", inv + "?per=year").body())
+                .contains("exists with starting_month 4");
+        assertThat(api.call("PUT", inv + "?with_series=false").statusCode()).isEqualTo(409);
 
         String lots = "/v1/sequences/lots";
         String weekly =
                 lots + "?per=week&dates_in_order=true&format=" + encoded("{IY}{IW}-{X:4:base32}");
-        assertThat(call("PUT", weekly).body())
+        assertThat(api.call("PUT", weekly).body())
                 .contains("\"maxvalue\":1048575", "\"per\":\"week\",\"dates_in_order\":true");
-        assertThat(call("PUT", weekly).statusCode()).isEqualTo(200);
-        assertThat(call("PUT", lots + "?dates_in_order=false").statusCode()).isEqualTo(409);
-        String lot = call("POST", lots + "/nextcode?on_date=2027-01-03").body().strip();
+        assertThat(api.call("PUT", weekly).statusCode()).isEqualTo(200);
+        assertThat(api.call("PUT", lots + "?dates_in_order=false").statusCode()).isEqualTo(409);
+        String lot = api.call("POST", lots + "/nextcode?on_date=2027-01-03").body().strip();
         assertThat(lot).matches("2653-[0-9A-Z]{4}");
-        assertThat(call("POST", lots + "/nextcode?on_date=2027-01-02").statusCode()).isEqualTo(409);
-        assertThat(call("GET", lots + "/number_of?code=" + lot).body()).isEqualTo("1\n");
+        assertThat(api.call("POST", lots + "/nextcode?on_date=2027-01-02").statusCode())
+                .isEqualTo(409);
+        assertThat(api.call("GET", lots + "/number_of?code=" + lot).body()).isEqualTo("1\n");
         assertThat(
-                        call("GET", lots + "/number_of?code=" + lot, "Accept", "application/json")
+                        api.call(
+                                        "GET",
+                                        lots + "/number_of?code=" + lot,
+                                        "Accept",
+                                        "application/json")
                                 .body())
                 .isEqualTo("{\"number\":1}\n");
-        assertThat(call("GET", lots + "/number_of?code=2701-0000").statusCode()).isEqualTo(404);
-        assertThat(call("GET", lots + "/number_of").statusCode()).isEqualTo(400);
+        assertThat(api.call("GET", lots + "/number_of?code=2701-0000").statusCode()).isEqualTo(404);
+        assertThat(api.call("GET", lots + "/number_of").statusCode()).isEqualTo(400);
         String tax = "/v1/sequences/tax";
         assertThat(
-                        call(
+                        api.call(
                                         "PUT",
                                         tax
                                                 + "?per=year&starting_month=4&starting_day=6&format="
@@ -288,62 +248,58 @@ final class SequenceApiIT {
                 .get()
                 .asString()
                 .contains("{CY}");
-        assertThat(call("GET", tax).body()).contains("\"starting_day\":6");
+        assertThat(api.call("GET", tax).body()).contains("\"starting_day\":6");
         String march = "?series=acme&on_date=2026-03-31";
         String april = "?series=acme&on_date=2026-04-01";
         String[] json = {"Accept", "application/json"};
-        assertThat(call("GET", inv + "/peekcode" + march).body()).isEqualTo("INV/25-26/000001\n");
-        assertThat(call("POST", inv + "/nextcode" + march).body()).isEqualTo("INV/25-26/000001\n");
-        assertThat(call("POST", inv + "/next" + march, json).body()).isEqualTo("{\"value\":2}\n");
-        assertThat(call("POST", inv + "/nextcode" + march + "&key=k", json).body())
+        assertThat(api.call("GET", inv + "/peekcode" + march).body())
+                .isEqualTo("INV/25-26/000001\n");
+        assertThat(api.call("POST", inv + "/nextcode" + march).body())
+                .isEqualTo("INV/25-26/000001\n");
+        assertThat(api.call("POST", inv + "/next" + march, json).body())
+                .isEqualTo("{\"value\":2}\n");
+        assertThat(api.call("POST", inv + "/nextcode" + march + "&key=k", json).body())
                 .isEqualTo("{\"code\":\"INV/25-26/000003\"}\n");
-        assertThat(call("POST", inv + "/nextcode" + april, "Idempotency-Key", "k").body())
+        assertThat(api.call("POST", inv + "/nextcode" + april, "Idempotency-Key", "k").body())
                 .isEqualTo("INV/25-26/000003\n");
-        assertThat(call("POST", inv + "/next" + april + "&key=k").body()).isEqualTo("3\n");
-        assertThat(call("POST", inv + "/nextcode" + april).body()).isEqualTo("INV/26-27/000001\n");
-        assertThat(call("POST", inv + "/nextcode?series=today").body())
+        assertThat(api.call("POST", inv + "/next" + april + "&key=k").body()).isEqualTo("3\n");
+        assertThat(api.call("POST", inv + "/nextcode" + april).body())
+                .isEqualTo("INV/26-27/000001\n");
+        assertThat(api.call("POST", inv + "/nextcode?series=today").body())
                 .matches("INV/\\d\\d-\\d\\d/000001\n");
 
-        sql(
+        api.sql(
                 "ALTER SEQUENCE inv CLOSE BEFORE '2026-04-01'",
                 "ALTER SEQUENCE inv NEW COUNTERS SKIP 5");
-        assertThat(call("POST", inv + "/nextcode" + march).statusCode()).isEqualTo(409);
+        assertThat(api.call("POST", inv + "/nextcode" + march).statusCode()).isEqualTo(409);
         for (String draw : List.of("next", "nextcode")) {
-            HttpResponse<String> skipped = call("POST", inv + "/" + draw + "?series=" + draw, json);
+            HttpResponse<String> skipped =
+                    api.call("POST", inv + "/" + draw + "?series=" + draw, json);
             assertThat(skipped.body()).contains("6", "\"warning\"");
             assertThat(skipped.headers().firstValue("Nextval-Warning").orElseThrow())
                     .contains("01NV5");
         }
         String described = fields + "\"closed_before\":\"2026-04-01\",\"counters\":4}";
-        assertThat(call("GET", inv).body()).contains(described).doesNotContain("last_value");
-        assertThat(call("GET", "/v1/sequences").body()).contains(described);
-        sql("ALTER SEQUENCE inv LOADING");
+        assertThat(api.call("GET", inv).body()).contains(described).doesNotContain("last_value");
+        assertThat(api.call("GET", "/v1/sequences").body()).contains(described);
+        api.sql("ALTER SEQUENCE inv LOADING");
         String loading = "\"counters\":4,\"status\":\"loading\"}";
-        assertThat(call("GET", inv).body()).contains(loading);
-        assertThat(call("GET", "/v1/sequences").body()).contains(loading);
-    }
-
-    private void sql(String... statements) throws Exception {
-        try (Connection connection =
-                        DriverManager.getConnection(
-                                "jdbc:nextval://" + node.clientAddress() + "/", "boss", PASSWORD);
-                Statement statement = connection.createStatement()) {
-            for (String sql : statements) {
-                statement.execute(sql);
-            }
-        }
+        assertThat(api.call("GET", inv).body()).contains(loading);
+        assertThat(api.call("GET", "/v1/sequences").body()).contains(loading);
     }
 
     @Test
     void aSeriesAndAFormatStayText() throws Exception {
         String text = "<b>');DROP SEQUENCE odd;--\\\" ü?";
-        call("PUT", "/v1/sequences/odd?with_series=true&format=" + encoded(text + "{series}:{N}"));
+        api.call(
+                "PUT",
+                "/v1/sequences/odd?with_series=true&format=" + encoded(text + "{series}:{N}"));
         String draw = "/v1/sequences/odd/nextcode?series=" + encoded(text);
-        HttpResponse<String> plain = call("POST", draw);
+        HttpResponse<String> plain = api.call("POST", draw);
         assertThat(plain.body()).isEqualTo(text + text + ":1\n");
         assertThat(plain.headers().firstValue("content-type").orElseThrow())
                 .startsWith("text/plain");
-        assertThat(call("POST", draw, "Accept", "application/json").body())
+        assertThat(api.call("POST", draw, "Accept", "application/json").body())
                 .endsWith(":2\"}\n")
                 .doesNotContain("<");
     }
@@ -364,18 +320,18 @@ final class SequenceApiIT {
     })
     void aBadSeriesOrDateIsNamedAndDrawsNothing(String parameters, String field) throws Exception {
         String strict = "/v1/sequences/strict";
-        call("PUT", strict + "?with_series=true&per=month");
+        api.call("PUT", strict + "?with_series=true&per=month");
         String query = "?" + parameters.replace("ü", encoded("ü"));
         for (HttpResponse<String> answer :
                 List.of(
-                        call("POST", strict + "/next" + query),
-                        call("POST", strict + "/nextcode" + query),
-                        call("POST", strict + "/nextcode" + query + "&key=k"),
-                        call("GET", strict + "/peekcode" + query))) {
+                        api.call("POST", strict + "/next" + query),
+                        api.call("POST", strict + "/nextcode" + query),
+                        api.call("POST", strict + "/nextcode" + query + "&key=k"),
+                        api.call("GET", strict + "/peekcode" + query))) {
             assertThat(answer.statusCode()).as(answer.body()).isEqualTo(400);
             assertThat(answer.body()).containsPattern("\"detail\":.*" + field + ".*\"sqlstate\"");
         }
-        assertThat(call("GET", strict).body()).contains("\"counters\":0}");
+        assertThat(api.call("GET", strict).body()).contains("\"counters\":0}");
     }
 
     @ParameterizedTest
@@ -393,155 +349,28 @@ final class SequenceApiIT {
         "with_series=true&cache=5, CACHE"
     })
     void aBadNumberingIsNamedAndCreatesNothing(String parameters, String field) throws Exception {
-        HttpResponse<String> answer = call("PUT", "/v1/sequences/unmade?" + parameters);
+        HttpResponse<String> answer = api.call("PUT", "/v1/sequences/unmade?" + parameters);
         assertThat(answer.statusCode()).isEqualTo(400);
         assertThat(answer.body()).contains(field);
-        assertThat(call("GET", "/v1/sequences/unmade").statusCode()).isEqualTo(404);
-    }
-
-    @Test
-    void theSameKeyGetsTheSameNumber() throws Exception {
-        call("PUT", "/v1/sequences/keyed");
-        assertThat(call("POST", "/v1/sequences/keyed/next?key=a%20b").body()).isEqualTo("1\n");
-        assertThat(call("POST", "/v1/sequences/keyed/next?key=a+b").body()).isEqualTo("1\n");
-        assertThat(call("POST", "/v1/sequences/keyed/next?key=a%2Bb").body()).isEqualTo("2\n");
-        assertThat(call("POST", "/v1/sequences/keyed/next").body()).isEqualTo("3\n");
-        assertThat(call("POST", "/v1/sequences/keyed/next?key=").body())
-                .contains("key is empty: is the variable set?");
-        assertThat(call("POST", "/v1/sequences/keyed/next?key=c&count=2").statusCode())
-                .isEqualTo(400);
-        assertThat(call("POST", "/v1/sequences/keyed/next?key=c&key=d").statusCode())
-                .isEqualTo(400);
-        assertThat(call("POST", "/v1/sequences/keyed/next?key=c").body()).isEqualTo("4\n");
-    }
-
-    /** Sends the bytes as they are, one for each character; returns the status and the body. */
-    private String raw(String target, String body, String... headers) throws IOException {
-        String login =
-                Base64.getEncoder()
-                        .encodeToString(("boss:" + PASSWORD).getBytes(StandardCharsets.UTF_8));
-        StringBuilder request = new StringBuilder("POST /v1/sequences/" + target + " HTTP/1.1\r\n");
-        request.append("Host: localhost\r\nConnection: close\r\nAuthorization: Basic " + login);
-        request.append("\r\nContent-Type: application/x-www-form-urlencoded\r\n");
-        Stream.of(headers).forEach(header -> request.append(header).append("\r\n"));
-        request.append("Content-Length: " + body.length() + "\r\n\r\n" + body);
-        try (Socket socket = new Socket(node.httpAddress().host(), node.httpAddress().port())) {
-            socket.setSoTimeout(60_000);
-            socket.getOutputStream()
-                    .write(request.toString().getBytes(StandardCharsets.ISO_8859_1));
-            String answer =
-                    new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            return answer.substring(9, 13) + answer.substring(answer.indexOf("\r\n\r\n")).strip();
-        }
-    }
-
-    @Test
-    void theIdempotencyKeyHeaderIsTheKey() throws Exception {
-        call("PUT", "/v1/sequences/retried");
-        String next = "retried/next";
-        String header = "Idempotency-Key: ";
-        assertThat(raw(next, "", header + "8e03978e-40d5")).isEqualTo("200 1");
-        assertThat(raw(next, "", header + "8e03978e-40d5")).isEqualTo("200 1");
-        assertThat(raw(next, "", "idempotency-key:  \"8e03978e-40d5\" ")).isEqualTo("200 1");
-        assertThat(raw(next, "key=8e03978e-40d5")).isEqualTo("200 1");
-        assertThat(raw(next, "", "X-" + header + "8e03978e-40d5")).isEqualTo("200 1");
-        assertThat(raw(next, "key=8e03978e-40d5", header + "8e03978e-40d5")).isEqualTo("200 1");
-        assertThat(raw(next, "", header + "\" a+%41\\\"\\\\\"")).isEqualTo("200 2");
-        assertThat(raw(next, "key=" + encoded(" a+%41\"\\"))).isEqualTo("200 2");
-
-        assertThat(raw(next + "?key=b", "", header + "a")).startsWith("400").contains("differ");
-        assertThat(raw(next, "", header + "a", header + "b"))
-                .startsWith("400")
-                .contains("more than once");
-        assertThat(raw(next + "?count=2", "", header + "a")).startsWith("400").contains("count");
-        for (String bad :
-                List.of(
-                        "",
-                        "\"\"",
-                        "\"",
-                        "\"a",
-                        "\"a\\",
-                        "\"a\\n\"",
-                        "\"a\";v=1",
-                        "\"a\", \"b\"",
-                        "gr\u00f6\u00dfe",
-                        "a\tb")) {
-            assertThat(raw(next, "", header + bad))
-                    .as(bad)
-                    .startsWith("400")
-                    .contains("Idempotency-Key");
-        }
-        assertThat(raw(next, "")).as("no refused call drew a number").isEqualTo("200 3");
-    }
-
-    @Test
-    void differentKeysStayDifferentInQueryAndBody() throws Exception {
-        call("PUT", "/v1/sequences/distinct");
-        String next = "distinct/next";
-        List<String> keys =
-                List.of(
-                        "job",
-                        "job#1",
-                        "job#2",
-                        "job#",
-                        "job;",
-                        "job;count=1",
-                        "job=",
-                        "=job",
-                        "job?",
-                        "job/");
-        int number = 0;
-        for (String key : keys) {
-            String expected = "200 " + ++number;
-            assertThat(raw(next, "key=" + encoded(key))).as(key).isEqualTo(expected);
-            assertThat(raw(next, "key=" + key)).as(key).isEqualTo(expected);
-            assertThat(raw(next + "?key=" + key, "")).as(key).isEqualTo(expected);
-        }
-        for (String key : List.of("job ", "job\n", "job\r\n", " job", "\uFFFD", "\u00f6")) {
-            String expected = "200 " + ++number;
-            String bytes =
-                    new String(key.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
-            assertThat(raw(next + "?key=" + encoded(key), "")).as(key).isEqualTo(expected);
-            assertThat(raw(next, "key=" + bytes)).as(key).isEqualTo(expected);
-        }
-        assertThat(raw(next, "&".repeat(2_000) + "key=job")).isEqualTo("200 1");
-        for (String bad :
-                List.of(
-                        "key=job%",
-                        "key=job%4",
-                        "key=job%zz",
-                        "key=job%+1",
-                        "key=job%ff",
-                        "key=job\u00ff",
-                        "key=%c0%af",
-                        "key=%ed%a0%80",
-                        "key=R&D",
-                        "key=job&=1",
-                        "=key=job",
-                        "key")) {
-            assertThat(raw(next, bad)).as(bad).startsWith("400");
-            assertThat(raw(next + "?" + bad, "")).as(bad).startsWith("400");
-        }
-        assertThat(raw(next + "?key=job", "key=other")).startsWith("400");
-        assertThat(raw(next, "")).as("no refused call drew a number").isEqualTo("200 " + ++number);
+        assertThat(api.call("GET", "/v1/sequences/unmade").statusCode()).isEqualTo(404);
     }
 
     @Test
     void takesTheMethodsAndParametersOfItsDescriptionAndNoOthers() throws Exception {
-        for (String path : description.paths()) {
+        for (String path : api.description().paths()) {
             String asked = path.replace("{sequence}", "any");
-            HttpResponse<String> refused = boss.call("PATCH", asked);
+            HttpResponse<String> refused = api.boss().call("PATCH", asked);
             assertThat(refused.statusCode()).isEqualTo(405);
             assertThat(refused.headers().firstValue("allow").orElse("").split(", "))
-                    .containsExactlyInAnyOrderElementsOf(description.methods(path));
-            for (String method : description.methods(path)) {
-                List<String> known = new ArrayList<>(description.parameters(path, method));
+                    .containsExactlyInAnyOrderElementsOf(api.description().methods(path));
+            for (String method : api.description().methods(path)) {
+                List<String> known = new ArrayList<>(api.description().parameters(path, method));
                 known.add("numbers"); // described once for all methods of the path
-                assertThat(call(method, asked + "?nonsense=1").body())
+                assertThat(api.call(method, asked + "?nonsense=1").body())
                         .contains("; valid parameters: " + String.join(", ", known) + "\"");
             }
         }
-        assertThat(boss.call("GET", "/v1/nonsense").body())
+        assertThat(api.boss().call("GET", "/v1/nonsense").body())
                 .contains("/openapi.yaml lists all paths");
     }
 
@@ -556,20 +385,20 @@ final class SequenceApiIT {
                 "<script>alert(1)</script>"
             })
     void aNameIsTextWhateverIsInIt(String name) throws Exception {
-        call("PUT", "/v1/sequences/victim");
+        api.call("PUT", "/v1/sequences/victim");
         String path = "/v1/sequences/" + encoded('"' + name.replace("\"", "\"\"") + '"');
-        assertThat(call("PUT", path).statusCode()).isEqualTo(201);
-        assertThat(call("POST", path + "/next").body()).isEqualTo("1\n");
-        assertThat(call("GET", path).body()).contains("\"last_value\":1,");
-        assertThat(call("GET", "/v1/sequences/victim").statusCode()).isEqualTo(200);
+        assertThat(api.call("PUT", path).statusCode()).isEqualTo(201);
+        assertThat(api.call("POST", path + "/next").body()).isEqualTo("1\n");
+        assertThat(api.call("GET", path).body()).contains("\"last_value\":1,");
+        assertThat(api.call("GET", "/v1/sequences/victim").statusCode()).isEqualTo(200);
     }
 
     @Test
     void manyCallersAtOnceGetEachNumberOnce() throws Exception {
-        call("PUT", "/v1/sequences/busy");
+        api.call("PUT", "/v1/sequences/busy");
         List<CompletableFuture<HttpResponse<String>>> calls =
                 IntStream.range(0, 200)
-                        .mapToObj(i -> boss.begin("POST", "/v1/sequences/busy/next"))
+                        .mapToObj(i -> api.boss().begin("POST", "/v1/sequences/busy/next"))
                         .toList();
         List<Long> numbers = new ArrayList<>();
         for (CompletableFuture<HttpResponse<String>> each : calls) {
@@ -583,24 +412,26 @@ final class SequenceApiIT {
 
     @Test
     void enforcesTheSamePrivilegesAsSql() throws Exception {
-        call("PUT", "/v1/sequences/hers");
-        call("PUT", "/v1/sequences/his");
-        String url = "jdbc:nextval://" + node.clientAddress() + "/";
+        api.call("PUT", "/v1/sequences/hers");
+        api.call("PUT", "/v1/sequences/his");
+        String url = "jdbc:nextval://" + api.node().clientAddress() + "/";
         try (Connection connection = DriverManager.getConnection(url, "boss", PASSWORD);
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE USER anna PASSWORD 'first'");
             statement.execute("GRANT USAGE ON SEQUENCE hers TO anna");
-            HttpCaller anna = nobody.as("anna", "first");
-            assertThat(call(anna, "POST", "/v1/sequences/hers/next").body()).isEqualTo("1\n");
-            HttpResponse<String> his = call(anna, "POST", "/v1/sequences/his/next");
+            HttpCaller anna = api.anonymous().as("anna", "first");
+            assertThat(api.call(anna, "POST", "/v1/sequences/hers/next").body()).isEqualTo("1\n");
+            HttpResponse<String> his = api.call(anna, "POST", "/v1/sequences/his/next");
             assertThat(his.statusCode()).isEqualTo(403);
             assertThat(his.body()).contains("\"sqlstate\":\"42501\"");
-            assertThat(call(anna, "PUT", "/v1/sequences/new").statusCode()).isEqualTo(403);
+            assertThat(api.call(anna, "PUT", "/v1/sequences/new").statusCode()).isEqualTo(403);
             statement.execute("ALTER USER anna PASSWORD 'second'");
-            assertThat(call(anna, "POST", "/v1/sequences/hers/next").statusCode()).isEqualTo(401);
+            assertThat(api.call(anna, "POST", "/v1/sequences/hers/next").statusCode())
+                    .isEqualTo(401);
         }
-        assertThat(call(nobody, "POST", "/v1/sequences/his/next").statusCode()).isEqualTo(401);
-        assertThat(nobody.call("GET", "/api/sequences").statusCode())
+        assertThat(api.call(api.anonymous(), "POST", "/v1/sequences/his/next").statusCode())
+                .isEqualTo(401);
+        assertThat(api.anonymous().call("GET", "/api/sequences").statusCode())
                 .as("on the machine itself the page needs no login")
                 .isEqualTo(200);
     }
@@ -609,24 +440,23 @@ final class SequenceApiIT {
     void returnsNumbersAsStringsOnRequest() throws Exception {
         String wide = "/v1/sequences/wide";
         String[] json = {"Accept", "application/json"};
-        assertThat(call(boss, "PUT", wide + "?start=9007199254740993&numbers=string").body())
+        assertThat(api.call("PUT", wide + "?start=9007199254740993&numbers=string").body())
                 .contains("\"start\":\"9007199254740993\"");
-        assertThat(call(boss, "POST", wide + "/next?numbers=string", json).body())
+        assertThat(api.call("POST", wide + "/next?numbers=string", json).body())
                 .isEqualTo("{\"value\":\"9007199254740993\"}\n");
-        assertThat(call(boss, "POST", wide + "/next?numbers=text", json).statusCode())
-                .isEqualTo(400);
-        assertThat(call(boss, "POST", wide + "/next?count=1&numbers=string", json).body())
+        assertThat(api.call("POST", wide + "/next?numbers=text", json).statusCode()).isEqualTo(400);
+        assertThat(api.call("POST", wide + "/next?count=1&numbers=string", json).body())
                 .isEqualTo("{\"values\":[\"9007199254740994\"]}\n");
-        assertThat(call(boss, "GET", wide + "?numbers=string").body())
+        assertThat(api.call("GET", wide + "?numbers=string").body())
                 .contains("\"last_value\":\"9007199254740994\"");
     }
 
     @Test
     void saysHowToWriteANameWithDots() throws Exception {
-        assertThat(call(boss, "PUT", "/v1/sequences/5.10.0").body()).contains("write %225.10.0%22");
-        assertThat(call(boss, "PUT", "/v1/sequences/release%2F5.9").body())
+        assertThat(api.call("PUT", "/v1/sequences/5.10.0").body()).contains("write %225.10.0%22");
+        assertThat(api.call("PUT", "/v1/sequences/release%2F5.9").body())
                 .contains("write %22release%2F5.9%22");
-        assertThat(call(boss, "PUT", "/v1/sequences/%22release%2F5.9%22").statusCode())
+        assertThat(api.call("PUT", "/v1/sequences/%22release%2F5.9%22").statusCode())
                 .isEqualTo(201);
     }
 }
