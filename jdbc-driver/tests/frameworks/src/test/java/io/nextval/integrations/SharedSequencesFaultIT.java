@@ -49,7 +49,7 @@ final class SharedSequencesFaultIT {
                     return true;
                 });
         assertThat(Sql.numbers(url, "SELECT nextval('orders')"))
-                .as("it is not known who drew before")
+                .as("the databases of earlier draws are unknown")
                 .containsExactly(3L);
     }
 

@@ -83,7 +83,7 @@ final class RestoreDrillFaultIT {
 
             try (Connection cluster = DriverManager.getConnection(url)) {
                 invoice(cluster, shop, 1, 80); // Every order is retried, and ten are new.
-                assertThat(numberFor(cluster, 61)).as("the first behind the margin").isEqualTo(142);
+                assertThat(numberFor(cluster, 61)).as("the first after the margin").isEqualTo(142);
                 assertThat(Sql.number(cluster, "SELECT settled('invoices')")).isEqualTo(152);
             }
             for (String count :

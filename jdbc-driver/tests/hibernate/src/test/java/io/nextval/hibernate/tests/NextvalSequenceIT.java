@@ -34,7 +34,10 @@ import javax.sql.DataSource;
 final class NextvalSequenceIT {
     private static final int ROWS = 120;
 
-    /** After these, a block is replaced by the next whether or not it was used up. */
+    /** The default {@code allocationSize}. */
+    private static final int BLOCK_SIZE = 50;
+
+    /** After this time a block is replaced, even if it is not used up. */
     private static final int BLOCK_SECONDS = 8;
 
     private Numbers numbers;
@@ -132,9 +135,10 @@ final class NextvalSequenceIT {
                 .allMatch(id -> id > before);
         long after = numbers.one("SELECT nextval('invoices')");
         long replaced = Duration.ofNanos(System.nanoTime() - begin).toSeconds() / BLOCK_SECONDS;
+        long needed = (2 * ROWS + BLOCK_SIZE - 1) / BLOCK_SIZE;
         assertThat(after)
-                .as("greater than all that were used, and no more than a block behind")
-                .isBetween(before + 2 * ROWS, before + 2 * ROWS + 60 + 50 * replaced);
+                .as("after all used ids, and at most one block beyond those needed or replaced")
+                .isBetween(before + 2 * ROWS, before + (needed + replaced + 1) * BLOCK_SIZE);
     }
 
     @Test
