@@ -3,7 +3,7 @@ package io.nextval.sql;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The options of a CREATE SEQUENCE as they were said; null is "not said".
+ * The options of CREATE or ALTER SEQUENCE; null is "not specified".
  *
  * @param dataType AS type
  * @param start START [WITH] n
@@ -34,117 +34,40 @@ public record SequenceOptions(
         @Nullable Boolean loading,
         @Nullable Boolean isProtected) {
 
-    /** No option said: the default sequence. */
-    public static final SequenceOptions NONE =
-            new SequenceOptions(null, null, null, null, null, null, null, null);
+    /** No options: the default sequence. */
+    public static final SequenceOptions NONE = builder().build();
 
-    /** Options without PROTECTED. */
-    public SequenceOptions(
-            @Nullable DataType dataType,
-            @Nullable Long start,
-            @Nullable Long increment,
-            @Nullable Bound minValue,
-            @Nullable Bound maxValue,
-            @Nullable Boolean cycle,
-            @Nullable Long cache,
-            @Nullable Boolean ordered,
-            @Nullable Long keepKeysSeconds,
-            @Nullable Boolean accounts,
-            NumberingOptions numbering,
-            @Nullable Boolean loading) {
-        this(
-                dataType,
-                start,
-                increment,
-                minValue,
-                maxValue,
-                cycle,
-                cache,
-                ordered,
-                keepKeysSeconds,
-                accounts,
-                numbering,
-                loading,
-                null);
+    public static Builder builder() {
+        return new Builder();
     }
 
-    /** Options without LOADING and PROTECTED. */
-    public SequenceOptions(
-            @Nullable DataType dataType,
-            @Nullable Long start,
-            @Nullable Long increment,
-            @Nullable Bound minValue,
-            @Nullable Bound maxValue,
-            @Nullable Boolean cycle,
-            @Nullable Long cache,
-            @Nullable Boolean ordered,
-            @Nullable Long keepKeysSeconds,
-            @Nullable Boolean accounts,
-            NumberingOptions numbering) {
-        this(
-                dataType,
-                start,
-                increment,
-                minValue,
-                maxValue,
-                cycle,
-                cache,
-                ordered,
-                keepKeysSeconds,
-                accounts,
-                numbering,
-                null,
-                null);
-    }
-
-    /** Options without series, periods and format. */
-    public SequenceOptions(
-            @Nullable DataType dataType,
-            @Nullable Long start,
-            @Nullable Long increment,
-            @Nullable Bound minValue,
-            @Nullable Bound maxValue,
-            @Nullable Boolean cycle,
-            @Nullable Long cache,
-            @Nullable Boolean ordered,
-            @Nullable Long keepKeysSeconds,
-            @Nullable Boolean accounts) {
-        this(
-                dataType,
-                start,
-                increment,
-                minValue,
-                maxValue,
-                cycle,
-                cache,
-                ordered,
-                keepKeysSeconds,
-                accounts,
-                NumberingOptions.NONE);
-    }
-
-    /** Some that say nothing of keys and accounts. */
-    public SequenceOptions(
-            @Nullable DataType dataType,
-            @Nullable Long start,
-            @Nullable Long increment,
-            @Nullable Bound minValue,
-            @Nullable Bound maxValue,
-            @Nullable Boolean cycle,
-            @Nullable Long cache,
-            @Nullable Boolean ordered) {
-        this(dataType, start, increment, minValue, maxValue, cycle, cache, ordered, null, null);
+    /** A builder that starts with these options. */
+    public Builder toBuilder() {
+        return builder()
+                .dataType(dataType)
+                .start(start)
+                .increment(increment)
+                .minValue(minValue)
+                .maxValue(maxValue)
+                .cycle(cycle)
+                .cache(cache)
+                .ordered(ordered)
+                .keepKeysSeconds(keepKeysSeconds)
+                .accounts(accounts)
+                .numbering(numbering)
+                .loading(loading)
+                .isProtected(isProtected);
     }
 
     /**
-     * A bound that was said.
+     * A bound that was specified.
      *
      * @param value the bound, or null for NO MINVALUE and NO MAXVALUE: the default of the type
      */
     public record Bound(@Nullable Long value) {}
 
     /**
-     * Returns the definition with PostgreSQL's defaults filled in; NO CACHE ORDER unless said
+     * Returns the definition with PostgreSQL's defaults filled in; NO CACHE ORDER unless specified
      * otherwise, and CACHE above 1 implies NOORDER.
      *
      * @throws SqlException 22023 if the options contradict each other or the type
@@ -157,9 +80,10 @@ public record SequenceOptions(
         }
         boolean ascending = step > 0;
         Numbering numbered = numbering.applyTo(Numbering.NONE);
-        long max = said(maxValue, ascending ? Math.min(type.max(), numbered.largestNumber()) : -1);
+        long max =
+                valueOr(maxValue, ascending ? Math.min(type.max(), numbered.largestNumber()) : -1);
         checkType("MAXVALUE", max, type);
-        long min = said(minValue, ascending ? 1 : type.min());
+        long min = valueOr(minValue, ascending ? 1 : type.min());
         checkType("MINVALUE", min, type);
         if (min >= max) {
             throw invalid("MINVALUE (" + min + ") must be less than MAXVALUE (" + max + ")");
@@ -211,74 +135,41 @@ public record SequenceOptions(
      */
     public static SequenceOptions of(SequenceDefinition d) {
         boolean keepsOtherwise = d.keepKeysSeconds() != SequenceDefinition.KEEP_KEYS_SECONDS;
-        return new SequenceOptions(
-                d.dataType(),
-                d.start(),
-                d.increment(),
-                new Bound(d.minValue()),
-                new Bound(d.maxValue()),
-                d.cycle(),
-                d.cache(),
-                d.ordered(),
-                keepsOtherwise ? d.keepKeysSeconds() : null,
-                d.accounts() ? true : null,
-                NumberingOptions.of(d.numbering()),
-                d.loading() ? true : null,
-                d.isProtected() ? true : null);
+        return builder()
+                .dataType(d.dataType())
+                .start(d.start())
+                .increment(d.increment())
+                .minValue(new Bound(d.minValue()))
+                .maxValue(new Bound(d.maxValue()))
+                .cycle(d.cycle())
+                .cache(d.cache())
+                .ordered(d.ordered())
+                .keepKeysSeconds(keepsOtherwise ? d.keepKeysSeconds() : null)
+                .accounts(d.accounts() ? true : null)
+                .numbering(NumberingOptions.of(d.numbering()))
+                .loading(d.loading() ? true : null)
+                .isProtected(d.isProtected() ? true : null)
+                .build();
     }
 
     /** The same options with another CACHE, from which ORDER follows. */
     public SequenceOptions withCache(long values) {
-        return new SequenceOptions(
-                dataType,
-                start,
-                increment,
-                minValue,
-                maxValue,
-                cycle,
-                values,
-                null,
-                keepKeysSeconds,
-                accounts,
-                numbering,
-                loading,
-                isProtected);
+        return toBuilder().cache(values).ordered(null).build();
     }
 
     /** The same options with LOADING or NO LOADING; with neither for null. */
-    public SequenceOptions withLoading(@Nullable Boolean said) {
-        return new SequenceOptions(
-                dataType,
-                start,
-                increment,
-                minValue,
-                maxValue,
-                cycle,
-                cache,
-                ordered,
-                keepKeysSeconds,
-                accounts,
-                numbering,
-                said,
-                isProtected);
+    public SequenceOptions withLoading(@Nullable Boolean specified) {
+        return toBuilder().loading(specified).build();
+    }
+
+    /** The same options with PROTECTED or NO PROTECTED; with neither for null. */
+    public SequenceOptions withProtection(@Nullable Boolean specified) {
+        return toBuilder().isProtected(specified).build();
     }
 
     /** The same options with another SECRET, and another spare one. */
     public SequenceOptions withSecrets(Secret given, Secret spare) {
-        return new SequenceOptions(
-                dataType,
-                start,
-                increment,
-                minValue,
-                maxValue,
-                cycle,
-                cache,
-                ordered,
-                keepKeysSeconds,
-                accounts,
-                numbering.withSecrets(given, spare),
-                loading,
-                isProtected);
+        return toBuilder().numbering(numbering.withSecrets(given, spare)).build();
     }
 
     /** The same options without their secrets, for text that others may read. */
@@ -288,28 +179,15 @@ public record SequenceOptions(
 
     /** The same options with another START. */
     public SequenceOptions withStart(long first) {
-        return new SequenceOptions(
-                dataType,
-                first,
-                increment,
-                minValue,
-                maxValue,
-                cycle,
-                cache,
-                ordered,
-                keepKeysSeconds,
-                accounts,
-                numbering,
-                loading,
-                isProtected);
+        return toBuilder().start(first).build();
     }
 
-    /** Whether an option was said that came after the first release. */
+    /** Whether an option was specified that came after the first release. */
     public boolean hasLaterOption() {
         return keepKeysSeconds != null || accounts != null || !numbering.isNone();
     }
 
-    private static long said(@Nullable Bound bound, long otherwise) {
+    private static long valueOr(@Nullable Bound bound, long otherwise) {
         return bound == null || bound.value() == null ? otherwise : bound.value();
     }
 
@@ -328,21 +206,104 @@ public record SequenceOptions(
         return new SqlException(SqlState.INVALID_PARAMETER_VALUE, message, "", "", 0);
     }
 
-    /** The same options with PROTECTED or NO PROTECTED; with neither for null. */
-    public SequenceOptions withProtection(@Nullable Boolean said) {
-        return new SequenceOptions(
-                dataType,
-                start,
-                increment,
-                minValue,
-                maxValue,
-                cycle,
-                cache,
-                ordered,
-                keepKeysSeconds,
-                accounts,
-                numbering,
-                loading,
-                said);
+    /** Collects options by name. Not thread-safe. */
+    public static final class Builder {
+        private @Nullable DataType dataType;
+        private @Nullable Long start;
+        private @Nullable Long increment;
+        private @Nullable Bound minValue;
+        private @Nullable Bound maxValue;
+        private @Nullable Boolean cycle;
+        private @Nullable Long cache;
+        private @Nullable Boolean ordered;
+        private @Nullable Long keepKeysSeconds;
+        private @Nullable Boolean accounts;
+        private NumberingOptions numbering = NumberingOptions.NONE;
+        private @Nullable Boolean loading;
+        private @Nullable Boolean isProtected;
+
+        private Builder() {}
+
+        public Builder dataType(@Nullable DataType value) {
+            dataType = value;
+            return this;
+        }
+
+        public Builder start(@Nullable Long value) {
+            start = value;
+            return this;
+        }
+
+        public Builder increment(@Nullable Long value) {
+            increment = value;
+            return this;
+        }
+
+        public Builder minValue(@Nullable Bound value) {
+            minValue = value;
+            return this;
+        }
+
+        public Builder maxValue(@Nullable Bound value) {
+            maxValue = value;
+            return this;
+        }
+
+        public Builder cycle(@Nullable Boolean value) {
+            cycle = value;
+            return this;
+        }
+
+        public Builder cache(@Nullable Long value) {
+            cache = value;
+            return this;
+        }
+
+        public Builder ordered(@Nullable Boolean value) {
+            ordered = value;
+            return this;
+        }
+
+        public Builder keepKeysSeconds(@Nullable Long value) {
+            keepKeysSeconds = value;
+            return this;
+        }
+
+        public Builder accounts(@Nullable Boolean value) {
+            accounts = value;
+            return this;
+        }
+
+        public Builder numbering(NumberingOptions value) {
+            numbering = value;
+            return this;
+        }
+
+        public Builder loading(@Nullable Boolean value) {
+            loading = value;
+            return this;
+        }
+
+        public Builder isProtected(@Nullable Boolean value) {
+            isProtected = value;
+            return this;
+        }
+
+        public SequenceOptions build() {
+            return new SequenceOptions(
+                    dataType,
+                    start,
+                    increment,
+                    minValue,
+                    maxValue,
+                    cycle,
+                    cache,
+                    ordered,
+                    keepKeysSeconds,
+                    accounts,
+                    numbering,
+                    loading,
+                    isProtected);
+        }
     }
 }

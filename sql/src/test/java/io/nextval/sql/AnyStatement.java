@@ -185,17 +185,18 @@ final class AnyStatement {
                         FLAGS.injectNull(0.5))
                 .as(
                         (o, keepKeys, accounts) ->
-                                new SequenceOptions(
-                                        o.dataType(),
-                                        o.start(),
-                                        o.increment(),
-                                        o.minValue(),
-                                        o.maxValue(),
-                                        o.cycle(),
-                                        o.cache(),
-                                        o.ordered(),
-                                        keepKeys,
-                                        accounts));
+                                SequenceOptions.builder()
+                                        .dataType(o.dataType())
+                                        .start(o.start())
+                                        .increment(o.increment())
+                                        .minValue(o.minValue())
+                                        .maxValue(o.maxValue())
+                                        .cycle(o.cycle())
+                                        .cache(o.cache())
+                                        .ordered(o.ordered())
+                                        .keepKeysSeconds(keepKeys)
+                                        .accounts(accounts)
+                                        .build());
     }
 
     private static Arbitrary<Statement> lists() {

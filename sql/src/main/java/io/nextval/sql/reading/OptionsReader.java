@@ -84,18 +84,7 @@ final class OptionsReader {
     private final boolean alter;
     private final NumberingReader numbering;
     private final Set<Option> said = EnumSet.noneOf(Option.class);
-    private @Nullable DataType dataType;
-    private @Nullable Long start;
-    private @Nullable Long increment;
-    private SequenceOptions.@Nullable Bound minValue;
-    private SequenceOptions.@Nullable Bound maxValue;
-    private @Nullable Boolean cycle;
-    private @Nullable Long cache;
-    private @Nullable Boolean ordered;
-    private @Nullable Long keepKeysSeconds;
-    private @Nullable Boolean accounts;
-    private @Nullable Boolean loading;
-    private @Nullable Boolean isProtected;
+    private final SequenceOptions.Builder options = SequenceOptions.builder();
     private AlterSequence.@Nullable Restart restart;
 
     OptionsReader(Tokens tokens, boolean alter) {
@@ -120,20 +109,7 @@ final class OptionsReader {
                 option();
             }
         }
-        return new SequenceOptions(
-                dataType,
-                start,
-                increment,
-                minValue,
-                maxValue,
-                cycle,
-                cache,
-                ordered,
-                keepKeysSeconds,
-                accounts,
-                numbering.options(),
-                loading,
-                isProtected);
+        return options.numbering(numbering.options()).build();
     }
 
     /** Returns the RESTART that was read, or null. */
@@ -145,43 +121,43 @@ final class OptionsReader {
         int position = tokens.position();
         if (tokens.accept("AS")) {
             once(Option.AS, position);
-            dataType = dataType();
+            options.dataType(dataType());
         } else if (tokens.accept("START")) {
             once(Option.START, position);
-            start = number("WITH");
+            options.start(number("WITH"));
         } else if (tokens.accept("INCREMENT")) {
             once(Option.INCREMENT, position);
-            increment = number("BY");
+            options.increment(number("BY"));
         } else if (tokens.accept("MINVALUE")) {
             once(Option.MINVALUE, position);
-            minValue = new SequenceOptions.Bound(bound("MINVALUE", Long.MIN_VALUE));
+            options.minValue(new SequenceOptions.Bound(bound("MINVALUE", Long.MIN_VALUE)));
         } else if (tokens.accept("MAXVALUE")) {
             once(Option.MAXVALUE, position);
-            maxValue = new SequenceOptions.Bound(bound("MAXVALUE", Long.MAX_VALUE));
+            options.maxValue(new SequenceOptions.Bound(bound("MAXVALUE", Long.MAX_VALUE)));
         } else if (tokens.accept("CACHE")) {
             once(Option.CACHE, position);
-            cache = cache();
+            options.cache(cache());
         } else if (tokens.accept("CYCLE")) {
             once(Option.CYCLE, position);
-            cycle = true;
+            options.cycle(true);
         } else if (tokens.accept("ORDER")) {
             once(Option.ORDER, position);
-            ordered = true;
+            options.ordered(true);
         } else if (alter && tokens.accept("RESTART")) {
             once(Option.RESTART, position);
             restart = restartValue();
         } else if (tokens.accept("LOADING")) {
             once(Option.LOADING, position);
-            loading = true;
+            options.loading(true);
         } else if (tokens.accept("NO", "LOADING") || tokens.accept("NOLOADING")) {
             once(Option.LOADING, position);
-            loading = false;
+            options.loading(false);
         } else if (tokens.accept("PROTECTED")) {
             once(Option.PROTECTED, position);
-            isProtected = true;
+            options.isProtected(true);
         } else if (tokens.accept("NO", "PROTECTED")) {
             once(Option.PROTECTED, position);
-            isProtected = false;
+            options.isProtected(false);
         } else if (tokens.accept("NO")) {
             no(Option.valueOf(tokens.expect(NO_WORDS)), position);
         } else {
@@ -220,14 +196,14 @@ final class OptionsReader {
         if (tokens.accept("KEEP", "KEYS")) {
             once(Option.KEEP, position);
             int at = tokens.position();
-            keepKeysSeconds = Interval.seconds(tokens.string(), at);
+            options.keepKeysSeconds(Interval.seconds(tokens.string(), at));
             return;
         }
         boolean with = tokens.accept("WITH");
         if (with || tokens.accept("WITHOUT")) {
             once(Option.ACCOUNTS, position);
             tokens.expect(ACCOUNTS, "SERIES", "DATES");
-            accounts = with;
+            options.accounts(with);
             return;
         }
         if (tokens.accept("KEEP")) {
@@ -259,11 +235,11 @@ final class OptionsReader {
     private void no(Option option, int position) throws SqlException {
         once(option, position);
         switch (option) {
-            case MINVALUE -> minValue = new SequenceOptions.Bound(null);
-            case MAXVALUE -> maxValue = new SequenceOptions.Bound(null);
-            case CACHE -> cache = 1L;
-            case CYCLE -> cycle = false;
-            default -> ordered = false;
+            case MINVALUE -> options.minValue(new SequenceOptions.Bound(null));
+            case MAXVALUE -> options.maxValue(new SequenceOptions.Bound(null));
+            case CACHE -> options.cache(1L);
+            case CYCLE -> options.cycle(false);
+            default -> options.ordered(false);
         }
     }
 

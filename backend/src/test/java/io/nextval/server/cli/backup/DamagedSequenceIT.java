@@ -103,7 +103,7 @@ final class DamagedSequenceIT {
                                 "public",
                                 "s",
                                 false,
-                                new SequenceOptions(null, null, 3L, null, null, null, null, null),
+                                SequenceOptions.builder().increment(3L).build(),
                                 false,
                                 null));
         for (String key : List.of("c", "d")) {

@@ -101,20 +101,24 @@ final class OptionsCodec {
         Long min = value(in, flags, MIN_VALUE, "minimum");
         Long max = value(in, flags, MAX_VALUE, "maximum");
         Long cache = value(in, flags, CACHE, "cache");
-        return new SequenceOptions(
-                type,
-                start,
-                increment,
-                has(flags, MIN) ? new Bound(min) : null,
-                has(flags, MAX) ? new Bound(max) : null,
-                has(flags, CYCLE) ? has(flags, CYCLE_ON) : null,
-                cache,
-                has(flags, ORDER) ? has(flags, ORDER_ON) : null,
-                has(flags, KEEP_KEYS) ? DefinitionCodec.keepKeys(in) : null,
-                has(flags, ACCOUNTS) ? has(flags, ACCOUNTS_ON) : null,
-                has(flags, NUMBERING) ? NumberingCodec.readOptions(in) : NumberingOptions.NONE,
-                has(flags, LOADING) ? has(flags, LOADING_ON) : null,
-                has(flags, PROTECTED) ? has(flags, PROTECTED_ON) : null);
+        return SequenceOptions.builder()
+                .dataType(type)
+                .start(start)
+                .increment(increment)
+                .minValue(has(flags, MIN) ? new Bound(min) : null)
+                .maxValue(has(flags, MAX) ? new Bound(max) : null)
+                .cycle(has(flags, CYCLE) ? has(flags, CYCLE_ON) : null)
+                .cache(cache)
+                .ordered(has(flags, ORDER) ? has(flags, ORDER_ON) : null)
+                .keepKeysSeconds(has(flags, KEEP_KEYS) ? DefinitionCodec.keepKeys(in) : null)
+                .accounts(has(flags, ACCOUNTS) ? has(flags, ACCOUNTS_ON) : null)
+                .numbering(
+                        has(flags, NUMBERING)
+                                ? NumberingCodec.readOptions(in)
+                                : NumberingOptions.NONE)
+                .loading(has(flags, LOADING) ? has(flags, LOADING_ON) : null)
+                .isProtected(has(flags, PROTECTED) ? has(flags, PROTECTED_ON) : null)
+                .build();
     }
 
     private static void check(ByteReader in, int flags, int said, int value) {

@@ -127,8 +127,7 @@ final class SampleCommands {
                         "public",
                         "a",
                         false,
-                        new SequenceOptions(
-                                null, null, null, null, null, null, null, null, null, null, later),
+                        SequenceOptions.builder().numbering(later).build(),
                         false,
                         null));
         all.addAll(transfers());
@@ -175,8 +174,7 @@ final class SampleCommands {
                         "public",
                         "inv",
                         false,
-                        new SequenceOptions(
-                                null, null, null, null, null, null, null, null, null, null, plain),
+                        SequenceOptions.builder().numbering(plain).build(),
                         false,
                         null),
                 new OnCounterCommand(
@@ -210,7 +208,7 @@ final class SampleCommands {
                 new SequenceDefinition(
                         DataType.BIGINT, 1, 1, 1, 99, false, 1, true, Interval.SECONDS_MAX, true);
         SequenceOptions options =
-                new SequenceOptions(null, 5L, null, null, null, null, null, null, 1L, false);
+                SequenceOptions.builder().start(5L).keepKeysSeconds(1L).accounts(false).build();
         return List.of(
                 new NumberForCommand(0, false, "public", "orders", "order 4711", false),
                 new NumberForCommand(
@@ -273,16 +271,23 @@ final class SampleCommands {
     static List<Command> later() {
         Bound none = new Bound(null);
         SequenceOptions every =
-                new SequenceOptions(
-                        DataType.INTEGER,
-                        Long.MIN_VALUE,
-                        -1L,
-                        new Bound(Long.MIN_VALUE),
-                        new Bound(-7L),
-                        true,
-                        50L,
-                        true);
-        SequenceOptions off = new SequenceOptions(null, null, null, none, none, false, null, false);
+                SequenceOptions.builder()
+                        .dataType(DataType.INTEGER)
+                        .start(Long.MIN_VALUE)
+                        .increment(-1L)
+                        .minValue(new Bound(Long.MIN_VALUE))
+                        .maxValue(new Bound(-7L))
+                        .cycle(true)
+                        .cache(50L)
+                        .ordered(true)
+                        .build();
+        SequenceOptions off =
+                SequenceOptions.builder()
+                        .minValue(none)
+                        .maxValue(none)
+                        .cycle(false)
+                        .ordered(false)
+                        .build();
         List<Target> targets = List.of(new Target("public", "a"), new Target("ü", "数列"));
         List<SchemaRef> schemas = List.of(new SchemaRef(1, "app"), new SchemaRef(1L << 40, ""));
         return List.of(

@@ -172,8 +172,7 @@ class BlockPropertyTest {
     }
 
     private Command cache(long values) {
-        SequenceOptions options =
-                new SequenceOptions(null, null, null, null, null, null, values, null);
+        SequenceOptions options = SequenceOptions.builder().cache(values).build();
         return new AlterSequenceCommand(ticket(), "public", "s", false, options, false, null);
     }
 

@@ -74,7 +74,7 @@ class BlockTest {
         assertThat(one(state, new NextByNameCommand(call(3), "public", "s", 7, true)))
                 .as("all or nothing")
                 .isInstanceOf(Answer.Granted.class);
-        SequenceOptions noCache = new SequenceOptions(null, null, null, null, null, null, 1L, null);
+        SequenceOptions noCache = SequenceOptions.builder().cache(1L).build();
         one(state, alter(call(4), noCache, false));
         assertThat(one(state, next(call(5), "s", 7))).isInstanceOf(Answer.Granted.class);
     }
@@ -111,7 +111,7 @@ class BlockTest {
     void isStrictAtOnceWhenTheCacheIsTakenAway() {
         one(state, START, createSequence(call(1), "s", cached()));
         one(state, START, reserve(call(2), "s", 500, 10_000));
-        SequenceOptions noCache = new SequenceOptions(null, null, null, null, null, null, 1L, null);
+        SequenceOptions noCache = SequenceOptions.builder().cache(1L).build();
 
         assertThat(one(state, START, alter(call(3), noCache, false)))
                 .isEqualTo(new Answer.Held(END, Answers.DONE));

@@ -182,8 +182,7 @@ class CountersTest {
         }
         assertThat(known).isPositive();
         assertThat(closedBefore).isGreaterThan(APRIL);
-        SequenceOptions without =
-                new SequenceOptions(null, null, null, null, null, null, null, null, null, false);
+        SequenceOptions without = SequenceOptions.builder().accounts(false).build();
         one(state, new AlterSequenceCommand(ticket(), "public", "s", false, without, false, null));
         restart();
         one(state, Requests.dropSequence(ticket(), "s"));

@@ -66,8 +66,7 @@ final class DamageTest {
     }
 
     private Answer increment(long step) {
-        SequenceOptions options =
-                new SequenceOptions(null, null, step, null, null, null, null, null);
+        SequenceOptions options = SequenceOptions.builder().increment(step).build();
         return cluster.run(
                 "s",
                 ticket ->

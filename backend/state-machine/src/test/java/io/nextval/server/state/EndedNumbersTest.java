@@ -98,7 +98,7 @@ class EndedNumbersTest {
     }
 
     private static SequenceOptions keepingAccounts(boolean keep) {
-        return new SequenceOptions(null, null, null, null, null, null, null, null, null, keep);
+        return SequenceOptions.builder().accounts(keep).build();
     }
 
     @Test
@@ -176,7 +176,7 @@ class EndedNumbersTest {
     }
 
     private static SequenceOptions downwards() {
-        return new SequenceOptions(null, null, -1L, null, null, null, null, null, null, null);
+        return SequenceOptions.builder().increment(-1L).build();
     }
 
     @Test

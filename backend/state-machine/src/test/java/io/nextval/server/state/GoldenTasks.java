@@ -30,8 +30,13 @@ final class GoldenTasks {
 
     static List<Batch> sequencer() {
         SequenceOptions options =
-                new SequenceOptions(
-                        DataType.INTEGER, null, 5L, null, new Bound(null), true, 20L, null);
+                SequenceOptions.builder()
+                        .dataType(DataType.INTEGER)
+                        .increment(5L)
+                        .maxValue(new Bound(null))
+                        .cycle(true)
+                        .cache(20L)
+                        .build();
         return List.of(
                 new Batch(7, List.of(new AdoptSlotsCommand(0, 4095), Requests.register(1))),
                 new Batch(

@@ -45,7 +45,7 @@ class KeysTest {
     }
 
     private static SequenceOptions keep(long seconds) {
-        return new SequenceOptions(null, null, null, null, null, null, null, null, seconds, null);
+        return SequenceOptions.builder().keepKeysSeconds(seconds).build();
     }
 
     private long numberFor(String key) {

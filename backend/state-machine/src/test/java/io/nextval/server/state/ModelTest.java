@@ -119,15 +119,10 @@ final class ModelTest {
     private static void widen(ModelCluster cluster, String name, SequenceDefinition now) {
         long min = now.numbering().format().isEmpty() ? Long.MIN_VALUE : 0;
         SequenceOptions wide =
-                new SequenceOptions(
-                        null,
-                        null,
-                        null,
-                        new SequenceOptions.Bound(min),
-                        new SequenceOptions.Bound(Long.MAX_VALUE),
-                        null,
-                        null,
-                        null);
+                SequenceOptions.builder()
+                        .minValue(new SequenceOptions.Bound(min))
+                        .maxValue(new SequenceOptions.Bound(Long.MAX_VALUE))
+                        .build();
         assertThat(
                         cluster.run(
                                 name,

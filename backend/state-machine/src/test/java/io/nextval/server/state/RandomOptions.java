@@ -26,17 +26,18 @@ final class RandomOptions {
     }
 
     private static SequenceOptions next(SplittableRandom random, @Nullable Boolean accounts) {
-        return new SequenceOptions(
-                said(random) ? TYPES.get(random.nextInt(3)) : null,
-                said(random) ? value(random) : null,
-                said(random) ? step(random) : null,
-                bound(random),
-                bound(random),
-                said(random) ? random.nextBoolean() : null,
-                said(random) ? random.nextLong(0, 4) : null,
-                said(random) ? random.nextBoolean() : null,
-                said(random) ? random.nextLong(1, 100_000) : null,
-                accounts);
+        return SequenceOptions.builder()
+                .dataType(said(random) ? TYPES.get(random.nextInt(3)) : null)
+                .start(said(random) ? value(random) : null)
+                .increment(said(random) ? step(random) : null)
+                .minValue(bound(random))
+                .maxValue(bound(random))
+                .cycle(said(random) ? random.nextBoolean() : null)
+                .cache(said(random) ? random.nextLong(0, 4) : null)
+                .ordered(said(random) ? random.nextBoolean() : null)
+                .keepKeysSeconds(said(random) ? random.nextLong(1, 100_000) : null)
+                .accounts(accounts)
+                .build();
     }
 
     private static boolean said(SplittableRandom random) {

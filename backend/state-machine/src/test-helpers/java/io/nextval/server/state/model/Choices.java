@@ -164,19 +164,18 @@ final class Choices {
     /** One or two options of an ALTER SEQUENCE. */
     SequenceOptions options(SequenceInfo now, long position, boolean mayLoad) {
         SequenceDefinition d = now.definition();
-        return new SequenceOptions(
-                null,
-                oneIn(8) ? (Long) near(d, position) : null,
-                oneIn(3) ? (Long) increment(d.increment() < 0 != oneIn(4)) : null,
-                oneIn(10) ? new Bound(oneIn(3) ? null : near(d, position)) : null,
-                oneIn(10) ? new Bound(oneIn(3) ? null : near(d, position)) : null,
-                oneIn(5) ? (Boolean) (!d.cycle() && oneIn(2)) : null,
-                oneIn(12) ? (Long) (oneIn(2) ? 1L : 5L) : null,
-                null,
-                oneIn(8) ? (Long) keepKeys() : null,
-                oneIn(6) ? (Boolean) !oneIn(3) : null,
-                numberingOptions(d.numbering()),
-                (mayLoad && (d.loading() || oneIn(30))) ? (Boolean) !d.loading() : null);
+        return SequenceOptions.builder()
+                .start(oneIn(8) ? (Long) near(d, position) : null)
+                .increment(oneIn(3) ? (Long) increment(d.increment() < 0 != oneIn(4)) : null)
+                .minValue(oneIn(10) ? new Bound(oneIn(3) ? null : near(d, position)) : null)
+                .maxValue(oneIn(10) ? new Bound(oneIn(3) ? null : near(d, position)) : null)
+                .cycle(oneIn(5) ? (Boolean) (!d.cycle() && oneIn(2)) : null)
+                .cache(oneIn(12) ? (Long) (oneIn(2) ? 1L : 5L) : null)
+                .keepKeysSeconds(oneIn(8) ? (Long) keepKeys() : null)
+                .accounts(oneIn(6) ? (Boolean) !oneIn(3) : null)
+                .numbering(numberingOptions(d.numbering()))
+                .loading((mayLoad && (d.loading() || oneIn(30))) ? (Boolean) !d.loading() : null)
+                .build();
     }
 
     /** A number within a few steps of a position, mostly between two steps; or near a bound. */

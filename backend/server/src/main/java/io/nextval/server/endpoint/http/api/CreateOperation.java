@@ -83,18 +83,16 @@ final class CreateOperation {
     }
 
     private static SequenceOptions options(Parameters parameters) throws SQLException {
-        return new SequenceOptions(
-                type(parameters.text("type")),
-                parameters.number("start"),
-                parameters.number("increment"),
-                bound(parameters.number("minvalue")),
-                bound(parameters.number("maxvalue")),
-                parameters.flag("cycle"),
-                parameters.number("cache"),
-                null,
-                null,
-                null,
-                NumberingFields.options(parameters));
+        return SequenceOptions.builder()
+                .dataType(type(parameters.text("type")))
+                .start(parameters.number("start"))
+                .increment(parameters.number("increment"))
+                .minValue(bound(parameters.number("minvalue")))
+                .maxValue(bound(parameters.number("maxvalue")))
+                .cycle(parameters.flag("cycle"))
+                .cache(parameters.number("cache"))
+                .numbering(NumberingFields.options(parameters))
+                .build();
     }
 
     private static @Nullable DataType type(@Nullable String text) throws SQLException {
