@@ -20,21 +20,6 @@ public record AdmitNodeCommand(NodeRecord node, String zone) implements Command 
     }
 
     @Override
-    public Feature feature() {
-        return Feature.MEMBERS;
-    }
-
-    @Override
-    public GroupKind groupKind() {
-        return GroupKind.CATALOG;
-    }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.apply(this);
-    }
-
-    @Override
     public void writeBody(ByteWriter out) {
         NodeCodec.write(out, node);
         out.writeText(zone);

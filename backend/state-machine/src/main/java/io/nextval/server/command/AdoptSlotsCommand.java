@@ -17,21 +17,6 @@ public record AdoptSlotsCommand(int firstSlot, int lastSlot) implements Command 
     }
 
     @Override
-    public Feature feature() {
-        return Feature.BASE;
-    }
-
-    @Override
-    public GroupKind groupKind() {
-        return GroupKind.SEQUENCER;
-    }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.apply(this);
-    }
-
-    @Override
     public void writeBody(ByteWriter out) {
         out.writeSigned(firstSlot);
         out.writeSigned(lastSlot);

@@ -32,26 +32,6 @@ public record AdvanceCommand(Ticket ticket, String schema, String name, long val
     }
 
     @Override
-    public Feature feature() {
-        return Feature.STAMPS;
-    }
-
-    @Override
-    public GroupKind groupKind() {
-        return GroupKind.SLOT_OWNER;
-    }
-
-    @Override
-    public boolean isLarge() {
-        return true;
-    }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.apply(this);
-    }
-
-    @Override
     public void writeBody(ByteWriter out) {
         writeTicket(out, ticket);
         writeName(out, schema, name);

@@ -37,26 +37,6 @@ public record AdvanceCountersCommand(
         return CommandTag.ADVANCE_COUNTERS;
     }
 
-    @Override
-    public Feature feature() {
-        return Feature.STAMPS;
-    }
-
-    @Override
-    public GroupKind groupKind() {
-        return GroupKind.SLOT_OWNER;
-    }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.apply(this);
-    }
-
-    @Override
-    public boolean isLarge() {
-        return true;
-    }
-
     /** It may create a counter within the values that a draw would have skipped. */
     @Override
     public boolean mayRewind() {

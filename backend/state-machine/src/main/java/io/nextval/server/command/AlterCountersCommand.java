@@ -39,21 +39,6 @@ public record AlterCountersCommand(
         return CommandTag.ALTER_COUNTERS;
     }
 
-    @Override
-    public Feature feature() {
-        return Feature.STAMPS;
-    }
-
-    @Override
-    public GroupKind groupKind() {
-        return GroupKind.SLOT_OWNER;
-    }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.apply(this);
-    }
-
     /** A smaller skip moves back every counter that is still to be created. */
     @Override
     public boolean mayRewind() {

@@ -48,11 +48,6 @@ public record AsUserCommand(long userId, boolean superuser, Ticketed command)
     }
 
     @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.apply(this);
-    }
-
-    @Override
     public void writeBody(ByteWriter out) {
         out.writeUnsigned(userId);
         out.writeBoolean(superuser);

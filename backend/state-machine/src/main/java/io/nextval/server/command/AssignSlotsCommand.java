@@ -28,21 +28,6 @@ public record AssignSlotsCommand(List<SlotRun> runs) implements Command {
     }
 
     @Override
-    public Feature feature() {
-        return Feature.BASE;
-    }
-
-    @Override
-    public GroupKind groupKind() {
-        return GroupKind.CATALOG;
-    }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.apply(this);
-    }
-
-    @Override
     public void writeBody(ByteWriter out) {
         out.writeUnsigned(runs.size());
         for (SlotRun run : runs) {

@@ -18,21 +18,6 @@ public record BarrierCommand(long reader, long number) implements Command {
     }
 
     @Override
-    public Feature feature() {
-        return Feature.BASE;
-    }
-
-    @Override
-    public GroupKind groupKind() {
-        return GroupKind.ANY;
-    }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.apply(this);
-    }
-
-    @Override
     public void writeBody(ByteWriter out) {
         out.writeSigned(reader);
         out.writeSigned(number);

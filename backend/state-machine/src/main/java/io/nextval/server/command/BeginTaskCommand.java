@@ -27,21 +27,6 @@ public record BeginTaskCommand(Ticket ticket, Task task) implements Command.Tick
     }
 
     @Override
-    public GroupKind groupKind() {
-        return GroupKind.CATALOG;
-    }
-
-    @Override
-    public boolean isLarge() {
-        return true;
-    }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.apply(this);
-    }
-
-    @Override
     public void writeBody(ByteWriter out) {
         writeTicket(out, ticket);
         TaskCodec.write(out, task);

@@ -15,21 +15,6 @@ public record CheckSequencesCommand() implements Command {
     }
 
     @Override
-    public Feature feature() {
-        return Feature.INVARIANTS;
-    }
-
-    @Override
-    public GroupKind groupKind() {
-        return GroupKind.SEQUENCER;
-    }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.apply(this);
-    }
-
-    @Override
     public void writeBody(ByteWriter out) {}
 
     static CheckSequencesCommand read(ByteReader in) {

@@ -6,8 +6,8 @@ import io.nextval.wire.codec.ByteWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to the replicated state of a group. Each command is one immutable record, which
- * declares all that the server needs to know about it.
+ * A request to the replicated state of a group. Each command is one immutable record, with a row in
+ * {@link CommandTag}.
  *
  * <p>A constructor throws {@link CommandFormatException} for a value that a log entry cannot carry,
  * so that one bad request never spoils the entry that it would share with others.
@@ -17,16 +17,17 @@ public interface Command {
     CommandTag tag();
 
     /** What every replica must support before a leader may propose the command. */
-    Feature feature();
+    default Feature feature() {
+        return tag().feature;
+    }
 
     /** Which groups apply the command. */
-    GroupKind groupKind();
+    default GroupKind groupKind() {
+        return tag().groupKind;
+    }
 
     /** Writes what follows the tag and the length. */
     void writeBody(ByteWriter out);
-
-    /** Calls the handler's method for this command. */
-    <R> R accept(CommandHandler<R> handler);
 
     /** The one sequence that the command names; null if there is no such sequence. */
     default @Nullable Target target() {
@@ -35,12 +36,12 @@ public interface Command {
 
     /** Whether the command may take kilobytes. Only a few of these share a log entry. */
     default boolean isLarge() {
-        return false;
+        return tag().isLarge;
     }
 
     /** Whether the command may move a sequence back or drop it, which recovery must allow for. */
     default boolean mayRewind() {
-        return false;
+        return tag().mayRewind;
     }
 
     /** The command inside an {@link AsUserCommand}; any other command returns itself. */

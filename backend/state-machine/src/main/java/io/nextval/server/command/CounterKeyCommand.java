@@ -17,18 +17,8 @@ public record CounterKeyCommand(CounterChoice choice, boolean asCode, NumberForC
     }
 
     @Override
-    public Feature feature() {
-        return Feature.STAMPS;
-    }
-
-    @Override
     public GroupKind groupKind() {
         return command.groupKind();
-    }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.apply(this);
     }
 
     @Override

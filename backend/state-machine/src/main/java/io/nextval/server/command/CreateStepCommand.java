@@ -40,21 +40,6 @@ public record CreateStepCommand(long task, boolean finish, long owner, List<NewS
     }
 
     @Override
-    public Feature feature() {
-        return Feature.BASE;
-    }
-
-    @Override
-    public GroupKind groupKind() {
-        return GroupKind.SEQUENCER;
-    }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.apply(this);
-    }
-
-    @Override
     public void writeBody(ByteWriter out) {
         out.writeSigned(task);
         out.writeBoolean(finish);

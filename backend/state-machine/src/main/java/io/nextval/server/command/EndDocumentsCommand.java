@@ -91,25 +91,10 @@ public record EndDocumentsCommand(
         return CommandTag.END_DOCUMENTS;
     }
 
-    @Override
-    public Feature feature() {
-        return Feature.INVARIANTS;
-    }
-
-    @Override
-    public GroupKind groupKind() {
-        return GroupKind.SLOT_OWNER;
-    }
-
     /** Most transactions have one document, and many such commands may share a log entry. */
     @Override
     public boolean isLarge() {
         return documents.size() > 1;
-    }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.apply(this);
     }
 
     @Override

@@ -20,21 +20,6 @@ public record ExpectHostCommand(Ticket ticket, String host) implements Command.T
     }
 
     @Override
-    public Feature feature() {
-        return Feature.MEMBERS;
-    }
-
-    @Override
-    public GroupKind groupKind() {
-        return GroupKind.CATALOG;
-    }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.apply(this);
-    }
-
-    @Override
     public void writeBody(ByteWriter out) {
         writeTicket(out, ticket);
         out.writeText(host);

@@ -23,7 +23,7 @@ public record ForDatabaseCommand(String database, Ticketed command) implements C
                 || command instanceof AlterSequenceCommand
                 || command instanceof SetValueCommand
                 || command instanceof DropSequenceCommand)) {
-            throw new CommandFormatException("nothing that is asked for a database");
+            throw new CommandFormatException("the command is not allowed with FOR DATABASE");
         }
     }
 
@@ -40,21 +40,6 @@ public record ForDatabaseCommand(String database, Ticketed command) implements C
     @Override
     public Feature feature() {
         return command.feature() == Feature.BASE ? Feature.DATABASES : command.feature();
-    }
-
-    @Override
-    public GroupKind groupKind() {
-        return GroupKind.SLOT_OWNER;
-    }
-
-    @Override
-    public boolean mayRewind() {
-        return true;
-    }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.apply(this);
     }
 
     @Override
@@ -76,7 +61,7 @@ public record ForDatabaseCommand(String database, Ticketed command) implements C
                             true;
                     default -> false;
                 };
-        in.require(allowed, "tag " + tag.number() + " is nothing that is asked for a database,");
+        in.require(allowed, "tag " + tag.number() + " is not allowed with FOR DATABASE,");
         return new ForDatabaseCommand(database, (Ticketed) CommandCodec.readBody(in, tag));
     }
 

@@ -24,21 +24,6 @@ public record ForgetNumbersCommand(Ticket ticket, String schema, String name, lo
     }
 
     @Override
-    public Feature feature() {
-        return Feature.KEYS;
-    }
-
-    @Override
-    public GroupKind groupKind() {
-        return GroupKind.SLOT_OWNER;
-    }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.apply(this);
-    }
-
-    @Override
     public void writeBody(ByteWriter out) {
         writeTicket(out, ticket);
         writeName(out, schema, name);

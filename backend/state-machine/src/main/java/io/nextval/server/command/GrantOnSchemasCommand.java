@@ -27,26 +27,6 @@ public record GrantOnSchemasCommand(Ticket ticket, List<String> schemas, GrantCh
     }
 
     @Override
-    public Feature feature() {
-        return Feature.BASE;
-    }
-
-    @Override
-    public GroupKind groupKind() {
-        return GroupKind.CATALOG;
-    }
-
-    @Override
-    public boolean isLarge() {
-        return true;
-    }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.apply(this);
-    }
-
-    @Override
     public void writeBody(ByteWriter out) {
         writeTicket(out, ticket);
         TaskCodec.writeNames(out, schemas);

@@ -36,21 +36,6 @@ public record NumberForCommand(
     }
 
     @Override
-    public Feature feature() {
-        return Feature.KEYS;
-    }
-
-    @Override
-    public GroupKind groupKind() {
-        return GroupKind.SEQUENCER;
-    }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.apply(this);
-    }
-
-    @Override
     public void writeBody(ByteWriter out) {
         out.writeUnsigned(userId);
         out.writeByte((superuser ? 1 : 0) | (known ? 2 : 0));

@@ -18,21 +18,6 @@ public record OfferCommand(long task, Task.Transfer transfer, long attempt, Tran
     }
 
     @Override
-    public Feature feature() {
-        return Feature.STAMPS;
-    }
-
-    @Override
-    public GroupKind groupKind() {
-        return GroupKind.SEQUENCER;
-    }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.apply(this);
-    }
-
-    @Override
     public void writeBody(ByteWriter out) {
         out.writeSigned(task);
         TaskCodec.write(out, transfer);

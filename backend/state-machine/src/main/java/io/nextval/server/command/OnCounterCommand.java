@@ -42,18 +42,8 @@ public record OnCounterCommand(CounterChoice choice, boolean asCode, Ticketed co
     }
 
     @Override
-    public Feature feature() {
-        return Feature.STAMPS;
-    }
-
-    @Override
     public GroupKind groupKind() {
         return command.groupKind();
-    }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.apply(this);
     }
 
     @Override

@@ -53,21 +53,6 @@ public record PrepareTaskCommand(
     }
 
     @Override
-    public Feature feature() {
-        return Feature.BASE;
-    }
-
-    @Override
-    public GroupKind groupKind() {
-        return GroupKind.SEQUENCER;
-    }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.apply(this);
-    }
-
-    @Override
     public void writeBody(ByteWriter out) {
         out.writeSigned(task);
         TaskCodec.writeTargets(out, sequences);

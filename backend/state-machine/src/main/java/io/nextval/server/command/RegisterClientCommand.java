@@ -32,21 +32,6 @@ public record RegisterClientCommand(long userId, UUID clientId) implements Comma
     }
 
     @Override
-    public Feature feature() {
-        return Feature.BASE;
-    }
-
-    @Override
-    public GroupKind groupKind() {
-        return GroupKind.ANY;
-    }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.apply(this);
-    }
-
-    @Override
     public void writeBody(ByteWriter out) {
         out.writeUnsigned(userId);
         out.writeUuid(clientId);

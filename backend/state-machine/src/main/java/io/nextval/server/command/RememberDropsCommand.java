@@ -12,21 +12,6 @@ public record RememberDropsCommand() implements Command {
     }
 
     @Override
-    public Feature feature() {
-        return Feature.MEMBERS;
-    }
-
-    @Override
-    public GroupKind groupKind() {
-        return GroupKind.SEQUENCER;
-    }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.apply(this);
-    }
-
-    @Override
     public void writeBody(ByteWriter out) {}
 
     static RememberDropsCommand read(ByteReader in) {

@@ -26,21 +26,6 @@ public record SetBudgetCommand(long heapBytes, long dataBytes, long sideBytes, l
     }
 
     @Override
-    public Feature feature() {
-        return Feature.BUDGETS;
-    }
-
-    @Override
-    public GroupKind groupKind() {
-        return GroupKind.ANY;
-    }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.apply(this);
-    }
-
-    @Override
     public void writeBody(ByteWriter out) {
         out.writeSigned(heapBytes);
         out.writeSigned(dataBytes);

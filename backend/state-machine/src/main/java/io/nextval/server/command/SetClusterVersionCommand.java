@@ -25,16 +25,6 @@ public record SetClusterVersionCommand(int version) implements Command {
     }
 
     @Override
-    public GroupKind groupKind() {
-        return GroupKind.ANY;
-    }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.apply(this);
-    }
-
-    @Override
     public void writeBody(ByteWriter out) {
         out.writeSigned(version);
     }

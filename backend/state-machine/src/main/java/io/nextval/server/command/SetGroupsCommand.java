@@ -19,21 +19,6 @@ public record SetGroupsCommand(Ticket ticket, int groups, boolean fixed)
     }
 
     @Override
-    public Feature feature() {
-        return Feature.STAMPS;
-    }
-
-    @Override
-    public GroupKind groupKind() {
-        return GroupKind.CATALOG;
-    }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.apply(this);
-    }
-
-    @Override
     public void writeBody(ByteWriter out) {
         CommandFields.writeTicket(out, ticket);
         out.writeSigned(groups);

@@ -20,21 +20,6 @@ public record SetLeaderZoneCommand(Ticket ticket, String zone) implements Comman
     }
 
     @Override
-    public Feature feature() {
-        return Feature.STAMPS;
-    }
-
-    @Override
-    public GroupKind groupKind() {
-        return GroupKind.CATALOG;
-    }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.apply(this);
-    }
-
-    @Override
     public void writeBody(ByteWriter out) {
         CommandFields.writeTicket(out, ticket);
         out.writeText(zone);

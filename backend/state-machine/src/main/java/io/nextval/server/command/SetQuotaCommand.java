@@ -35,21 +35,6 @@ public record SetQuotaCommand(
     }
 
     @Override
-    public Feature feature() {
-        return Feature.STAMPS;
-    }
-
-    @Override
-    public GroupKind groupKind() {
-        return GroupKind.SLOT_OWNER;
-    }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.apply(this);
-    }
-
-    @Override
     public void writeBody(ByteWriter out) {
         writeTicket(out, ticket);
         writeName(out, schema, name);

@@ -22,16 +22,6 @@ public record SetReplicasCommand(Ticket ticket, int replicas) implements Command
     }
 
     @Override
-    public GroupKind groupKind() {
-        return GroupKind.CATALOG;
-    }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.apply(this);
-    }
-
-    @Override
     public void writeBody(ByteWriter out) {
         writeTicket(out, ticket);
         out.writeSigned(replicas);

@@ -23,21 +23,6 @@ public record SplitCommand(int groups, String reason) implements Command {
     }
 
     @Override
-    public Feature feature() {
-        return Feature.INVARIANTS;
-    }
-
-    @Override
-    public GroupKind groupKind() {
-        return GroupKind.CATALOG;
-    }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.apply(this);
-    }
-
-    @Override
     public void writeBody(ByteWriter out) {
         out.writeSigned(groups);
         out.writeText(reason);

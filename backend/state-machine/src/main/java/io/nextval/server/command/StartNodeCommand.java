@@ -27,21 +27,6 @@ public record StartNodeCommand(String node, UUID incarnation, long starts, UUID 
     }
 
     @Override
-    public Feature feature() {
-        return Feature.MEMBERS;
-    }
-
-    @Override
-    public GroupKind groupKind() {
-        return GroupKind.CATALOG;
-    }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.apply(this);
-    }
-
-    @Override
     public void writeBody(ByteWriter out) {
         out.writeText(node);
         out.writeUuid(incarnation);

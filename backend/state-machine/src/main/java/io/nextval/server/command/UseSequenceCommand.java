@@ -28,21 +28,6 @@ public record UseSequenceCommand(Ticket ticket, String schema, String name, Stri
     }
 
     @Override
-    public Feature feature() {
-        return Feature.DATABASES;
-    }
-
-    @Override
-    public GroupKind groupKind() {
-        return GroupKind.SLOT_OWNER;
-    }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.apply(this);
-    }
-
-    @Override
     public void writeBody(ByteWriter out) {
         writeTicket(out, ticket);
         writeName(out, schema, name);

@@ -5,10 +5,8 @@
  * {@link BatchCodec} encodes and decodes it. Constructors check strings and limits, so that a bad
  * request is refused before it can spoil the entry of others.
  *
- * <p>To add a command, write one record that implements {@link Command}: it declares its tag, its
- * {@link Feature}, its {@link GroupKind} and its format. Give the tag a row in {@link CommandTag}
- * and the record a method in {@link CommandHandler}; the compiler then asks for the code that
- * applies it.
+ * <p>To add a command, write one record that implements {@link Command} and holds its format, and
+ * give it a row in {@link CommandTag}. The compiler then asks for the code that applies it.
  *
  * <p><b>Compatibility.</b> Every node applies a committed entry, including nodes of another
  * version, and applies it again after a restart. A node that cannot read an entry must stop,

@@ -11,14 +11,12 @@ import io.nextval.server.command.AlterSequenceCommand;
 import io.nextval.server.command.AlterUserCommand;
 import io.nextval.server.command.AsUserCommand;
 import io.nextval.server.command.AssignSlotsCommand;
-import io.nextval.server.command.BarrierCommand;
 import io.nextval.server.command.BeginMoveCommand;
 import io.nextval.server.command.BeginTaskCommand;
 import io.nextval.server.command.CheckSequencesCommand;
 import io.nextval.server.command.ChunkCommand;
 import io.nextval.server.command.ClusterVersion;
 import io.nextval.server.command.Command;
-import io.nextval.server.command.CommandHandler;
 import io.nextval.server.command.CommentSequenceCommand;
 import io.nextval.server.command.CompleteTaskCommand;
 import io.nextval.server.command.CounterChoice;
@@ -53,7 +51,6 @@ import io.nextval.server.command.PlanGroupsCommand;
 import io.nextval.server.command.PrepareTaskCommand;
 import io.nextval.server.command.RecordNodeCommand;
 import io.nextval.server.command.RegisterClientCommand;
-import io.nextval.server.command.RememberDropsCommand;
 import io.nextval.server.command.RemoveNodeCommand;
 import io.nextval.server.command.ReserveCommand;
 import io.nextval.server.command.RestoreAccountsCommand;
@@ -91,7 +88,7 @@ import java.util.List;
  * Passes each command to the part of a group's state that it changes. {@link GroupState} has
  * deduplicated it before. The applying thread only.
  */
-final class CommandApplier implements CommandHandler<Answer> {
+final class CommandApplier {
     private final int group;
     private final Catalog catalog;
     private final SequenceTable sequences;
@@ -143,7 +140,7 @@ final class CommandApplier implements CommandHandler<Answer> {
         asCode = false;
         Answer answer =
                 command instanceof AsUserCommand
-                        ? command.accept(this)
+                        ? apply(command)
                         : applyAs(command, Caller.ANYBODY);
         issued += issuedBy(answer);
         return answer;
@@ -168,7 +165,86 @@ final class CommandApplier implements CommandHandler<Answer> {
         if (command.feature() == Feature.PROTECTION) {
             sequences.setKnowsProtection();
         }
-        return command.accept(this);
+        return apply(command);
+    }
+
+    /** The switch has no default, so the compiler requires a case for each new tag. */
+    private Answer apply(Command command) {
+        return switch (command.tag()) {
+            case NEXT -> commands.next((NextCommand) command, choice, caller, now);
+            case NEXT_BY_NAME ->
+                    commands.nextByName((NextByNameCommand) command, choice, asCode, caller, now);
+            case RESERVE -> commands.reserve((ReserveCommand) command, caller, now);
+            case CREATE_SEQUENCE, CREATE_SEQUENCE_IN ->
+                    commands.create((CreateSequenceCommand) command, caller, now);
+            case DROP_SEQUENCE -> commands.drop((DropSequenceCommand) command, caller, now);
+            case ALTER_SEQUENCE -> commands.alter((AlterSequenceCommand) command, caller, now);
+            case SET_VALUE -> positions.setValue((SetValueCommand) command, choice, caller, now);
+            case ADVANCE -> positions.advance((AdvanceCommand) command, choice, caller, now);
+            case COMMENT_SEQUENCE -> commands.comment((CommentSequenceCommand) command, caller);
+            case GRANT_ON_SEQUENCE -> commands.grant((GrantOnSequenceCommand) command, caller, now);
+            case SET_SEQUENCE_OWNER ->
+                    commands.setOwner((SetSequenceOwnerCommand) command, caller, now);
+            case SET_QUOTA -> commands.setQuota((SetQuotaCommand) command, caller);
+            case ON_COUNTER -> onCounter((OnCounterCommand) command);
+            case COUNTER_KEY -> counterKey((CounterKeyCommand) command);
+            case ALTER_COUNTERS -> counters.alter((AlterCountersCommand) command, caller, now);
+            case ADVANCE_COUNTERS ->
+                    counters.advance((AdvanceCountersCommand) command, caller, now);
+            case FOR_DATABASE -> databases.execute((ForDatabaseCommand) command, caller, now);
+            case USE_SEQUENCE -> databases.use((UseSequenceCommand) command, caller, now);
+            case NUMBER_FOR -> numberFor((NumberForCommand) command);
+            case ADD_KEYS -> keys.addKeys((AddKeysCommand) command, caller, now);
+            case END_NUMBERS -> accounts.end((EndNumbersCommand) command, choice, caller);
+            case END_DOCUMENTS -> accounts.end((EndDocumentsCommand) command, caller, now);
+            case FORGET_NUMBERS -> accounts.forget((ForgetNumbersCommand) command, choice, caller);
+            case ADD_ACCOUNTS -> accounts.add((RestoreAccountsCommand) command, caller, now);
+            case ADOPT_SLOTS -> adoptSlots((AdoptSlotsCommand) command);
+            case REMEMBER_DROPS -> rememberDrops();
+            // The first command of its feature has the same effect, so applyAs does the work.
+            case CHECK_SEQUENCES -> Answers.DONE;
+            // A group has a version once it knows that version's features: see applyAs.
+            case SET_CLUSTER_VERSION -> Answers.DONE;
+            case PREPARE_TASK, PREPARE_TASK_AS, PREPARE_TASK_GRANT ->
+                    steps.prepare((PrepareTaskCommand) command, now);
+            case FINISH_TASK -> steps.finish((FinishTaskCommand) command, now);
+            case CREATE_STEP -> steps.create((CreateStepCommand) command, now);
+            case REGISTER_CLIENT -> registerClient((RegisterClientCommand) command);
+            case BARRIER -> Answers.DONE;
+            case SET_BUDGET -> setBudget((SetBudgetCommand) command);
+            case AS -> asUser((AsUserCommand) command);
+            case CREATE_SCHEMA -> catalog.createSchema((CreateSchemaCommand) command, caller);
+            case GRANT_ON_SCHEMA -> grantOnSchema((GrantOnSchemaCommand) command);
+            case GRANT_ON_SCHEMAS -> grantOnSchemas((GrantOnSchemasCommand) command);
+            case CREATE_USER -> catalog.createUser((CreateUserCommand) command, caller);
+            case ALTER_USER -> catalog.users().alter((AlterUserCommand) command, caller);
+            case SET_MONITOR -> setMonitor((SetMonitorCommand) command);
+            case DROP_USER ->
+                    catalog.users()
+                            .drop((DropUserCommand) command, caller, catalog.schemas().list());
+            case BEGIN_TASK -> beginTask((BeginTaskCommand) command);
+            case DECIDE_TASK, DECIDE_TASK_MORE, DECIDE_TASK_GRANT ->
+                    decideTask((DecideTaskCommand) command);
+            case COMPLETE_TASK -> completeTask((CompleteTaskCommand) command);
+            case ASSIGN_SLOTS -> assignSlots((AssignSlotsCommand) command);
+            case FREEZE -> withTransfers(steps.transfers().freeze((FreezeCommand) command, now));
+            case OFFER ->
+                    withTransfers(steps.transfers().offer((OfferCommand) command, now, entry));
+            case CHUNK -> withTransfers(steps.transfers().chunk((ChunkCommand) command, now));
+            case BEGIN_MOVE -> beginMove((BeginMoveCommand) command);
+            case ADD_GROUP -> addGroup((AddGroupCommand) command);
+            case PLAN_GROUPS -> planGroups((PlanGroupsCommand) command);
+            case SPLIT -> split((SplitCommand) command);
+            case SET_GROUPS -> setGroups((SetGroupsCommand) command);
+            case SET_LEADER_ZONE -> setLeaderZone((SetLeaderZoneCommand) command);
+            case RECORD_NODE -> recordNode((RecordNodeCommand) command);
+            case ADMIT_NODE -> admitNode((AdmitNodeCommand) command);
+            case START_NODE -> catalog.nodes().start((StartNodeCommand) command);
+            case REMOVE_NODE -> removeNode((RemoveNodeCommand) command);
+            case FORGET_NODE -> forgetNode((ForgetNodeCommand) command);
+            case SET_REPLICAS -> setReplicas((SetReplicasCommand) command);
+            case EXPECT_HOST -> expectHost((ExpectHostCommand) command);
+        };
     }
 
     /** Notes that from here on every replica reads entries with the wall-clock time. */
@@ -196,181 +272,37 @@ final class CommandApplier implements CommandHandler<Answer> {
         return answer instanceof Answer.Reserved reserved ? reserved.count() : 0;
     }
 
-    @Override
-    public Answer apply(NextCommand command) {
-        return commands.next(command, choice, caller, now);
-    }
-
-    @Override
-    public Answer apply(NextByNameCommand command) {
-        return commands.nextByName(command, choice, asCode, caller, now);
-    }
-
-    @Override
-    public Answer apply(ReserveCommand command) {
-        return commands.reserve(command, caller, now);
-    }
-
-    @Override
-    public Answer apply(CreateSequenceCommand command) {
-        return commands.create(command, caller, now);
-    }
-
-    @Override
-    public Answer apply(DropSequenceCommand command) {
-        return commands.drop(command, caller, now);
-    }
-
-    @Override
-    public Answer apply(AlterSequenceCommand command) {
-        return commands.alter(command, caller, now);
-    }
-
-    @Override
-    public Answer apply(SetValueCommand command) {
-        return positions.setValue(command, choice, caller, now);
-    }
-
-    @Override
-    public Answer apply(AdvanceCommand command) {
-        return positions.advance(command, choice, caller, now);
-    }
-
-    @Override
-    public Answer apply(CommentSequenceCommand command) {
-        return commands.comment(command, caller);
-    }
-
-    @Override
-    public Answer apply(GrantOnSequenceCommand command) {
-        return commands.grant(command, caller, now);
-    }
-
-    @Override
-    public Answer apply(SetSequenceOwnerCommand command) {
-        return commands.setOwner(command, caller, now);
-    }
-
-    @Override
-    public Answer apply(SetQuotaCommand command) {
-        return commands.setQuota(command, caller);
-    }
-
-    @Override
-    public Answer apply(OnCounterCommand command) {
-        choice = command.choice();
-        asCode = command.asCode();
-        return command.command().accept(this);
-    }
-
-    @Override
-    public Answer apply(CounterKeyCommand command) {
+    private Answer onCounter(OnCounterCommand command) {
         choice = command.choice();
         asCode = command.asCode();
         return apply(command.command());
     }
 
-    @Override
-    public Answer apply(AlterCountersCommand command) {
-        return counters.alter(command, caller, now);
+    private Answer counterKey(CounterKeyCommand command) {
+        choice = command.choice();
+        asCode = command.asCode();
+        return apply(command.command());
     }
 
-    @Override
-    public Answer apply(AdvanceCountersCommand command) {
-        return counters.advance(command, caller, now);
-    }
-
-    @Override
-    public Answer apply(ForDatabaseCommand command) {
-        return databases.execute(command, caller, now);
-    }
-
-    @Override
-    public Answer apply(UseSequenceCommand command) {
-        return databases.use(command, caller, now);
-    }
-
-    @Override
-    public Answer apply(NumberForCommand command) {
+    private Answer numberFor(NumberForCommand command) {
         sequences.accountBook().askedBy(command.userId());
         return keys.numberFor(command, choice, asCode, now);
     }
 
-    @Override
-    public Answer apply(AddKeysCommand command) {
-        return keys.addKeys(command, caller, now);
-    }
-
-    @Override
-    public Answer apply(EndNumbersCommand command) {
-        return accounts.end(command, choice, caller);
-    }
-
-    @Override
-    public Answer apply(EndDocumentsCommand command) {
-        return accounts.end(command, caller, now);
-    }
-
-    @Override
-    public Answer apply(ForgetNumbersCommand command) {
-        return accounts.forget(command, choice, caller);
-    }
-
-    @Override
-    public Answer apply(RestoreAccountsCommand command) {
-        return accounts.add(command, caller, now);
-    }
-
-    @Override
-    public Answer apply(AdoptSlotsCommand command) {
+    private Answer adoptSlots(AdoptSlotsCommand command) {
         return sequences.adopt(command.firstSlot(), command.lastSlot(), entry);
     }
 
-    @Override
-    public Answer apply(RememberDropsCommand command) {
+    private Answer rememberDrops() {
         sequences.droppedNumbers().remember();
         return Answers.DONE;
     }
 
-    /** The first command of its feature has the same effect, so {@link #applyAs} does the work. */
-    @Override
-    public Answer apply(CheckSequencesCommand command) {
-        return Answers.DONE;
-    }
-
-    /** A group has a version once it knows that version's features: see {@link #applyAs}. */
-    @Override
-    public Answer apply(SetClusterVersionCommand command) {
-        return Answers.DONE;
-    }
-
-    @Override
-    public Answer apply(PrepareTaskCommand command) {
-        return steps.prepare(command, now);
-    }
-
-    @Override
-    public Answer apply(FinishTaskCommand command) {
-        return steps.finish(command, now);
-    }
-
-    @Override
-    public Answer apply(CreateStepCommand command) {
-        return steps.create(command, now);
-    }
-
-    @Override
-    public Answer apply(RegisterClientCommand command) {
+    private Answer registerClient(RegisterClientCommand command) {
         return clients.register(command.userId(), command.clientId(), now);
     }
 
-    @Override
-    public Answer apply(BarrierCommand command) {
-        return Answers.DONE;
-    }
-
-    @Override
-    public Answer apply(SetBudgetCommand command) {
+    private Answer setBudget(SetBudgetCommand command) {
         memory.set(
                 new MemoryBudget(
                         command.heapBytes(),
@@ -381,8 +313,7 @@ final class CommandApplier implements CommandHandler<Answer> {
         return Answers.DONE;
     }
 
-    @Override
-    public Answer apply(AsUserCommand command) {
+    private Answer asUser(AsUserCommand command) {
         Caller user =
                 group == GroupState.CATALOG_GROUP ? catalog.caller(command) : Caller.of(command);
         return user == null
@@ -390,61 +321,34 @@ final class CommandApplier implements CommandHandler<Answer> {
                 : applyAs(command.command(), user);
     }
 
-    @Override
-    public Answer apply(CreateSchemaCommand command) {
-        return catalog.createSchema(command, caller);
-    }
-
-    @Override
-    public Answer apply(GrantOnSchemaCommand command) {
+    private Answer grantOnSchema(GrantOnSchemaCommand command) {
         GrantChange change =
                 new GrantChange(command.revoke(), command.privileges(), command.userIds());
         return catalog.grant(List.of(command.schema()), change, caller);
     }
 
-    @Override
-    public Answer apply(GrantOnSchemasCommand command) {
+    private Answer grantOnSchemas(GrantOnSchemasCommand command) {
         return catalog.grant(command.schemas(), command.change(), caller);
     }
 
-    @Override
-    public Answer apply(CreateUserCommand command) {
-        return catalog.createUser(command, caller);
-    }
-
-    @Override
-    public Answer apply(AlterUserCommand command) {
-        return catalog.users().alter(command, caller);
-    }
-
-    @Override
-    public Answer apply(SetMonitorCommand command) {
+    private Answer setMonitor(SetMonitorCommand command) {
         return catalog.users().setMonitor(command.names(), command.member(), caller);
     }
 
-    @Override
-    public Answer apply(DropUserCommand command) {
-        return catalog.users().drop(command, caller, catalog.schemas().list());
-    }
-
-    @Override
-    public Answer apply(BeginTaskCommand command) {
+    private Answer beginTask(BeginTaskCommand command) {
         Answer answer = catalog.tasks().begin(command.task(), caller, now);
         return command.task() instanceof Task.Transfer ? withTransfers(answer) : answer;
     }
 
-    @Override
-    public Answer apply(DecideTaskCommand command) {
+    private Answer decideTask(DecideTaskCommand command) {
         return catalog.tasks().decide(command.task(), command.findings(), now);
     }
 
-    @Override
-    public Answer apply(CompleteTaskCommand command) {
+    private Answer completeTask(CompleteTaskCommand command) {
         return catalog.tasks().complete(command.task(), now);
     }
 
-    @Override
-    public Answer apply(AssignSlotsCommand command) {
+    private Answer assignSlots(AssignSlotsCommand command) {
         return catalog.placement().assign(command.runs());
     }
 
@@ -454,84 +358,52 @@ final class CommandApplier implements CommandHandler<Answer> {
         return answer;
     }
 
-    @Override
-    public Answer apply(FreezeCommand command) {
-        return withTransfers(steps.transfers().freeze(command, now));
-    }
-
-    @Override
-    public Answer apply(OfferCommand command) {
-        return withTransfers(steps.transfers().offer(command, now, entry));
-    }
-
-    @Override
-    public Answer apply(ChunkCommand command) {
-        return withTransfers(steps.transfers().chunk(command, now));
-    }
-
-    @Override
-    public Answer apply(BeginMoveCommand command) {
+    private Answer beginMove(BeginMoveCommand command) {
         return withTransfers(catalog.tasks().begin(command.move(), now));
     }
 
-    @Override
-    public Answer apply(AddGroupCommand command) {
+    private Answer addGroup(AddGroupCommand command) {
         return withTransfers(catalog.placement().addGroup(command.group(), command.voters()));
     }
 
-    @Override
-    public Answer apply(PlanGroupsCommand command) {
+    private Answer planGroups(PlanGroupsCommand command) {
         return withTransfers(catalog.placement().plan(command.groups()));
     }
 
-    @Override
-    public Answer apply(SplitCommand command) {
+    private Answer split(SplitCommand command) {
         return withTransfers(catalog.placement().split(command.groups(), command.reason()));
     }
 
-    @Override
-    public Answer apply(SetGroupsCommand command) {
+    private Answer setGroups(SetGroupsCommand command) {
         return withTransfers(
                 catalog.placement().setGroups(command.groups(), command.fixed(), caller));
     }
 
-    @Override
-    public Answer apply(SetLeaderZoneCommand command) {
+    private Answer setLeaderZone(SetLeaderZoneCommand command) {
         return withTransfers(catalog.placement().setLeaderZone(command.zone(), caller));
     }
 
-    @Override
-    public Answer apply(RecordNodeCommand command) {
+    private Answer recordNode(RecordNodeCommand command) {
         return catalog.nodes().record(command.node());
     }
 
-    @Override
-    public Answer apply(AdmitNodeCommand command) {
+    private Answer admitNode(AdmitNodeCommand command) {
         return catalog.nodes().admit(command.node(), command.zone());
     }
 
-    @Override
-    public Answer apply(StartNodeCommand command) {
-        return catalog.nodes().start(command);
-    }
-
-    @Override
-    public Answer apply(RemoveNodeCommand command) {
+    private Answer removeNode(RemoveNodeCommand command) {
         return catalog.nodes().remove(command.node(), caller);
     }
 
-    @Override
-    public Answer apply(ForgetNodeCommand command) {
+    private Answer forgetNode(ForgetNodeCommand command) {
         return catalog.nodes().forget(command.node(), command.incarnation());
     }
 
-    @Override
-    public Answer apply(SetReplicasCommand command) {
+    private Answer setReplicas(SetReplicasCommand command) {
         return catalog.nodes().setReplicas(command.replicas(), caller);
     }
 
-    @Override
-    public Answer apply(ExpectHostCommand command) {
+    private Answer expectHost(ExpectHostCommand command) {
         return catalog.nodes().expect(command.host(), caller);
     }
 }

@@ -63,7 +63,7 @@ class BatchCodecTest {
     void refusesWhatIsNotAskedForADatabase() {
         assertThatThrownBy(() -> decode(HEX.parseHex("0100010f080161" + "02050101020101")))
                 .isInstanceOf(CommandFormatException.class)
-                .hasMessageContaining("tag 2 is nothing that is asked for a database, at byte 8");
+                .hasMessageContaining("tag 2 is not allowed with FOR DATABASE, at byte 8");
     }
 
     @Test
