@@ -9,6 +9,7 @@ import io.nextval.sql.statement.Query;
 import io.nextval.sql.statement.Select;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,10 +28,19 @@ import java.util.concurrent.atomic.AtomicReference;
 
 @Timeout(120)
 class ParserLimitsTest {
-    /** Time on the processor for one text, in a JVM that may be cold. */
-    private static final Duration SLOW = Duration.ofSeconds(1);
+    /**
+     * Time on the processor for one text, once the classes are loaded. The longest texts take a
+     * slow machine half a second; a cubic or exponential rule would take minutes.
+     */
+    private static final Duration SLOW = Duration.ofSeconds(3);
 
     private static final int SMALL_STACK_BYTES = 512 * 1024;
+
+    /** Loading the classes of the parser takes a slow machine a second. */
+    @BeforeAll
+    static void loadClasses() throws Exception {
+        assertThat(Golden.refresh(StatementsGoldenTest.file())).isNotEmpty();
+    }
 
     @Test
     void statementOfTheGreatestLengthIsParsedAndALongerOneIsRefused() throws SqlException {
@@ -185,7 +195,7 @@ class ParserLimitsTest {
 
         assertThat(failure.get()).isNull();
         assertThat(nanos.get()).isPositive();
-        assertThat(Duration.ofNanos(nanos.get())).isLessThan(SLOW);
+        assertThat(Duration.ofNanos(nanos.get())).as(pattern).isLessThan(SLOW);
     }
 
     @ParameterizedTest
