@@ -30,6 +30,9 @@ final class RootCommand implements Runnable {
     static final String VERBOSE = "--verbose";
     static final List<String> VERSION = List.of("-V", "--version");
 
+    /** What most users need, in the order in which they meet it. */
+    private static final List<String> COMMON = List.of("demo", "server", "sql", "status", "dump");
+
     @Spec private CommandSpec spec = CommandSpec.create();
 
     /** Creates the root command with the options that all commands inherit. */
@@ -56,7 +59,35 @@ final class RootCommand implements Runnable {
                 .put(
                         UsageMessageSpec.SECTION_KEY_FOOTER,
                         help -> help.createTextTable(environmentVariables()).toString());
+        spec.usageMessage()
+                .optionListHeading("%nOptions:%n")
+                .sectionKeys(
+                        List.of(
+                                UsageMessageSpec.SECTION_KEY_SYNOPSIS_HEADING,
+                                UsageMessageSpec.SECTION_KEY_SYNOPSIS,
+                                UsageMessageSpec.SECTION_KEY_DESCRIPTION,
+                                UsageMessageSpec.SECTION_KEY_COMMAND_LIST,
+                                UsageMessageSpec.SECTION_KEY_OPTION_LIST_HEADING,
+                                UsageMessageSpec.SECTION_KEY_OPTION_LIST,
+                                UsageMessageSpec.SECTION_KEY_EXIT_CODE_LIST_HEADING,
+                                UsageMessageSpec.SECTION_KEY_EXIT_CODE_LIST,
+                                UsageMessageSpec.SECTION_KEY_FOOTER_HEADING,
+                                UsageMessageSpec.SECTION_KEY_FOOTER))
+                .sectionMap()
+                .put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, RootCommand::commandList);
         return new CommandLine(spec);
+    }
+
+    private static String commandList(CommandLine.Help help) {
+        Map<String, CommandLine.Help> others = new LinkedHashMap<>(help.subcommands());
+        Map<String, CommandLine.Help> common = new LinkedHashMap<>();
+        for (String name : COMMON) {
+            if (others.containsKey(name)) {
+                common.put(name, others.remove(name));
+            }
+        }
+        return "%nCommon commands:%n%s%nOther commands:%n%s"
+                .formatted(help.commandList(common), help.commandList(others));
     }
 
     /** The environment variables and their help texts, in the order in which they are shown. */
