@@ -45,14 +45,14 @@ final class ArchitectureTest {
                     "config",
                     "security.auth",
                     "security.tls",
-                    "monitoring.instruments",
+                    "instruments",
                     "consensus.internals",
                     "consensus.transport",
                     "consensus.election",
                     "consensus.replication",
                     "consensus.raft",
                     "cluster",
-                    "monitoring.clusterstatus",
+                    "clusterstatus",
                     "query",
                     "endpoint.listener",
                     "endpoint.binary",
@@ -212,10 +212,10 @@ final class ArchitectureTest {
                 .check(CLASSES);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"cluster", "execution", "query"})
-    void subPackagesHaveNoCycles(String component) {
-        slices().matching(SERVER + component + ".(*)..").should().beFreeOfCycles().check(CLASSES);
+    /** Each package counts by itself, so a cycle between a package and its parent fails too. */
+    @Test
+    void packagesHaveNoCycles() {
+        slices().matching(SERVER + "(**)").should().beFreeOfCycles().check(CLASSES);
     }
 
     /** The tables of the state are public only for each other; recovery has one class for them. */
@@ -233,6 +233,7 @@ final class ArchitectureTest {
                                                 List.of(
                                                         "state.access",
                                                         "state.accounts",
+                                                        "state.blocks",
                                                         "state.catalog",
                                                         "state.clients",
                                                         "state.collection",

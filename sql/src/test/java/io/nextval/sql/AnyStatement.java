@@ -178,7 +178,18 @@ final class AnyStatement {
                                 FLAGS.injectNull(0.5),
                                 NUMBERS.injectNull(0.5),
                                 FLAGS.injectNull(0.5))
-                        .as(SequenceOptions::new);
+                        .as(
+                                (type, start, step, min, max, cycle, cache, ordered) ->
+                                        SequenceOptions.builder()
+                                                .dataType(type)
+                                                .start(start)
+                                                .increment(step)
+                                                .minValue(min)
+                                                .maxValue(max)
+                                                .cycle(cycle)
+                                                .cache(cache)
+                                                .ordered(ordered)
+                                                .build());
         return Combinators.combine(
                         older,
                         Arbitraries.longs().between(1, Interval.SECONDS_MAX).injectNull(0.5),

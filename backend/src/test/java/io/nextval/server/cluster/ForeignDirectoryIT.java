@@ -9,9 +9,9 @@ import io.nextval.server.config.HostPort;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.consensus.raft.GroupUnavailableException;
-import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.Requests;
+import io.nextval.server.state.value.Answer;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

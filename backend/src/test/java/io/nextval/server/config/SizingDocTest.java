@@ -2,10 +2,10 @@ package io.nextval.server.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.state.StateLimits;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.memory.HeapBytes;
 import io.nextval.server.state.memory.MemoryBudget;
+import io.nextval.server.state.value.StateLimits;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

@@ -4,15 +4,15 @@ import static org.awaitility.Awaitility.await;
 
 import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.cluster.NodeGroups;
+import io.nextval.server.clusterstatus.ClusterStatusCollector;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;
 import io.nextval.server.config.SecurityConfig;
 import io.nextval.server.endpoint.binary.ClientListener;
 import io.nextval.server.endpoint.binary.Replies;
 import io.nextval.server.endpoint.binary.ServerIdentity;
-import io.nextval.server.monitoring.clusterstatus.ClusterStatusCollector;
-import io.nextval.server.monitoring.instruments.Events;
-import io.nextval.server.monitoring.instruments.Meters;
+import io.nextval.server.instruments.Events;
+import io.nextval.server.instruments.Meters;
 import io.nextval.server.node.CatalogLoginUsers;
 import io.nextval.server.security.auth.Authenticator;
 import io.nextval.server.security.tls.ServerTls;

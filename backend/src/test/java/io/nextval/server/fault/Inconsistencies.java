@@ -7,9 +7,9 @@ import io.netty.channel.EventLoopGroup;
 import io.nextval.server.consensus.transport.PeerCall;
 import io.nextval.server.consensus.transport.PeerConnection;
 import io.nextval.server.security.tls.ServerTls;
-import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
-import io.nextval.server.state.SequenceName;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.threads.EventLoops;
 import io.nextval.testkit.NodeProcess;
 

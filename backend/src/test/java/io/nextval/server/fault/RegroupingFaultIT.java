@@ -3,7 +3,7 @@ package io.nextval.server.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.nextval.server.state.Slots;
+import io.nextval.server.state.value.Slots;
 import io.nextval.testkit.Alone;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Distribution;

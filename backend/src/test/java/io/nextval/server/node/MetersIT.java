@@ -5,10 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;
-import io.nextval.server.monitoring.instruments.CallKind;
-import io.nextval.server.monitoring.instruments.CallOutcome;
-import io.nextval.server.monitoring.instruments.Meters;
-import io.nextval.server.monitoring.instruments.Sample;
+import io.nextval.server.instruments.CallKind;
+import io.nextval.server.instruments.CallOutcome;
+import io.nextval.server.instruments.Meters;
+import io.nextval.server.instruments.Sample;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

@@ -9,7 +9,7 @@ import io.nextval.server.cli.documents.DocumentSource;
 import io.nextval.server.cli.documents.DocumentSources;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.StartupException;
-import io.nextval.server.monitoring.instruments.LogText;
+import io.nextval.server.instruments.LogText;
 import io.nextval.server.monitoring.report.AuditReport;
 import io.nextval.server.monitoring.report.ReportFormat;
 import io.nextval.server.monitoring.report.ReportScope;

@@ -5,7 +5,7 @@ import io.nextval.server.config.ConfigLoader;
 import io.nextval.server.config.NodeConfig;
 import io.nextval.server.config.Setting;
 import io.nextval.server.config.StartupException;
-import io.nextval.server.monitoring.instruments.LogThrottle;
+import io.nextval.server.instruments.LogThrottle;
 import io.nextval.server.node.Node;
 
 import org.jline.utils.Signals;

@@ -2,11 +2,11 @@ package io.nextval.server.cluster;
 
 import io.nextval.server.config.HeapPlan;
 import io.nextval.server.state.GroupState;
-import io.nextval.server.state.SequenceName;
-import io.nextval.server.state.StateLimits;
 import io.nextval.server.state.memory.MemoryBudget;
 import io.nextval.server.state.memory.MemoryUsage;
 import io.nextval.server.state.memory.MemoryUsage.Kind;
+import io.nextval.server.state.value.SequenceName;
+import io.nextval.server.state.value.StateLimits;
 import io.nextval.server.state.view.GroupSize;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.SequenceMemory;

@@ -3,7 +3,7 @@ package io.nextval.server.cluster;
 import io.nextval.server.command.Task;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.SlotPlan;
-import io.nextval.server.state.SlotRuns;
+import io.nextval.server.state.value.SlotRuns;
 import io.nextval.server.state.view.MoveInfo;
 import io.nextval.server.state.view.PlacementInfo;
 import io.nextval.server.state.view.TaskInfo;

@@ -2,7 +2,7 @@ package io.nextval.server.execution;
 
 import io.nextval.server.config.ServerLimits;
 import io.nextval.server.consensus.raft.GroupReplica;
-import io.nextval.server.state.Answer;
+import io.nextval.server.state.value.Answer;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;

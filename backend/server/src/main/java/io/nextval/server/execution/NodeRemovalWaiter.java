@@ -2,8 +2,8 @@ package io.nextval.server.execution;
 
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.consensus.raft.GroupUnavailableException;
-import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
+import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.view.KnownNode;
 import io.nextval.sql.SqlState;
 

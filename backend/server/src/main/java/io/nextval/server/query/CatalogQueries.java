@@ -2,7 +2,7 @@ package io.nextval.server.query;
 
 import io.nextval.jdbc.functions.value.ValueException;
 import io.nextval.server.cluster.ClusterView;
-import io.nextval.server.monitoring.clusterstatus.ClusterStatusCollector;
+import io.nextval.server.clusterstatus.ClusterStatusCollector;
 import io.nextval.server.query.run.ClusterSource;
 import io.nextval.server.query.run.QueryData;
 import io.nextval.server.query.run.QuerySource;

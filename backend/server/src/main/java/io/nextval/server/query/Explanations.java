@@ -5,7 +5,7 @@ import io.nextval.server.query.plan.LogicalPlan;
 import io.nextval.server.query.run.QueryData;
 import io.nextval.server.query.run.SequenceRow;
 import io.nextval.server.query.view.CatalogRows;
-import io.nextval.server.state.Slots;
+import io.nextval.server.state.value.Slots;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.statement.Expression;

@@ -10,7 +10,7 @@ import io.nextval.server.query.value.Types;
 import io.nextval.server.query.view.CatalogView;
 import io.nextval.server.query.view.Relation;
 import io.nextval.server.query.view.Scan;
-import io.nextval.server.state.SequenceName;
+import io.nextval.server.state.value.SequenceName;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SqlState;
 import io.nextval.wire.program.ResultColumn;

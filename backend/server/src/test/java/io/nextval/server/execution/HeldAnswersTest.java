@@ -3,7 +3,7 @@ package io.nextval.server.execution;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.nextval.server.state.Answer;
+import io.nextval.server.state.value.Answer;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

@@ -1,14 +1,14 @@
 package io.nextval.server.query;
 
+import io.nextval.server.clusterstatus.ClusterReport;
 import io.nextval.server.command.NodeRecord;
-import io.nextval.server.monitoring.clusterstatus.ClusterReport;
-import io.nextval.server.monitoring.instruments.Events.Event;
+import io.nextval.server.instruments.Events.Event;
 import io.nextval.server.query.run.CatalogState;
 import io.nextval.server.query.run.NodeRow;
 import io.nextval.server.query.run.QuerySource;
 import io.nextval.server.query.run.SequenceRow;
 import io.nextval.server.query.run.SessionInfo;
-import io.nextval.server.state.Slots;
+import io.nextval.server.state.value.Slots;
 import io.nextval.server.state.view.KnownNode;
 import io.nextval.server.state.view.SchemaInfo;
 import io.nextval.server.state.view.SequenceInfo;

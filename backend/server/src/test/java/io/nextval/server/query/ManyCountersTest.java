@@ -10,7 +10,7 @@ import io.nextval.server.command.CreateSequenceCommand;
 import io.nextval.server.command.EndNumbersCommand;
 import io.nextval.server.command.NextByNameCommand;
 import io.nextval.server.command.OnCounterCommand;
-import io.nextval.server.state.Answer;
+import io.nextval.server.state.value.Answer;
 import io.nextval.sql.DataType;
 import io.nextval.sql.Days;
 import io.nextval.sql.Numbering;

@@ -1,17 +1,17 @@
 package io.nextval.server.query;
 
 import io.nextval.server.cluster.MoveProgress;
+import io.nextval.server.clusterstatus.ActionStatus;
+import io.nextval.server.clusterstatus.ActivitySecond;
+import io.nextval.server.clusterstatus.ClusterReport;
+import io.nextval.server.clusterstatus.ClusterReport.GroupReport;
+import io.nextval.server.clusterstatus.ClusterReport.NodeReport;
+import io.nextval.server.clusterstatus.NodeStatus;
+import io.nextval.server.clusterstatus.NodeStatus.Follower;
+import io.nextval.server.clusterstatus.Problem;
 import io.nextval.server.command.NodeRecord;
-import io.nextval.server.monitoring.clusterstatus.ActionStatus;
-import io.nextval.server.monitoring.clusterstatus.ActivitySecond;
-import io.nextval.server.monitoring.clusterstatus.ClusterReport;
-import io.nextval.server.monitoring.clusterstatus.ClusterReport.GroupReport;
-import io.nextval.server.monitoring.clusterstatus.ClusterReport.NodeReport;
-import io.nextval.server.monitoring.clusterstatus.NodeStatus;
-import io.nextval.server.monitoring.clusterstatus.NodeStatus.Follower;
-import io.nextval.server.monitoring.clusterstatus.Problem;
-import io.nextval.server.monitoring.instruments.ClientActivity;
-import io.nextval.server.monitoring.instruments.DurationHistogram;
+import io.nextval.server.instruments.ClientActivity;
+import io.nextval.server.instruments.DurationHistogram;
 import io.nextval.server.state.view.KnownNode;
 
 import org.jspecify.annotations.Nullable;

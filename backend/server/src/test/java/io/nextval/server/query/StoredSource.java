@@ -1,20 +1,20 @@
 package io.nextval.server.query;
 
+import io.nextval.server.clusterstatus.ClusterReport;
 import io.nextval.server.command.AdoptSlotsCommand;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CreateSequenceCommand;
 import io.nextval.server.command.NextByNameCommand;
 import io.nextval.server.command.RegisterClientCommand;
-import io.nextval.server.monitoring.clusterstatus.ClusterReport;
 import io.nextval.server.query.run.CatalogState;
 import io.nextval.server.query.run.GroupSequences;
 import io.nextval.server.query.run.NodeRow;
 import io.nextval.server.query.run.QuerySource;
 import io.nextval.server.query.run.SequenceChoice;
 import io.nextval.server.query.run.SequenceRow;
-import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
+import io.nextval.server.state.value.Answer;
 import io.nextval.sql.DataType;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;

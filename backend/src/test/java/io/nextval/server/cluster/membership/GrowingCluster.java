@@ -12,7 +12,7 @@ import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.consensus.raft.GroupReplica;
-import io.nextval.server.state.Answer;
+import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.view.KnownNode;
 import io.nextval.wire.Ticket;
 

@@ -13,9 +13,9 @@ import io.nextval.server.command.SetGroupsCommand;
 import io.nextval.server.command.SetReplicasCommand;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.consensus.raft.GroupUnavailableException;
-import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.Requests;
+import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.view.KnownNode;
 
 import org.junit.jupiter.api.Tag;

@@ -11,7 +11,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.nextval.fuzz.FuzzSeeds;
-import io.nextval.server.monitoring.instruments.AuditLog;
+import io.nextval.server.instruments.AuditLog;
 import io.nextval.testkit.ScramTalk;
 import io.nextval.wire.Envelope;
 import io.nextval.wire.Execute;

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.nextval.server.config.HeapPlan;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.ServerLimits;
-import io.nextval.server.monitoring.instruments.Meters;
+import io.nextval.server.instruments.Meters;
 import io.nextval.server.security.tls.ServerTls;
 import io.nextval.testkit.NodeAddress;
 import io.nextval.testkit.WireClient;

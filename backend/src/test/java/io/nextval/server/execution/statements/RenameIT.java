@@ -10,7 +10,7 @@ import io.nextval.server.endpoint.binary.Replies;
 import io.nextval.server.execution.LiveNode;
 import io.nextval.server.security.auth.SessionUser;
 import io.nextval.server.state.SlotPlan;
-import io.nextval.server.state.Slots;
+import io.nextval.server.state.value.Slots;
 import io.nextval.wire.Execute;
 import io.nextval.wire.Failure;
 import io.nextval.wire.Frame;

@@ -6,7 +6,7 @@ import io.nextval.server.soak.testbed.SlotMoves;
 import io.nextval.server.soak.testbed.Testbed;
 import io.nextval.server.soak.workloads.ManySequencesLoad;
 import io.nextval.server.soak.workloads.StrictLoad;
-import io.nextval.server.state.Slots;
+import io.nextval.server.state.value.Slots;
 import io.nextval.testkit.Spread;
 
 import java.sql.Connection;

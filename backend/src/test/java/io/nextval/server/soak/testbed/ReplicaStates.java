@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.nextval.server.command.Batch;
 import io.nextval.server.consensus.raft.StoredGroup;
 import io.nextval.server.state.GroupState;
-import io.nextval.server.state.Slots;
+import io.nextval.server.state.value.Slots;
 import io.nextval.testkit.Health;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.TestCluster;

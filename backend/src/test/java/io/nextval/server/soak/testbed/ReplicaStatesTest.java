@@ -8,7 +8,7 @@ import io.nextval.server.command.Batch;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.consensus.raft.StoredGroup;
 import io.nextval.server.state.GroupState;
-import io.nextval.server.state.Slots;
+import io.nextval.server.state.value.Slots;
 import io.nextval.testkit.history.Violation;
 import io.nextval.wire.SlotRun;
 

@@ -1,7 +1,7 @@
 package io.nextval.server.soak.workloads;
 
 import io.nextval.server.soak.testbed.Testbed;
-import io.nextval.server.state.Slots;
+import io.nextval.server.state.value.Slots;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.Workload;
 import io.nextval.testkit.history.HistoryRecorder;

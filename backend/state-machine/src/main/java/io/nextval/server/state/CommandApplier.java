@@ -71,7 +71,6 @@ import io.nextval.server.state.access.AccessRefusals;
 import io.nextval.server.state.access.Caller;
 import io.nextval.server.state.catalog.Catalog;
 import io.nextval.server.state.clients.ClientTable;
-import io.nextval.server.state.memory.GroupMemory;
 import io.nextval.server.state.memory.MemoryBudget;
 import io.nextval.server.state.sequences.AccountCommands;
 import io.nextval.server.state.sequences.CounterCommands;
@@ -81,6 +80,9 @@ import io.nextval.server.state.sequences.PositionCommands;
 import io.nextval.server.state.sequences.SequenceCommands;
 import io.nextval.server.state.sequences.SequenceTable;
 import io.nextval.server.state.sequences.TaskSteps;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.Answers;
+import io.nextval.server.state.value.Refusals;
 
 import java.util.List;
 

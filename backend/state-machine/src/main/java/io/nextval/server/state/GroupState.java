@@ -13,11 +13,11 @@ import io.nextval.server.state.clients.ClientRecord;
 import io.nextval.server.state.clients.ClientRefusals;
 import io.nextval.server.state.clients.ClientTable;
 import io.nextval.server.state.clients.SecretNumber;
-import io.nextval.server.state.memory.GroupMemory;
 import io.nextval.server.state.sequences.CounterAccess;
 import io.nextval.server.state.sequences.CounterReads;
 import io.nextval.server.state.sequences.ListedSequences;
 import io.nextval.server.state.sequences.Locks;
+import io.nextval.server.state.sequences.OfflineTransfers;
 import io.nextval.server.state.sequences.PositionCommands;
 import io.nextval.server.state.sequences.Sequence;
 import io.nextval.server.state.sequences.SequenceCommands;
@@ -25,8 +25,11 @@ import io.nextval.server.state.sequences.SequenceListing;
 import io.nextval.server.state.sequences.SequenceTable;
 import io.nextval.server.state.sequences.TaskSteps;
 import io.nextval.server.state.sequences.TransferWriter;
-import io.nextval.server.state.snapshot.SnapshotReader;
-import io.nextval.server.state.snapshot.SnapshotWriter;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.Answers;
+import io.nextval.server.state.value.BrokenStateException;
+import io.nextval.server.state.value.Refusals;
+import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.view.CounterReader;
 import io.nextval.server.state.view.DamagedSequence;
 import io.nextval.server.state.view.DumpedKeys;
@@ -70,7 +73,7 @@ import java.util.function.Supplier;
  * Answer.Moved}, the client asks the slot's owner with a new request id. A group that takes part in
  * transfers stores that answer, because the slot may arrive before a delayed copy of the request.
  */
-public final class GroupState {
+public final class GroupState implements OfflineTransfers.Group {
     /** The number of the catalog group. */
     public static final int CATALOG_GROUP = 0;
 
@@ -173,6 +176,7 @@ public final class GroupState {
         return Collections.unmodifiableList(Arrays.asList(answers));
     }
 
+    @Override
     public void publishSizes() {
         memory.publish();
         keyCount = sequences.keys().table().size();
@@ -215,11 +219,13 @@ public final class GroupState {
     }
 
     /** The log time of the last applied entry; it never decreases. Thread-safe. */
+    @Override
     public long logTimeMillis() {
         return logTimeMillis;
     }
 
     /** How many entries were applied. Thread-safe. */
+    @Override
     public long appliedEntries() {
         return appliedEntries;
     }
@@ -530,10 +536,12 @@ public final class GroupState {
         return locks;
     }
 
+    @Override
     public TaskSteps steps() {
         return steps;
     }
 
+    @Override
     public Catalog catalog() {
         return catalog;
     }
@@ -543,6 +551,7 @@ public final class GroupState {
         return sequences.calls(slot);
     }
 
+    @Override
     public SequenceTable sequences() {
         return sequences;
     }

@@ -1,6 +1,7 @@
 package io.nextval.server.state;
 
 import io.nextval.server.command.Task;
+import io.nextval.server.state.value.Slots;
 import io.nextval.wire.SlotRun;
 
 import java.util.ArrayList;

@@ -4,6 +4,8 @@ import io.nextval.server.command.CommandFormatException;
 import io.nextval.server.command.Finding;
 import io.nextval.server.command.TaskCodec;
 import io.nextval.server.state.snapshot.AnswerCodec;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.Answers;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
 

@@ -8,6 +8,7 @@ import io.nextval.server.command.PrepareTaskCommand;
 import io.nextval.server.command.SchemaRef;
 import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
+import io.nextval.server.state.value.Slots;
 import io.nextval.server.state.view.TaskInfo;
 import io.nextval.wire.SlotRun;
 

@@ -13,6 +13,8 @@ import io.nextval.server.command.NextCommand;
 import io.nextval.server.command.RegisterClientCommand;
 import io.nextval.server.command.ReserveCommand;
 import io.nextval.server.state.clients.SecretNumber;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.Slots;
 import io.nextval.sql.DataType;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.wire.Ticket;

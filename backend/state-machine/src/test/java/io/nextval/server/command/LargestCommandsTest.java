@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.command.EndDocumentsCommand.By;
 import io.nextval.server.command.EndDocumentsCommand.Document;
-import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.Requests;
-import io.nextval.server.state.Slots;
-import io.nextval.server.state.StateLimits;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.Slots;
+import io.nextval.server.state.value.StateLimits;
 import io.nextval.server.state.view.DumpedKeys;
 import io.nextval.sql.CodeFormat;
 import io.nextval.sql.DataType;

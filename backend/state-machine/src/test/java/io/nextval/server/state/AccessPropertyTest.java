@@ -13,6 +13,7 @@ import io.nextval.server.command.NextByNameCommand;
 import io.nextval.server.command.ReserveCommand;
 import io.nextval.server.command.SetSequenceOwnerCommand;
 import io.nextval.server.command.SetValueCommand;
+import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.SequenceOptions;
 import io.nextval.wire.Ticket;

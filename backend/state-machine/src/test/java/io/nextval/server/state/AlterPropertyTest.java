@@ -10,6 +10,7 @@ import static io.nextval.server.state.Requests.sqlStateOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.command.AlterSequenceCommand;
+import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.SequenceDefinition;
 

@@ -6,6 +6,8 @@ import io.nextval.server.command.AlterSequenceCommand;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.SetSequenceOwnerCommand;
 import io.nextval.server.command.SetValueCommand;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.Answers;
 import io.nextval.sql.DataType;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SequenceOptions;

@@ -12,6 +12,10 @@ import io.nextval.server.command.NumberForCommand;
 import io.nextval.server.command.SetValueCommand;
 import io.nextval.server.state.clients.ClientRefusals;
 import io.nextval.server.state.sequences.Sequence;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.Answers;
+import io.nextval.server.state.value.SequenceName;
+import io.nextval.server.state.value.StateLimits;
 import io.nextval.wire.Ticket;
 
 import java.math.BigInteger;

@@ -9,6 +9,8 @@ import io.nextval.server.command.Finding;
 import io.nextval.server.command.NewSequence;
 import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.Answers;
 import io.nextval.server.state.view.TaskInfo;
 import io.nextval.wire.SlotRun;
 

@@ -16,6 +16,10 @@ import io.nextval.server.command.Command;
 import io.nextval.server.command.CreateSequenceCommand;
 import io.nextval.server.command.DropSequenceCommand;
 import io.nextval.server.command.NextByNameCommand;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.Answers;
+import io.nextval.server.state.value.NoticeText;
+import io.nextval.server.state.value.Slots;
 import io.nextval.sql.DataType;
 import io.nextval.sql.SequenceDefinition;
 

@@ -19,6 +19,8 @@ import io.nextval.server.command.CounterChoice;
 import io.nextval.server.command.EndNumbersCommand;
 import io.nextval.server.command.ForgetNumbersCommand;
 import io.nextval.server.command.SetValueCommand;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.StateLimits;
 import io.nextval.server.state.view.AccountList;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.DataType;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.BatchCodec;
-import io.nextval.server.state.snapshot.SnapshotWriter;
 
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;

@@ -16,6 +16,10 @@ import io.nextval.server.command.AssignSlotsCommand;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.NodeRecord;
 import io.nextval.server.command.RecordNodeCommand;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.Answers;
+import io.nextval.server.state.value.NoticeText;
+import io.nextval.server.state.value.Slots;
 import io.nextval.wire.SlotRun;
 
 import org.junit.jupiter.api.Test;

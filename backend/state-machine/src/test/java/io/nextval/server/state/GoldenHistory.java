@@ -15,6 +15,7 @@ import io.nextval.server.command.Command;
 import io.nextval.server.command.DropSequenceCommand;
 import io.nextval.server.command.NodeRecord;
 import io.nextval.server.command.RecordNodeCommand;
+import io.nextval.server.state.value.Answer;
 import io.nextval.sql.DataType;
 import io.nextval.sql.Numbering;
 import io.nextval.sql.NumberingOptions;

@@ -11,7 +11,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.NumberForCommand;
-import io.nextval.server.state.snapshot.SnapshotWriter;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.StateLimits;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

@@ -8,7 +8,6 @@ import static io.nextval.server.state.Requests.readyGroup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.state.snapshot.SnapshotWriter;
 import io.nextval.wire.Ticket;
 
 import org.junit.jupiter.api.Test;

@@ -32,6 +32,10 @@ import io.nextval.server.command.Privileges;
 import io.nextval.server.command.RegisterClientCommand;
 import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.Answers;
+import io.nextval.server.state.value.NoticeText;
+import io.nextval.server.state.value.StateLimits;
 import io.nextval.wire.Ticket;
 
 import org.jspecify.annotations.Nullable;

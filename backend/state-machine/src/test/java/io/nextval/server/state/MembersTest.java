@@ -21,6 +21,9 @@ import io.nextval.server.command.RemoveNodeCommand;
 import io.nextval.server.command.Replicas;
 import io.nextval.server.command.SetReplicasCommand;
 import io.nextval.server.command.StartNodeCommand;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.Answers;
+import io.nextval.server.state.value.StateLimits;
 import io.nextval.server.state.view.KnownNode;
 
 import org.junit.jupiter.api.BeforeEach;

@@ -12,6 +12,8 @@ import io.nextval.server.command.NextByNameCommand;
 import io.nextval.server.command.OnCounterCommand;
 import io.nextval.server.state.model.History;
 import io.nextval.server.state.model.ModelCluster;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.Answers;
 import io.nextval.server.state.view.CounterInfo;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.Violation;

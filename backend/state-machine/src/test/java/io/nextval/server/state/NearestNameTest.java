@@ -8,6 +8,8 @@ import static io.nextval.server.state.Requests.readyGroup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.server.state.value.Answer;
+
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

@@ -37,6 +37,8 @@ import io.nextval.server.command.SetValueCommand;
 import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
 import io.nextval.server.command.UseSequenceCommand;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.StateLimits;
 import io.nextval.sql.DataType;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.wire.SlotRun;

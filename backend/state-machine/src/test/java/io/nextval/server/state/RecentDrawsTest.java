@@ -16,6 +16,7 @@ import io.nextval.server.command.Command;
 import io.nextval.server.command.RememberDropsCommand;
 import io.nextval.server.command.SetValueCommand;
 import io.nextval.server.state.estimate.TimeLeft;
+import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SequenceOptions;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.BatchCodec;
+import io.nextval.server.state.value.Answer;
 
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;

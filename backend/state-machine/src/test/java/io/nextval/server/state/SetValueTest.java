@@ -14,6 +14,7 @@ import io.nextval.server.command.Command;
 import io.nextval.server.command.GrantOnSequenceCommand;
 import io.nextval.server.command.Privileges;
 import io.nextval.server.command.SetValueCommand;
+import io.nextval.server.state.value.Answer;
 import io.nextval.wire.Ticket;
 
 import org.junit.jupiter.api.BeforeEach;

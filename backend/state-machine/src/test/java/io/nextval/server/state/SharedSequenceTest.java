@@ -13,6 +13,8 @@ import io.nextval.server.command.Command;
 import io.nextval.server.command.ForDatabaseCommand;
 import io.nextval.server.command.SetValueCommand;
 import io.nextval.server.command.UseSequenceCommand;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.Answers;
 import io.nextval.wire.Ticket;
 
 import org.junit.jupiter.api.Test;

@@ -2,6 +2,8 @@ package io.nextval.server.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.server.state.value.Slots;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 

@@ -8,6 +8,7 @@ import io.nextval.server.command.Batch;
 import io.nextval.server.command.BatchCodec;
 import io.nextval.server.state.snapshot.SnapshotFormat;
 import io.nextval.server.state.snapshot.SnapshotFormatException;
+import io.nextval.server.state.value.Answer;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

@@ -11,6 +11,8 @@ import io.nextval.server.command.ReserveCommand;
 import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
 import io.nextval.server.state.access.AccessRefusals;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.Answers;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

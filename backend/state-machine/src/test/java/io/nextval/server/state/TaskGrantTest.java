@@ -11,6 +11,11 @@ import io.nextval.server.command.Privileges;
 import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
 import io.nextval.server.state.access.AccessRefusals;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.Answers;
+import io.nextval.server.state.value.Refusals;
+import io.nextval.server.state.value.SequenceName;
+import io.nextval.server.state.value.StateLimits;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

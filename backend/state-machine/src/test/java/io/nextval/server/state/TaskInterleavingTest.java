@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.Answers;
 import io.nextval.server.state.view.SchemaInfo;
 
 import org.junit.jupiter.api.Tag;

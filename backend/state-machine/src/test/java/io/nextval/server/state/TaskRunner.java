@@ -6,6 +6,7 @@ import io.nextval.server.command.DecideTaskCommand;
 import io.nextval.server.command.Finding;
 import io.nextval.server.command.FinishTaskCommand;
 import io.nextval.server.command.PrepareTaskCommand;
+import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.view.TaskInfo;
 
 import org.jspecify.annotations.Nullable;

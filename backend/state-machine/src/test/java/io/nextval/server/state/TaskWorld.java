@@ -16,6 +16,8 @@ import io.nextval.server.command.PrepareTaskCommand;
 import io.nextval.server.command.RegisterClientCommand;
 import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.Slots;
 import io.nextval.server.state.view.SchemaInfo;
 import io.nextval.server.state.view.TaskInfo;
 import io.nextval.wire.SlotRun;

@@ -20,6 +20,9 @@ import io.nextval.server.command.Command;
 import io.nextval.server.command.GrantOnSequenceCommand;
 import io.nextval.server.command.Privileges;
 import io.nextval.server.command.RegisterClientCommand;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.Answers;
+import io.nextval.server.state.value.StateLimits;
 import io.nextval.sql.SequenceOptions;
 import io.nextval.wire.Ticket;
 

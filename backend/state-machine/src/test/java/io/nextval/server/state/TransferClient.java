@@ -3,6 +3,8 @@ package io.nextval.server.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.command.Command;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.Slots;
 import io.nextval.wire.SlotRun;
 import io.nextval.wire.Ticket;
 

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.nextval.server.cli.backup.DumpPages;
 import io.nextval.server.monitoring.report.ReportScope;
 import io.nextval.server.monitoring.report.ReportedAccount;
-import io.nextval.server.state.Grid;
+import io.nextval.server.state.value.Grid;
 import io.nextval.server.state.view.Account;
 import io.nextval.sql.Days;
 import io.nextval.sql.SequenceDefinition;

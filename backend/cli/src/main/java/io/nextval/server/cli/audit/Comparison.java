@@ -3,7 +3,7 @@ package io.nextval.server.cli.audit;
 import io.nextval.server.cli.documents.Document;
 import io.nextval.server.cli.documents.DocumentJoin;
 import io.nextval.server.cli.documents.Documents;
-import io.nextval.server.monitoring.instruments.LogText;
+import io.nextval.server.instruments.LogText;
 import io.nextval.server.monitoring.report.AuditReport;
 import io.nextval.server.monitoring.report.AuditReport.Finding;
 import io.nextval.server.monitoring.report.ReportScope;

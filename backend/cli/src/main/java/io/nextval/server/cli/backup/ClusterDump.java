@@ -1,7 +1,7 @@
 package io.nextval.server.cli.backup;
 
 import io.nextval.server.command.PackedKeys;
-import io.nextval.server.state.Grid;
+import io.nextval.server.state.value.Grid;
 import io.nextval.sql.Parser;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;

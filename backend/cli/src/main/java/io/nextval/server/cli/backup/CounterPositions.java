@@ -1,7 +1,7 @@
 package io.nextval.server.cli.backup;
 
 import io.nextval.server.command.CounterChoice;
-import io.nextval.server.state.Grid;
+import io.nextval.server.state.value.Positions;
 import io.nextval.sql.Days;
 import io.nextval.sql.Numbering;
 import io.nextval.sql.QualifiedName;
@@ -48,7 +48,8 @@ public final class CounterPositions {
     /** Whether a counter at the first position would issue a value that the second has passed. */
     public static boolean isBehind(
             AdvanceCounters.Position one, AdvanceCounters.Position other, long increment) {
-        return Grid.isForward(one.value(), one.called(), other.value(), other.called(), increment);
+        return Positions.isForward(
+                one.value(), one.called(), other.value(), other.called(), increment);
     }
 
     /** The counter that a series and any date of its period select, as dumps name it. */

@@ -1,8 +1,8 @@
 package io.nextval.server.cli.backup;
 
 import io.nextval.server.command.PackedKeys;
-import io.nextval.server.state.CounterKeys;
-import io.nextval.server.state.KeyId;
+import io.nextval.server.state.value.CounterKeys;
+import io.nextval.server.state.value.KeyId;
 import io.nextval.sql.Numbering;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;

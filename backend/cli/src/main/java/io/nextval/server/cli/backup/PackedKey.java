@@ -2,8 +2,8 @@ package io.nextval.server.cli.backup;
 
 import io.nextval.server.command.CommandLimits;
 import io.nextval.server.command.PackedKeys;
-import io.nextval.server.state.CounterKeys;
-import io.nextval.server.state.KeyId;
+import io.nextval.server.state.value.CounterKeys;
+import io.nextval.server.state.value.KeyId;
 import io.nextval.sql.Days;
 
 import java.nio.ByteBuffer;

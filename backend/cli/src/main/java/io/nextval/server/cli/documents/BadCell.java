@@ -1,6 +1,6 @@
 package io.nextval.server.cli.documents;
 
-import io.nextval.server.monitoring.instruments.LogText;
+import io.nextval.server.instruments.LogText;
 
 /** A cell that cannot be used; the message says why. */
 final class BadCell extends Exception {

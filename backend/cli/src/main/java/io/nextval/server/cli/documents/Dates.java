@@ -1,6 +1,6 @@
 package io.nextval.server.cli.documents;
 
-import io.nextval.server.monitoring.instruments.LogText;
+import io.nextval.server.instruments.LogText;
 import io.nextval.sql.Days;
 
 import org.jspecify.annotations.Nullable;

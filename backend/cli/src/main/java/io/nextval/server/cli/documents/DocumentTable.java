@@ -3,7 +3,7 @@ package io.nextval.server.cli.documents;
 import io.nextval.server.cli.spill.Codec;
 import io.nextval.server.cli.spill.SpillFile;
 import io.nextval.server.config.StartupException;
-import io.nextval.server.monitoring.instruments.LogText;
+import io.nextval.server.instruments.LogText;
 import io.nextval.server.state.view.Account;
 import io.nextval.sql.CodeReading;
 import io.nextval.sql.Days;

@@ -2,7 +2,7 @@ package io.nextval.server.cli.documents;
 
 import io.nextval.server.cli.backup.PositionRule;
 import io.nextval.server.command.CounterChoice;
-import io.nextval.server.monitoring.instruments.LogText;
+import io.nextval.server.instruments.LogText;
 import io.nextval.server.monitoring.report.Periods;
 import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.sql.CodeReading;

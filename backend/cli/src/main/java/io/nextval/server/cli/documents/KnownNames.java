@@ -1,7 +1,7 @@
 package io.nextval.server.cli.documents;
 
-import io.nextval.server.state.CounterKeys;
-import io.nextval.server.state.KeyId;
+import io.nextval.server.state.value.CounterKeys;
+import io.nextval.server.state.value.KeyId;
 
 import java.util.HashSet;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.nextval.server.cli.documents;
 
-import io.nextval.server.monitoring.instruments.LogText;
+import io.nextval.server.instruments.LogText;
 
 import java.util.List;
 import java.util.Locale;

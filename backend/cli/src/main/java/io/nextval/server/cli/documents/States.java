@@ -1,7 +1,7 @@
 package io.nextval.server.cli.documents;
 
 import io.nextval.server.config.StartupException;
-import io.nextval.server.monitoring.instruments.LogText;
+import io.nextval.server.instruments.LogText;
 import io.nextval.server.state.view.Account;
 
 import org.jspecify.annotations.Nullable;

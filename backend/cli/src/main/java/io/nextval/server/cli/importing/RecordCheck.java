@@ -10,7 +10,7 @@ import io.nextval.server.cli.backup.RecordSink;
 import io.nextval.server.command.AccountBatch;
 import io.nextval.server.command.AccountEntry;
 import io.nextval.server.command.CounterChoice;
-import io.nextval.server.monitoring.instruments.LogText;
+import io.nextval.server.instruments.LogText;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SqlState;

@@ -1,8 +1,8 @@
 package io.nextval.server.cli.recovery;
 
 import io.nextval.server.state.GroupState;
-import io.nextval.server.state.SequenceName;
-import io.nextval.server.state.Slots;
+import io.nextval.server.state.value.SequenceName;
+import io.nextval.server.state.value.Slots;
 import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.SequenceList;

@@ -4,9 +4,9 @@ import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.state.GroupState;
-import io.nextval.server.state.SlotRuns;
-import io.nextval.server.state.Slots;
 import io.nextval.server.state.sequences.OfflineTransfers;
+import io.nextval.server.state.value.SlotRuns;
+import io.nextval.server.state.value.Slots;
 import io.nextval.wire.SlotRun;
 
 import java.util.ArrayList;

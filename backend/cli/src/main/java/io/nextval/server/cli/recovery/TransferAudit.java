@@ -1,8 +1,8 @@
 package io.nextval.server.cli.recovery;
 
 import io.nextval.server.command.Task;
-import io.nextval.server.state.StateLimits;
 import io.nextval.server.state.sequences.OfflineTransfers;
+import io.nextval.server.state.value.StateLimits;
 
 import java.util.BitSet;
 import java.util.HashSet;

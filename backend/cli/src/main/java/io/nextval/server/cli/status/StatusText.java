@@ -8,8 +8,8 @@ import io.nextval.server.cli.status.ClusterStatus.Node;
 import io.nextval.server.cli.status.ClusterStatus.Problem;
 import io.nextval.server.cli.status.ClusterStatus.Rates;
 import io.nextval.server.cluster.MoveProgress;
-import io.nextval.server.monitoring.clusterstatus.FaultTolerance;
-import io.nextval.server.monitoring.clusterstatus.PlannerStatus;
+import io.nextval.server.clusterstatus.FaultTolerance;
+import io.nextval.server.clusterstatus.PlannerStatus;
 
 import org.jspecify.annotations.Nullable;
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nextval.server.cli.status.ClusterStatus.Ending;
 import io.nextval.server.cli.status.ClusterStatus.Event;
 import io.nextval.server.cli.status.ClusterStatus.Member;
-import io.nextval.server.monitoring.clusterstatus.ActionStatus;
-import io.nextval.server.monitoring.clusterstatus.PlannerStatus;
+import io.nextval.server.clusterstatus.ActionStatus;
+import io.nextval.server.clusterstatus.PlannerStatus;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

@@ -14,7 +14,7 @@ import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.consensus.raft.PeerClient;
 import io.nextval.server.consensus.raft.PeerRequests;
 import io.nextval.server.security.tls.ServerTls;
-import io.nextval.server.state.Answer;
+import io.nextval.server.state.value.Answer;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

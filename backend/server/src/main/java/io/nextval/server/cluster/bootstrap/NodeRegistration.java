@@ -9,7 +9,7 @@ import io.nextval.server.config.StartupException;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.consensus.raft.PeerClient;
 import io.nextval.server.consensus.raft.RaftNode;
-import io.nextval.server.state.Answer;
+import io.nextval.server.state.value.Answer;
 import io.nextval.server.text.ReplicatedTexts;
 
 import org.jspecify.annotations.Nullable;

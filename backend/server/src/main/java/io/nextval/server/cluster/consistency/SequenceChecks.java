@@ -4,7 +4,7 @@ import io.nextval.server.command.CheckSequencesCommand;
 import io.nextval.server.command.Command;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.consensus.raft.RaftNode;
-import io.nextval.server.state.Answer;
+import io.nextval.server.state.value.Answer;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

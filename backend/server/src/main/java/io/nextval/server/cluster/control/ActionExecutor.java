@@ -6,8 +6,8 @@ import io.nextval.server.command.BeginMoveCommand;
 import io.nextval.server.command.Task;
 import io.nextval.server.consensus.raft.GroupLog;
 import io.nextval.server.consensus.raft.GroupUnavailableException;
-import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
+import io.nextval.server.state.value.Answer;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;

@@ -3,7 +3,7 @@ package io.nextval.server.cluster.control;
 import io.nextval.server.cluster.health.Fill;
 import io.nextval.server.cluster.health.SlotWeights;
 import io.nextval.server.consensus.raft.GroupReplica;
-import io.nextval.server.state.GroupLimit;
+import io.nextval.server.state.memory.GroupLimit;
 import io.nextval.wire.SlotRun;
 
 import java.util.HashMap;

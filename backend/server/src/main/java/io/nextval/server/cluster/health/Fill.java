@@ -1,6 +1,6 @@
 package io.nextval.server.cluster.health;
 
-import io.nextval.server.state.GroupLimit;
+import io.nextval.server.state.memory.GroupLimit;
 
 /**
  * How close a group is to the nearest of its fixed limits.

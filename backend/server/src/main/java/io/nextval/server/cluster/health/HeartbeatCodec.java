@@ -1,7 +1,7 @@
 package io.nextval.server.cluster.health;
 
 import io.nextval.server.command.CommandLimits;
-import io.nextval.server.state.Slots;
+import io.nextval.server.state.value.Slots;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
 

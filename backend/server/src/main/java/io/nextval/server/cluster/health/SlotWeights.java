@@ -1,6 +1,6 @@
 package io.nextval.server.cluster.health;
 
-import io.nextval.server.state.Slots;
+import io.nextval.server.state.value.Slots;
 
 import java.util.Arrays;
 import java.util.function.IntToDoubleFunction;

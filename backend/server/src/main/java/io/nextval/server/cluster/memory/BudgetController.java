@@ -8,7 +8,7 @@ import io.nextval.server.command.Feature;
 import io.nextval.server.command.SetBudgetCommand;
 import io.nextval.server.config.HeapPlan;
 import io.nextval.server.consensus.raft.GroupReplica;
-import io.nextval.server.state.memory.GroupMemory;
+import io.nextval.server.state.GroupMemory;
 import io.nextval.server.state.memory.MemoryBudget;
 import io.nextval.server.state.memory.MemoryUsage;
 import io.nextval.server.state.view.KnownNode;

@@ -5,9 +5,9 @@ import io.nextval.server.cluster.health.GroupHealth;
 import io.nextval.server.cluster.health.SlotWeights;
 import io.nextval.server.command.Task;
 import io.nextval.server.config.HeapPlan;
-import io.nextval.server.state.GroupLimit;
 import io.nextval.server.state.SlotPlan;
-import io.nextval.server.state.StateLimits;
+import io.nextval.server.state.memory.GroupLimit;
+import io.nextval.server.state.value.StateLimits;
 
 import org.jspecify.annotations.Nullable;
 

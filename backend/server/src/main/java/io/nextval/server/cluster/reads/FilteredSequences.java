@@ -1,6 +1,6 @@
 package io.nextval.server.cluster.reads;
 
-import io.nextval.server.state.SequenceName;
+import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.SequenceAccounts;
 import io.nextval.server.state.view.SequenceInfo;

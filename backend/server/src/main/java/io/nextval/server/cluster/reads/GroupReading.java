@@ -3,8 +3,8 @@ package io.nextval.server.cluster.reads;
 import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
 import io.nextval.server.state.GroupState;
-import io.nextval.server.state.SequenceName;
-import io.nextval.server.state.Slots;
+import io.nextval.server.state.value.SequenceName;
+import io.nextval.server.state.value.Slots;
 import io.nextval.wire.SlotRun;
 
 import org.jspecify.annotations.Nullable;

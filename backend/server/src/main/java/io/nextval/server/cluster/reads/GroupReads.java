@@ -5,7 +5,7 @@ import io.nextval.server.command.Task;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.consensus.raft.GroupUnavailableException;
 import io.nextval.server.state.GroupState;
-import io.nextval.server.state.SequenceName;
+import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.view.TaskInfo;
 import io.nextval.server.threads.DaemonThreads;
 import io.nextval.wire.SlotRun;

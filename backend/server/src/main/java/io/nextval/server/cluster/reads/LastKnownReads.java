@@ -4,7 +4,7 @@ import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.command.Task;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.state.GroupState;
-import io.nextval.server.state.SequenceName;
+import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.view.SequenceList;
 import io.nextval.wire.SlotRun;
 

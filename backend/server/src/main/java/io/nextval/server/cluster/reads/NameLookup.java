@@ -1,7 +1,7 @@
 package io.nextval.server.cluster.reads;
 
 import io.nextval.server.state.GroupState;
-import io.nextval.server.state.SequenceName;
+import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.view.SequenceInfo;
 
 import org.jspecify.annotations.Nullable;

@@ -7,9 +7,9 @@ import io.nextval.server.command.DecideTaskCommand;
 import io.nextval.server.command.Finding;
 import io.nextval.server.command.Task;
 import io.nextval.server.consensus.raft.GroupLog;
-import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.TaskCommands;
+import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.view.TaskInfo;
 import io.nextval.wire.SlotRun;
 

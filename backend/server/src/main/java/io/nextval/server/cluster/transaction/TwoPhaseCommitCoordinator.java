@@ -2,8 +2,8 @@ package io.nextval.server.cluster.transaction;
 
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.consensus.raft.GroupUnavailableException;
-import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
+import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.view.TaskInfo;
 import io.nextval.server.threads.DaemonThreads;
 import io.nextval.server.threads.Periodic;

@@ -2,7 +2,7 @@ package io.nextval.server.consensus.raft;
 
 import io.nextval.server.command.BarrierCommand;
 import io.nextval.server.consensus.replication.PeerRpcType;
-import io.nextval.server.state.Answer;
+import io.nextval.server.state.value.Answer;
 
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;

@@ -1,6 +1,6 @@
 package io.nextval.server.consensus.raft;
 
-import io.nextval.server.monitoring.instruments.GroupMeters;
+import io.nextval.server.instruments.GroupMeters;
 
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;

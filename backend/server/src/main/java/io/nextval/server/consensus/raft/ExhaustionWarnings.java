@@ -1,7 +1,7 @@
 package io.nextval.server.consensus.raft;
 
-import io.nextval.server.state.estimate.NumbersLeft;
 import io.nextval.server.state.estimate.TimeLeft;
+import io.nextval.server.state.value.NumbersLeft;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.DataType;
 import io.nextval.sql.Identifier;

@@ -1,8 +1,8 @@
 package io.nextval.server.consensus.raft;
 
 import io.nextval.server.command.Command;
-import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
+import io.nextval.server.state.value.Answer;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;

@@ -6,10 +6,10 @@ import io.nextval.server.command.Command;
 import io.nextval.server.command.Feature;
 import io.nextval.server.command.RemoveNodeCommand;
 import io.nextval.server.consensus.replication.PeerRpcType;
-import io.nextval.server.monitoring.instruments.GroupMeters;
+import io.nextval.server.instruments.GroupMeters;
 import io.nextval.server.security.tls.ServerTls;
-import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
+import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.view.NotableSequences;
 
 import org.apache.ratis.protocol.RaftClientRequest;

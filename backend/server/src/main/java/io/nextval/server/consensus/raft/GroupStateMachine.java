@@ -8,10 +8,10 @@ import io.nextval.server.consensus.election.Divergence;
 import io.nextval.server.consensus.replication.LoadHint;
 import io.nextval.server.consensus.replication.PeerRpcType;
 import io.nextval.server.consensus.replication.ReceivedConfiguration;
-import io.nextval.server.monitoring.instruments.EntryTimes;
-import io.nextval.server.state.Answer;
+import io.nextval.server.instruments.EntryTimes;
 import io.nextval.server.state.GroupState;
-import io.nextval.server.state.snapshot.SnapshotWriter;
+import io.nextval.server.state.SnapshotWriter;
+import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.view.SequenceInfo;
 
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;

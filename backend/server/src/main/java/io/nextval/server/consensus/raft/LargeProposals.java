@@ -4,8 +4,8 @@ import io.nextval.server.command.ChunkCommand;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CounterKeyCommand;
 import io.nextval.server.command.NumberForCommand;
-import io.nextval.server.monitoring.instruments.EntryTimes;
-import io.nextval.server.state.Answer;
+import io.nextval.server.instruments.EntryTimes;
+import io.nextval.server.state.value.Answer;
 
 import java.util.concurrent.atomic.AtomicInteger;
 

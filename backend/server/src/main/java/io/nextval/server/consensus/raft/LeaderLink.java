@@ -1,7 +1,7 @@
 package io.nextval.server.consensus.raft;
 
 import io.nextval.server.command.Command;
-import io.nextval.server.state.Answer;
+import io.nextval.server.state.value.Answer;
 import io.nextval.server.threads.DaemonThreads;
 
 import org.apache.ratis.protocol.RaftPeer;

@@ -1,6 +1,6 @@
 package io.nextval.server.consensus.raft;
 
-import io.nextval.server.monitoring.instruments.DurationHistogram;
+import io.nextval.server.instruments.DurationHistogram;
 
 import java.util.function.LongSupplier;
 

@@ -17,9 +17,9 @@ import io.nextval.server.command.OfferCommand;
 import io.nextval.server.command.PrepareTaskCommand;
 import io.nextval.server.command.RecordNodeCommand;
 import io.nextval.server.command.StartNodeCommand;
-import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.StepAnswers;
+import io.nextval.server.state.value.Answer;
 import io.nextval.server.text.ReplicatedTexts;
 import io.nextval.sql.SqlState;
 

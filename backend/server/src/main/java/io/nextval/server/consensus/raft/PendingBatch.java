@@ -1,7 +1,7 @@
 package io.nextval.server.consensus.raft;
 
-import io.nextval.server.monitoring.instruments.EntryTimes;
-import io.nextval.server.state.Answer;
+import io.nextval.server.instruments.EntryTimes;
+import io.nextval.server.state.value.Answer;
 import io.nextval.server.threads.DeferredWakeUps;
 
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;

@@ -1,8 +1,8 @@
 package io.nextval.server.consensus.raft;
 
 import io.nextval.server.command.Command;
-import io.nextval.server.monitoring.instruments.EntryTimes;
-import io.nextval.server.state.Answer;
+import io.nextval.server.instruments.EntryTimes;
+import io.nextval.server.state.value.Answer;
 
 /**
  * A command that waits to be appended to the log. Exactly one of the outcome methods is called,

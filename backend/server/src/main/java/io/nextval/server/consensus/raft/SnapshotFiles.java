@@ -3,7 +3,7 @@ package io.nextval.server.consensus.raft;
 import io.nextval.server.consensus.replication.Fsync;
 import io.nextval.server.consensus.replication.SpareVote;
 import io.nextval.server.state.GroupState;
-import io.nextval.server.state.snapshot.SnapshotWriter;
+import io.nextval.server.state.SnapshotWriter;
 
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.server.protocol.TermIndex;

@@ -1,7 +1,7 @@
 package io.nextval.server.consensus.raft;
 
 import io.nextval.server.state.GroupState;
-import io.nextval.server.state.snapshot.SnapshotWriter;
+import io.nextval.server.state.SnapshotWriter;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

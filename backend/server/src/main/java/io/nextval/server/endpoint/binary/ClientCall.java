@@ -2,10 +2,10 @@ package io.nextval.server.endpoint.binary;
 
 import io.nextval.server.endpoint.listener.LargeFrames;
 import io.nextval.server.endpoint.listener.MemoryPool;
-import io.nextval.server.monitoring.instruments.CallKind;
-import io.nextval.server.monitoring.instruments.CallOutcome;
-import io.nextval.server.monitoring.instruments.EntryTimes;
-import io.nextval.server.monitoring.instruments.Meters;
+import io.nextval.server.instruments.CallKind;
+import io.nextval.server.instruments.CallOutcome;
+import io.nextval.server.instruments.EntryTimes;
+import io.nextval.server.instruments.Meters;
 import io.nextval.wire.Compile;
 import io.nextval.wire.Execute;
 import io.nextval.wire.Failure;

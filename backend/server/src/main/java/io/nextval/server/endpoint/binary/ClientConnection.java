@@ -7,7 +7,7 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.DecoderException;
 import io.nextval.server.config.ServerLimits;
 import io.nextval.server.endpoint.listener.Admission;
-import io.nextval.server.monitoring.instruments.ClientActivity;
+import io.nextval.server.instruments.ClientActivity;
 import io.nextval.server.threads.DeferredWakeUps;
 import io.nextval.sql.SqlState;
 import io.nextval.wire.Envelope;

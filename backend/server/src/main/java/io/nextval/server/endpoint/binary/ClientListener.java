@@ -9,8 +9,8 @@ import io.nextval.server.endpoint.listener.LargeFrames;
 import io.nextval.server.endpoint.listener.ListeningPort;
 import io.nextval.server.endpoint.listener.MemoryPool;
 import io.nextval.server.endpoint.listener.UnreadReplies;
-import io.nextval.server.monitoring.instruments.Meters;
-import io.nextval.server.monitoring.instruments.RefusedLogins;
+import io.nextval.server.instruments.Meters;
+import io.nextval.server.instruments.RefusedLogins;
 import io.nextval.server.security.auth.Authenticator;
 import io.nextval.server.security.tls.ServerTls;
 

@@ -7,7 +7,7 @@ import io.nextval.server.config.ServerLimits;
 import io.nextval.server.endpoint.listener.LargeFrames;
 import io.nextval.server.endpoint.listener.MemoryPool;
 import io.nextval.server.endpoint.listener.UnreadReplies;
-import io.nextval.server.monitoring.instruments.Meters;
+import io.nextval.server.instruments.Meters;
 import io.nextval.server.threads.DeferredWakeUps;
 import io.nextval.sql.SqlState;
 import io.nextval.wire.Failure;

@@ -1,6 +1,6 @@
 package io.nextval.server.endpoint.binary;
 
-import io.nextval.server.monitoring.instruments.EntryTimes;
+import io.nextval.server.instruments.EntryTimes;
 import io.nextval.wire.Frame;
 
 /**

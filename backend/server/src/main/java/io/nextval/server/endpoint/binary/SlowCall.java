@@ -1,10 +1,10 @@
 package io.nextval.server.endpoint.binary;
 
-import io.nextval.server.monitoring.instruments.CallKind;
-import io.nextval.server.monitoring.instruments.CallOutcome;
-import io.nextval.server.monitoring.instruments.EntryTimes;
-import io.nextval.server.monitoring.instruments.LogText;
-import io.nextval.server.monitoring.instruments.SlowCalls;
+import io.nextval.server.instruments.CallKind;
+import io.nextval.server.instruments.CallOutcome;
+import io.nextval.server.instruments.EntryTimes;
+import io.nextval.server.instruments.LogText;
+import io.nextval.server.instruments.SlowCalls;
 import io.nextval.sql.Secrets;
 import io.nextval.wire.Compile;
 import io.nextval.wire.Execute;

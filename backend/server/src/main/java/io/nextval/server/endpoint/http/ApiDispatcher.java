@@ -6,7 +6,7 @@ import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpUtil;
 import io.nextval.server.endpoint.listener.ClientAddresses;
-import io.nextval.server.monitoring.instruments.ClientActivity;
+import io.nextval.server.instruments.ClientActivity;
 
 import org.jspecify.annotations.Nullable;
 

@@ -16,7 +16,7 @@ import io.nextval.server.config.HostPort;
 import io.nextval.server.config.SecurityConfig;
 import io.nextval.server.config.ServerLimits;
 import io.nextval.server.config.StartupException;
-import io.nextval.server.monitoring.instruments.ClientActivity;
+import io.nextval.server.instruments.ClientActivity;
 import io.nextval.server.security.auth.Authenticator;
 import io.nextval.server.security.auth.SessionUser;
 import io.nextval.server.security.tls.ServerTls;

@@ -2,9 +2,9 @@ package io.nextval.server.endpoint.listener;
 
 import io.nextval.client.settings.Password;
 import io.nextval.server.config.Auth;
-import io.nextval.server.monitoring.instruments.AuditLog;
-import io.nextval.server.monitoring.instruments.Meters;
-import io.nextval.server.monitoring.instruments.RefusedLogins;
+import io.nextval.server.instruments.AuditLog;
+import io.nextval.server.instruments.Meters;
+import io.nextval.server.instruments.RefusedLogins;
 import io.nextval.server.security.auth.Authenticator;
 import io.nextval.server.security.auth.Login;
 import io.nextval.server.security.auth.LoginConnection;

@@ -15,7 +15,7 @@ import io.nextval.server.config.ServerLimits;
 import io.nextval.server.endpoint.binary.ClientInfo;
 import io.nextval.server.endpoint.gateway.GatewayUser;
 import io.nextval.server.endpoint.listener.Admission;
-import io.nextval.server.monitoring.instruments.ClientActivity;
+import io.nextval.server.instruments.ClientActivity;
 import io.nextval.server.security.auth.LoginConnection;
 import io.nextval.sql.SqlState;
 

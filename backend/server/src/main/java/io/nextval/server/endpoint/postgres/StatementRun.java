@@ -11,7 +11,7 @@ import io.nextval.jdbc.connection.NextvalPreparedStatement;
 import io.nextval.jdbc.connection.NextvalResultSet;
 import io.nextval.jdbc.values.Errors;
 import io.nextval.server.endpoint.binary.ClientInfo;
-import io.nextval.server.monitoring.instruments.AuditLog;
+import io.nextval.server.instruments.AuditLog;
 import io.nextval.sql.SqlState;
 import io.nextval.wire.Program;
 import io.nextval.wire.ValueText;

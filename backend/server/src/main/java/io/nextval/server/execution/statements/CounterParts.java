@@ -7,7 +7,7 @@ import io.nextval.server.command.AccountEntry;
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.execution.errors.FailureFrames;
 import io.nextval.server.query.run.Actor;
-import io.nextval.server.state.SequenceName;
+import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.view.Account;
 import io.nextval.server.state.view.AccountList;
 import io.nextval.server.state.view.CounterInfo;

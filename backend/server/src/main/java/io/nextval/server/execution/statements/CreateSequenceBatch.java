@@ -11,7 +11,7 @@ import io.nextval.server.command.TaskCodec;
 import io.nextval.server.endpoint.binary.ClientInfo;
 import io.nextval.server.endpoint.binary.Replies;
 import io.nextval.server.execution.context.PlanningContext;
-import io.nextval.server.monitoring.instruments.Events;
+import io.nextval.server.instruments.Events;
 import io.nextval.sql.Parser;
 import io.nextval.sql.Reading;
 import io.nextval.sql.SqlException;

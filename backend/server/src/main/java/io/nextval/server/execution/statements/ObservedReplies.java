@@ -2,7 +2,7 @@ package io.nextval.server.execution.statements;
 
 import io.nextval.server.endpoint.binary.ClientInfo;
 import io.nextval.server.endpoint.binary.Replies;
-import io.nextval.server.monitoring.instruments.EntryTimes;
+import io.nextval.server.instruments.EntryTimes;
 import io.nextval.wire.Frame;
 
 import java.util.function.UnaryOperator;

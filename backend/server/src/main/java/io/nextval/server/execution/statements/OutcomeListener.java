@@ -1,7 +1,7 @@
 package io.nextval.server.execution.statements;
 
 import io.nextval.server.endpoint.binary.Replies;
-import io.nextval.server.monitoring.instruments.Events;
+import io.nextval.server.instruments.Events;
 
 /** Observes the outcome of a request before the client is answered. */
 public interface OutcomeListener {

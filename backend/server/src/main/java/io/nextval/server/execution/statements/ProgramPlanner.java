@@ -4,7 +4,7 @@ import io.nextval.server.execution.context.Schemas;
 import io.nextval.server.execution.session.SessionChecks;
 import io.nextval.server.execution.session.SessionPlanner;
 import io.nextval.server.query.view.PgSettings;
-import io.nextval.server.state.Slots;
+import io.nextval.server.state.value.Slots;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.statement.AccountCall;

@@ -1,9 +1,9 @@
 package io.nextval.server.execution.statements;
 
 import io.nextval.server.cluster.ClusterView;
+import io.nextval.server.clusterstatus.ClusterStatusCollector;
 import io.nextval.server.config.ServerLimits;
 import io.nextval.server.execution.errors.FailureFrames;
-import io.nextval.server.monitoring.clusterstatus.ClusterStatusCollector;
 import io.nextval.server.query.CatalogQueries;
 import io.nextval.server.query.Description;
 import io.nextval.server.query.run.SessionInfo;

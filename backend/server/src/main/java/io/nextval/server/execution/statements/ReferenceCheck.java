@@ -10,7 +10,7 @@ import io.nextval.server.execution.errors.FailureFrames;
 import io.nextval.server.execution.errors.NearestNames;
 import io.nextval.server.execution.errors.PermissionErrors;
 import io.nextval.server.query.run.Actor;
-import io.nextval.server.state.SequenceName;
+import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SqlException;

@@ -12,7 +12,7 @@ import io.nextval.server.execution.errors.FailureFrames;
 import io.nextval.server.execution.errors.PermissionErrors;
 import io.nextval.server.query.run.Actor;
 import io.nextval.server.state.GroupState;
-import io.nextval.server.state.Slots;
+import io.nextval.server.state.value.Slots;
 import io.nextval.server.state.view.SchemaInfo;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.QualifiedName;

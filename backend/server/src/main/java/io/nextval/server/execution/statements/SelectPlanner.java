@@ -2,7 +2,7 @@ package io.nextval.server.execution.statements;
 
 import io.nextval.server.execution.context.Schemas;
 import io.nextval.server.execution.expressions.ExpressionTyper;
-import io.nextval.server.state.Slots;
+import io.nextval.server.state.value.Slots;
 import io.nextval.sql.Parser;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SqlException;

@@ -1,6 +1,7 @@
 package io.nextval.server.execution.statements;
 
 import io.nextval.server.cluster.ClusterView;
+import io.nextval.server.clusterstatus.ClusterStatusCollector;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CommandFormatException;
 import io.nextval.server.consensus.raft.GroupReplica;
@@ -14,7 +15,6 @@ import io.nextval.server.execution.errors.FailureFrames;
 import io.nextval.server.execution.errors.NearestNames;
 import io.nextval.server.execution.expressions.ArgumentEvaluator;
 import io.nextval.server.execution.expressions.ComputedArguments;
-import io.nextval.server.monitoring.clusterstatus.ClusterStatusCollector;
 import io.nextval.server.query.run.Actor;
 import io.nextval.server.query.run.SessionInfo;
 import io.nextval.server.security.auth.SessionUser;

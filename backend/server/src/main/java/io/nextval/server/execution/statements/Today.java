@@ -7,7 +7,7 @@ import io.nextval.server.command.CounterKeyCommand;
 import io.nextval.server.command.NextCommand;
 import io.nextval.server.command.NumberForCommand;
 import io.nextval.server.command.OnCounterCommand;
-import io.nextval.server.state.Answer;
+import io.nextval.server.state.value.Answer;
 import io.nextval.sql.Days;
 import io.nextval.sql.Numbering;
 import io.nextval.sql.SqlState;

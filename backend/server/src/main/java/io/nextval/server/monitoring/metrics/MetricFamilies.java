@@ -1,7 +1,7 @@
 package io.nextval.server.monitoring.metrics;
 
-import io.nextval.server.monitoring.instruments.DurationHistogram;
-import io.nextval.server.monitoring.instruments.SizeHistogram;
+import io.nextval.server.instruments.DurationHistogram;
+import io.nextval.server.instruments.SizeHistogram;
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;

@@ -3,7 +3,7 @@ package io.nextval.server.monitoring.metrics;
 import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.endpoint.http.AuthorizedRequest;
 import io.nextval.server.endpoint.http.HttpReply;
-import io.nextval.server.monitoring.instruments.Meters;
+import io.nextval.server.instruments.Meters;
 import io.nextval.server.query.run.Actor;
 import io.nextval.server.security.auth.SessionUser;
 import io.nextval.server.threads.DaemonThreads;

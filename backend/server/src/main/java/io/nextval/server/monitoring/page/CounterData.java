@@ -8,7 +8,7 @@ import io.nextval.server.endpoint.http.HttpReply;
 import io.nextval.server.endpoint.http.Json;
 import io.nextval.server.monitoring.page.SequenceIndex.Row;
 import io.nextval.server.query.run.Actor;
-import io.nextval.server.state.estimate.NumbersLeft;
+import io.nextval.server.state.value.NumbersLeft;
 import io.nextval.server.state.view.AccountList;
 import io.nextval.server.state.view.CounterInfo;
 import io.nextval.server.state.view.CounterList;

@@ -2,7 +2,7 @@ package io.nextval.server.monitoring.page;
 
 import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.consensus.raft.GroupReplica;
-import io.nextval.server.monitoring.instruments.Events;
+import io.nextval.server.instruments.Events;
 import io.nextval.server.state.view.KnownNode;
 import io.nextval.server.threads.Periodic;
 

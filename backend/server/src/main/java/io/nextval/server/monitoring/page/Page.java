@@ -1,14 +1,14 @@
 package io.nextval.server.monitoring.page;
 
 import io.nextval.server.cluster.ClusterView;
+import io.nextval.server.clusterstatus.ClusterStatusCollector;
 import io.nextval.server.config.ServerLimits;
 import io.nextval.server.config.TimingProfile;
 import io.nextval.server.endpoint.http.AuthorizedRequest;
 import io.nextval.server.endpoint.http.HttpHandler;
 import io.nextval.server.endpoint.http.HttpPort;
 import io.nextval.server.endpoint.http.HttpReply;
-import io.nextval.server.monitoring.clusterstatus.ClusterStatusCollector;
-import io.nextval.server.monitoring.instruments.Events;
+import io.nextval.server.instruments.Events;
 import io.nextval.server.monitoring.page.SequenceIndex.Row;
 import io.nextval.server.monitoring.page.SequenceIndex.Sequences;
 import io.nextval.server.query.run.Actor;

@@ -5,7 +5,7 @@ import io.nextval.server.query.run.Operator.Scalar;
 import io.nextval.server.query.run.SequenceChoice;
 import io.nextval.server.query.value.Values;
 import io.nextval.server.query.view.CatalogView;
-import io.nextval.server.state.SequenceName;
+import io.nextval.server.state.value.SequenceName;
 
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;

@@ -12,7 +12,7 @@ import io.nextval.server.query.view.NumberRows;
 import io.nextval.server.query.view.Relation;
 import io.nextval.server.query.view.Scan;
 import io.nextval.server.query.view.SeriesRows;
-import io.nextval.server.state.SequenceName;
+import io.nextval.server.state.value.SequenceName;
 
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelFieldCollation;

@@ -1,6 +1,6 @@
 package io.nextval.server.query.run;
 
-import io.nextval.server.state.SequenceName;
+import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.view.CounterInfo;
 import io.nextval.server.state.view.SequenceInfo;
 

@@ -1,8 +1,8 @@
 package io.nextval.server.query.run;
 
 import io.nextval.server.cluster.MoveProgress;
-import io.nextval.server.monitoring.clusterstatus.ClusterReport;
-import io.nextval.server.monitoring.instruments.Events.Event;
+import io.nextval.server.clusterstatus.ClusterReport;
+import io.nextval.server.instruments.Events.Event;
 import io.nextval.server.state.view.CounterList;
 import io.nextval.sql.QualifiedName;
 import io.nextval.wire.GroupInfo;

@@ -1,6 +1,6 @@
 package io.nextval.server.query.run;
 
-import io.nextval.server.state.SequenceName;
+import io.nextval.server.state.value.SequenceName;
 
 import java.util.Comparator;
 import java.util.function.Predicate;

@@ -4,7 +4,7 @@ import io.nextval.server.command.Privileges;
 import io.nextval.server.query.run.Actor;
 import io.nextval.server.query.run.CounterFilter;
 import io.nextval.server.query.run.Execution;
-import io.nextval.server.state.CounterKeys;
+import io.nextval.server.state.value.CounterKeys;
 import io.nextval.server.state.view.CounterInfo;
 import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.SequenceInfo;

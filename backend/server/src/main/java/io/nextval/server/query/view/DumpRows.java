@@ -5,7 +5,7 @@ import io.nextval.server.query.run.CatalogState;
 import io.nextval.server.query.run.Execution;
 import io.nextval.server.query.run.SequenceRow;
 import io.nextval.server.query.value.QueryException;
-import io.nextval.server.state.Quota;
+import io.nextval.server.state.value.Quota;
 import io.nextval.server.state.view.Grant;
 import io.nextval.server.state.view.SchemaInfo;
 import io.nextval.server.state.view.SequenceInfo;

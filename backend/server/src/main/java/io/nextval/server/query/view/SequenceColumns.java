@@ -2,8 +2,8 @@ package io.nextval.server.query.view;
 
 import io.nextval.server.query.run.Execution;
 import io.nextval.server.query.run.SequenceRow;
-import io.nextval.server.state.Slots;
 import io.nextval.server.state.estimate.TimeLeft;
+import io.nextval.server.state.value.Slots;
 import io.nextval.server.state.view.CounterSummary;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.Interval;

@@ -1,16 +1,16 @@
 package io.nextval.server.query.view;
 
-import io.nextval.server.monitoring.clusterstatus.ActionStatus;
-import io.nextval.server.monitoring.clusterstatus.ActivitySecond;
-import io.nextval.server.monitoring.clusterstatus.ClusterReport;
-import io.nextval.server.monitoring.clusterstatus.ClusterReport.GroupReport;
-import io.nextval.server.monitoring.clusterstatus.ClusterReport.NodeReport;
-import io.nextval.server.monitoring.clusterstatus.NodeStatus;
-import io.nextval.server.monitoring.clusterstatus.NodeStatus.Follower;
-import io.nextval.server.monitoring.clusterstatus.Problem;
-import io.nextval.server.monitoring.clusterstatus.Rates;
-import io.nextval.server.monitoring.instruments.ClientActivity;
-import io.nextval.server.monitoring.instruments.Events.Event;
+import io.nextval.server.clusterstatus.ActionStatus;
+import io.nextval.server.clusterstatus.ActivitySecond;
+import io.nextval.server.clusterstatus.ClusterReport;
+import io.nextval.server.clusterstatus.ClusterReport.GroupReport;
+import io.nextval.server.clusterstatus.ClusterReport.NodeReport;
+import io.nextval.server.clusterstatus.NodeStatus;
+import io.nextval.server.clusterstatus.NodeStatus.Follower;
+import io.nextval.server.clusterstatus.Problem;
+import io.nextval.server.clusterstatus.Rates;
+import io.nextval.server.instruments.ClientActivity;
+import io.nextval.server.instruments.Events.Event;
 import io.nextval.server.query.run.Actor;
 
 import org.jspecify.annotations.Nullable;

@@ -12,9 +12,9 @@ import io.nextval.server.command.ForgetNodeCommand;
 import io.nextval.server.command.NextByNameCommand;
 import io.nextval.server.command.Task;
 import io.nextval.server.consensus.raft.GroupPeers;
-import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
-import io.nextval.server.state.Slots;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.Slots;
 import io.nextval.wire.SlotRun;
 
 import org.jspecify.annotations.Nullable;

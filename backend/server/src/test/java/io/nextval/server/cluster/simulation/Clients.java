@@ -7,10 +7,10 @@ import io.nextval.server.command.Privileges;
 import io.nextval.server.command.RegisterClientCommand;
 import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
-import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.Requests;
-import io.nextval.server.state.Slots;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.Slots;
 import io.nextval.wire.Ticket;
 
 import java.util.HashMap;

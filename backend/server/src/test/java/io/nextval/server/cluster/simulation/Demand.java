@@ -6,6 +6,8 @@ import io.nextval.server.cluster.health.SlotWeights;
 import io.nextval.server.state.GroupLimit;
 import io.nextval.server.state.Slots;
 import io.nextval.wire.SlotRun;
+import io.nextval.server.state.memory.GroupLimit;
+import io.nextval.server.state.value.Slots;
 
 import java.util.HashMap;
 import java.util.List;

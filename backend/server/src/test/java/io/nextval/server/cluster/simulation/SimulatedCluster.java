@@ -17,8 +17,8 @@ import io.nextval.server.command.Command;
 import io.nextval.server.command.ForgetNodeCommand;
 import io.nextval.server.command.SetClusterVersionCommand;
 import io.nextval.server.command.SplitCommand;
-import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
+import io.nextval.server.state.value.Answer;
 
 import org.slf4j.LoggerFactory;
 

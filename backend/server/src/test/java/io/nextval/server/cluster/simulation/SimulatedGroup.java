@@ -9,9 +9,9 @@ import io.nextval.server.command.Batch;
 import io.nextval.server.command.Command;
 import io.nextval.server.consensus.raft.GroupPeers;
 import io.nextval.server.consensus.raft.GroupUnavailableException;
-import io.nextval.server.state.Answer;
-import io.nextval.server.state.Answers;
 import io.nextval.server.state.GroupState;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.Answers;
 
 import org.jspecify.annotations.Nullable;
 

@@ -6,8 +6,8 @@ import io.nextval.server.command.Batch;
 import io.nextval.server.command.Command;
 import io.nextval.server.consensus.raft.GroupLog;
 import io.nextval.server.consensus.raft.GroupPeers;
-import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
+import io.nextval.server.state.value.Answer;
 
 import org.jspecify.annotations.Nullable;
 

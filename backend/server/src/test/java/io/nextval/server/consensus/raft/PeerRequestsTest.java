@@ -13,8 +13,8 @@ import io.nextval.server.command.RecordNodeCommand;
 import io.nextval.server.command.RemoveNodeCommand;
 import io.nextval.server.command.SetReplicasCommand;
 import io.nextval.server.command.StartNodeCommand;
-import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
+import io.nextval.server.state.value.Answer;
 import io.nextval.wire.Ticket;
 
 import org.apache.ratis.protocol.Message;

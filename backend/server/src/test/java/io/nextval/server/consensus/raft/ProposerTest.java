@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.nextval.server.command.BatchCodec;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.RegisterClientCommand;
-import io.nextval.server.state.Answer;
+import io.nextval.server.state.value.Answer;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

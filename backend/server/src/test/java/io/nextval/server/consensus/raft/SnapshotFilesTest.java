@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nextval.server.state.GroupState;
-import io.nextval.server.state.snapshot.SnapshotWriter;
+import io.nextval.server.state.SnapshotWriter;
 
 import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.protocol.TermIndex;

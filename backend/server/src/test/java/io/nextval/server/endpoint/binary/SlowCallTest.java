@@ -2,9 +2,9 @@ package io.nextval.server.endpoint.binary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.monitoring.instruments.CallKind;
-import io.nextval.server.monitoring.instruments.CallOutcome;
-import io.nextval.server.monitoring.instruments.EntryTimes;
+import io.nextval.server.instruments.CallKind;
+import io.nextval.server.instruments.CallOutcome;
+import io.nextval.server.instruments.EntryTimes;
 import io.nextval.server.security.auth.SessionUser;
 import io.nextval.wire.Execute;
 import io.nextval.wire.Frame;

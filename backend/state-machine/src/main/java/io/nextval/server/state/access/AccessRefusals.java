@@ -1,11 +1,11 @@
 package io.nextval.server.state.access;
 
-import static io.nextval.server.state.Refusals.rejected;
+import static io.nextval.server.state.value.Refusals.rejected;
 
 import io.nextval.server.command.CommandLimits;
-import io.nextval.server.state.Answer;
-import io.nextval.server.state.NoticeText;
-import io.nextval.server.state.StateLimits;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.NoticeText;
+import io.nextval.server.state.value.StateLimits;
 import io.nextval.sql.SqlState;
 
 import java.util.List;

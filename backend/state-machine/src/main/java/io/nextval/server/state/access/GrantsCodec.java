@@ -3,6 +3,7 @@ package io.nextval.server.state.access;
 import io.nextval.server.command.CommandLimits;
 import io.nextval.server.command.Privileges;
 import io.nextval.server.state.snapshot.SnapshotFormat;
+import io.nextval.server.state.view.Access;
 import io.nextval.server.state.view.Grant;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;

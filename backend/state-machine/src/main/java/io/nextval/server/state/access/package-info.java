@@ -27,4 +27,6 @@
 @NullMarked
 package io.nextval.server.state.access;
 
+import io.nextval.server.state.view.Access;
+
 import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,8 @@
 package io.nextval.server.state.accounts;
 
-import io.nextval.server.state.StateLimits;
 import io.nextval.server.state.memory.HeapBytes;
 import io.nextval.server.state.memory.MemoryBudget;
+import io.nextval.server.state.value.StateLimits;
 
 /**
  * State that the accounts of all sequences in a group share: the caller of the current command, and

@@ -1,6 +1,6 @@
 package io.nextval.server.state.accounts;
 
-import io.nextval.server.state.StateLimits;
+import io.nextval.server.state.value.StateLimits;
 import io.nextval.server.state.view.Account;
 
 import org.jspecify.annotations.Nullable;

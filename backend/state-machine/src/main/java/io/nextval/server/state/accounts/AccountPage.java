@@ -1,6 +1,6 @@
 package io.nextval.server.state.accounts;
 
-import io.nextval.server.state.BrokenStateException;
+import io.nextval.server.state.value.BrokenStateException;
 import io.nextval.server.state.view.Account;
 import io.nextval.wire.codec.ByteReader;
 

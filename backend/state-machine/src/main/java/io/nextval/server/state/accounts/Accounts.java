@@ -1,9 +1,9 @@
 package io.nextval.server.state.accounts;
 
 import io.nextval.server.command.AccountEntry;
-import io.nextval.server.state.BrokenStateException;
-import io.nextval.server.state.Grid;
 import io.nextval.server.state.memory.HeapBytes;
+import io.nextval.server.state.value.BrokenStateException;
+import io.nextval.server.state.value.Grid;
 import io.nextval.server.state.view.Account;
 import io.nextval.server.state.view.AccountList;
 

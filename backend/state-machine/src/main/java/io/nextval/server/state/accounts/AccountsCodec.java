@@ -2,8 +2,8 @@ package io.nextval.server.state.accounts;
 
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.CommandLimits;
-import io.nextval.server.state.StateLimits;
 import io.nextval.server.state.snapshot.SnapshotFormat;
+import io.nextval.server.state.value.StateLimits;
 import io.nextval.server.state.view.Account;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;

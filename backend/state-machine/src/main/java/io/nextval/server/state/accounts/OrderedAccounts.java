@@ -1,6 +1,6 @@
 package io.nextval.server.state.accounts;
 
-import io.nextval.server.state.Grid;
+import io.nextval.server.state.value.Grid;
 import io.nextval.server.state.view.Account;
 
 import java.util.ArrayList;

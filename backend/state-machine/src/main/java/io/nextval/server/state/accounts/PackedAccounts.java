@@ -2,7 +2,7 @@ package io.nextval.server.state.accounts;
 
 import io.nextval.server.command.CommandLimits;
 import io.nextval.server.command.Privileges;
-import io.nextval.server.state.BrokenStateException;
+import io.nextval.server.state.value.BrokenStateException;
 import io.nextval.server.state.view.Account;
 import io.nextval.server.state.view.Account.State;
 import io.nextval.sql.Days;

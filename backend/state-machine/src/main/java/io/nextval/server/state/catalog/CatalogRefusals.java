@@ -1,10 +1,10 @@
 package io.nextval.server.state.catalog;
 
 import io.nextval.server.command.SchemaRef;
-import io.nextval.server.state.Answer;
-import io.nextval.server.state.Refusals;
-import io.nextval.server.state.SequenceName;
-import io.nextval.server.state.StateLimits;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.Refusals;
+import io.nextval.server.state.value.SequenceName;
+import io.nextval.server.state.value.StateLimits;
 import io.nextval.sql.SqlState;
 
 import java.util.List;

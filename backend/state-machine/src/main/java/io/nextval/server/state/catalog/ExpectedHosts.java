@@ -1,7 +1,7 @@
 package io.nextval.server.state.catalog;
 
 import io.nextval.server.command.NodeRecord;
-import io.nextval.server.state.StateLimits;
+import io.nextval.server.state.value.StateLimits;
 import io.nextval.sql.Identifier;
 
 import java.util.LinkedHashSet;

@@ -3,11 +3,11 @@ package io.nextval.server.state.catalog;
 import io.nextval.server.command.NodeRecord;
 import io.nextval.server.command.Replicas;
 import io.nextval.server.command.StartNodeCommand;
-import io.nextval.server.state.Answer;
-import io.nextval.server.state.Answers;
-import io.nextval.server.state.StateLimits;
 import io.nextval.server.state.access.AccessRefusals;
 import io.nextval.server.state.access.Caller;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.Answers;
+import io.nextval.server.state.value.StateLimits;
 import io.nextval.server.state.view.KnownNode;
 
 import org.jspecify.annotations.Nullable;

@@ -2,8 +2,8 @@ package io.nextval.server.state.catalog;
 
 import io.nextval.server.command.CommandLimits;
 import io.nextval.server.command.Replicas;
-import io.nextval.server.state.StateLimits;
 import io.nextval.server.state.snapshot.SnapshotFormat;
+import io.nextval.server.state.value.StateLimits;
 import io.nextval.server.state.view.KnownNode;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;

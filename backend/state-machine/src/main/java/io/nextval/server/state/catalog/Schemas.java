@@ -1,13 +1,13 @@
 package io.nextval.server.state.catalog;
 
 import io.nextval.server.command.SchemaRef;
-import io.nextval.server.state.Answer;
-import io.nextval.server.state.Answers;
-import io.nextval.server.state.BrokenStateException;
-import io.nextval.server.state.DroppedBlocks;
-import io.nextval.server.state.Refusals;
-import io.nextval.server.state.StateLimits;
+import io.nextval.server.state.blocks.DroppedBlocks;
 import io.nextval.server.state.memory.HeapBytes;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.Answers;
+import io.nextval.server.state.value.BrokenStateException;
+import io.nextval.server.state.value.Refusals;
+import io.nextval.server.state.value.StateLimits;
 import io.nextval.server.state.view.SchemaInfo;
 
 import org.jspecify.annotations.Nullable;

@@ -2,8 +2,8 @@ package io.nextval.server.state.catalog;
 
 import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
-import io.nextval.server.state.Answer;
-import io.nextval.server.state.NoticeText;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.NoticeText;
 
 /** Estimates the memory of a task or its outcome, from the content alone. Stateless. */
 final class TaskBytes {

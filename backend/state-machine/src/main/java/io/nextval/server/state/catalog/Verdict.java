@@ -4,12 +4,12 @@ import io.nextval.server.command.Finding;
 import io.nextval.server.command.SchemaRef;
 import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
-import io.nextval.server.state.Answer;
-import io.nextval.server.state.Answers;
-import io.nextval.server.state.NoticeText;
-import io.nextval.server.state.Refusals;
-import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.access.AccessRefusals;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.Answers;
+import io.nextval.server.state.value.NoticeText;
+import io.nextval.server.state.value.Refusals;
+import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.view.TaskInfo;
 import io.nextval.sql.SqlState;
 

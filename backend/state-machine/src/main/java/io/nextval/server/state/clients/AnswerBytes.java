@@ -1,7 +1,7 @@
 package io.nextval.server.state.clients;
 
-import io.nextval.server.state.Answer;
-import io.nextval.server.state.NoticeText;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.NoticeText;
 
 /**
  * An upper bound on the memory of a recorded answer, including its slot in the {@link

@@ -1,7 +1,7 @@
 package io.nextval.server.state.clients;
 
-import io.nextval.server.state.Answer;
-import io.nextval.server.state.BrokenStateException;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.BrokenStateException;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.nextval.server.state.clients;
 
-import io.nextval.server.state.Answer;
-import io.nextval.server.state.Refusals;
-import io.nextval.server.state.StateLimits;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.Refusals;
+import io.nextval.server.state.value.StateLimits;
 import io.nextval.sql.SqlState;
 
 /** The refusals for clients that exceed a capacity, or retry an acknowledged call. */

@@ -1,8 +1,8 @@
 package io.nextval.server.state.clients;
 
-import io.nextval.server.state.Answer;
-import io.nextval.server.state.StateLimits;
 import io.nextval.server.state.memory.MemoryBudget;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.StateLimits;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.nextval.server.state.clients;
 
-import io.nextval.server.state.StateLimits;
 import io.nextval.server.state.snapshot.AnswerCodec;
 import io.nextval.server.state.snapshot.SnapshotFormat;
+import io.nextval.server.state.value.StateLimits;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
 

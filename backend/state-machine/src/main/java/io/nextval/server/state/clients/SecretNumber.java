@@ -1,7 +1,7 @@
 package io.nextval.server.state.clients;
 
 import io.nextval.server.command.Privileges;
-import io.nextval.server.state.BrokenStateException;
+import io.nextval.server.state.value.BrokenStateException;
 
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;

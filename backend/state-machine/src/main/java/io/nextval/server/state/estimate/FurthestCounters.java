@@ -1,6 +1,6 @@
 package io.nextval.server.state.estimate;
 
-import io.nextval.server.state.CounterKeys;
+import io.nextval.server.state.value.CounterKeys;
 import io.nextval.server.state.view.CounterInfo;
 import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.SequenceInfo;

@@ -26,16 +26,6 @@ public final class TimeLeft {
 
     private TimeLeft() {}
 
-    public static @Nullable Long seconds(SequenceInfo sequence, long drawn, long periodSeconds) {
-        if (sequence.definition().cycle()) {
-            return null;
-        }
-        double left = sequence.numbersLeft().doubleValue();
-        return left == 0
-                ? (Long) 0L
-                : drawn == 0 ? null : (Long) (long) (left / drawn * periodSeconds);
-    }
-
     /**
      * The time until exhaustion for display, such as "3 weeks", at the higher of the rates of the
      * last hour and the last day. {@value #ENDED} if the sequence is exhausted; null if it cycles

@@ -1,6 +1,6 @@
 package io.nextval.server.state.keys;
 
-import io.nextval.server.state.KeyId;
+import io.nextval.server.state.value.KeyId;
 
 import org.jspecify.annotations.Nullable;
 

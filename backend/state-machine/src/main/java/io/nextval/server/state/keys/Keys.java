@@ -1,7 +1,7 @@
 package io.nextval.server.state.keys;
 
-import io.nextval.server.state.KeyId;
-import io.nextval.server.state.StateLimits;
+import io.nextval.server.state.value.KeyId;
+import io.nextval.server.state.value.StateLimits;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.nextval.server.state.keys;
 
-import io.nextval.server.state.CounterKeys;
-import io.nextval.server.state.KeyId;
-import io.nextval.server.state.StateLimits;
+import io.nextval.server.state.value.CounterKeys;
+import io.nextval.server.state.value.KeyId;
+import io.nextval.server.state.value.StateLimits;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
 

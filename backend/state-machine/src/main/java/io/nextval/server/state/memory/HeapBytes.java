@@ -1,6 +1,6 @@
 package io.nextval.server.state.memory;
 
-import io.nextval.server.state.SequenceName;
+import io.nextval.server.state.value.SequenceName;
 import io.nextval.sql.Numbering;
 import io.nextval.sql.SequenceDefinition;
 

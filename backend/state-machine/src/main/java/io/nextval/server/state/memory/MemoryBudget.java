@@ -1,6 +1,6 @@
 package io.nextval.server.state.memory;
 
-import io.nextval.server.state.StateLimits;
+import io.nextval.server.state.value.StateLimits;
 
 /**
  * The memory that a group may use, as its log last set it. Part of the replicated state, so the

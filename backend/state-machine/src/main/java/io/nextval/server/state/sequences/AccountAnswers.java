@@ -1,11 +1,11 @@
 package io.nextval.server.state.sequences;
 
-import io.nextval.server.state.Answer;
-import io.nextval.server.state.NoticeText;
-import io.nextval.server.state.Refusals;
-import io.nextval.server.state.SequenceName;
-import io.nextval.server.state.StateLimits;
 import io.nextval.server.state.memory.HeapBytes;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.NoticeText;
+import io.nextval.server.state.value.Refusals;
+import io.nextval.server.state.value.SequenceName;
+import io.nextval.server.state.value.StateLimits;
 import io.nextval.server.state.view.Account;
 import io.nextval.sql.Days;
 import io.nextval.sql.Numbering;

@@ -1,8 +1,8 @@
 package io.nextval.server.state.sequences;
 
-import io.nextval.server.state.Answer;
-import io.nextval.server.state.Grid;
-import io.nextval.server.state.NoticeText;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.Grid;
+import io.nextval.server.state.value.NoticeText;
 import io.nextval.sql.CodeFormat;
 
 import org.jspecify.annotations.Nullable;

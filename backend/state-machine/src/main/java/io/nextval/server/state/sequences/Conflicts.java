@@ -1,8 +1,8 @@
 package io.nextval.server.state.sequences;
 
-import io.nextval.server.state.Answer;
-import io.nextval.server.state.Refusals;
-import io.nextval.server.state.SequenceName;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.Refusals;
+import io.nextval.server.state.value.SequenceName;
 import io.nextval.sql.SqlState;
 
 import org.jspecify.annotations.Nullable;

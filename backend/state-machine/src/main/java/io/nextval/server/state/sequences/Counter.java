@@ -1,8 +1,9 @@
 package io.nextval.server.state.sequences;
 
-import io.nextval.server.state.CounterKeys;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.memory.HeapBytes;
+import io.nextval.server.state.value.CounterKeys;
+import io.nextval.server.state.value.Positions;
 import io.nextval.server.state.view.CounterInfo;
 
 import org.jspecify.annotations.Nullable;
@@ -45,7 +46,7 @@ record Counter(
 
     /** Whether the counter has passed a number. */
     boolean isBehind(long number, long increment) {
-        return Invariants.hasPassed(lastValue, isCalled, increment, number);
+        return Positions.hasPassed(lastValue, isCalled, increment, number);
     }
 
     /** What the counter takes of the memory budget, without the content of its accounts. */

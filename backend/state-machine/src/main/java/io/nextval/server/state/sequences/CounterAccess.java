@@ -1,13 +1,13 @@
 package io.nextval.server.state.sequences;
 
 import io.nextval.server.command.CounterChoice;
-import io.nextval.server.state.Answer;
-import io.nextval.server.state.Grid;
-import io.nextval.server.state.NoticeText;
-import io.nextval.server.state.Refusals;
-import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.memory.HeapBytes;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.Grid;
+import io.nextval.server.state.value.NoticeText;
+import io.nextval.server.state.value.Refusals;
+import io.nextval.server.state.value.SequenceName;
 import io.nextval.sql.Days;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SqlState;

@@ -4,14 +4,15 @@ import io.nextval.server.command.AdvanceCountersCommand;
 import io.nextval.server.command.AlterCountersCommand;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CounterChoice;
-import io.nextval.server.state.Answer;
-import io.nextval.server.state.Answers;
-import io.nextval.server.state.CounterKeys;
-import io.nextval.server.state.Refusals;
-import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.access.AccessRefusals;
 import io.nextval.server.state.access.Caller;
 import io.nextval.server.state.accounts.Accounts;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.Answers;
+import io.nextval.server.state.value.CounterKeys;
+import io.nextval.server.state.value.Positions;
+import io.nextval.server.state.value.Refusals;
+import io.nextval.server.state.value.SequenceName;
 import io.nextval.sql.Days;
 import io.nextval.sql.Numbering;
 import io.nextval.sql.SequenceDefinition;
@@ -205,7 +206,7 @@ public final class CounterCommands {
     private boolean isAhead(AdvanceCounters.Position to, Counter stored, Sequence sequence) {
         long increment = sequence.definition().increment();
         if (table.damage().enforced()) {
-            return Invariants.isForward(
+            return Positions.isForward(
                             stored.lastValue(),
                             stored.isCalled(),
                             to.value(),
@@ -215,9 +216,8 @@ public final class CounterCommands {
                             && !stored.isBehind(to.value(), increment));
         }
         // Release 0.2.0 compared only the next values, and so could put the last value back.
-        return Invariants.next(to.value(), to.called(), increment)
-                        .compareTo(
-                                Invariants.next(stored.lastValue(), stored.isCalled(), increment))
+        return Positions.next(to.value(), to.called(), increment)
+                        .compareTo(Positions.next(stored.lastValue(), stored.isCalled(), increment))
                 == Long.signum(increment);
     }
 

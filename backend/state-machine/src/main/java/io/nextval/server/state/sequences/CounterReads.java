@@ -1,11 +1,11 @@
 package io.nextval.server.state.sequences;
 
 import io.nextval.server.command.CounterChoice;
-import io.nextval.server.state.Answer;
-import io.nextval.server.state.CounterKeys;
-import io.nextval.server.state.KeyId;
-import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.accounts.Accounts;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.CounterKeys;
+import io.nextval.server.state.value.KeyId;
+import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.CounterReader;
 import io.nextval.sql.CodeReading;

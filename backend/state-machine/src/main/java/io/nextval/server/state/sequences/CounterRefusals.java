@@ -1,8 +1,8 @@
 package io.nextval.server.state.sequences;
 
 import io.nextval.server.command.CounterChoice;
-import io.nextval.server.state.Answer;
-import io.nextval.server.state.Refusals;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.Refusals;
 import io.nextval.sql.CodeFormat;
 import io.nextval.sql.Days;
 import io.nextval.sql.Numbering;

@@ -2,11 +2,11 @@ package io.nextval.server.state.sequences;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nextval.server.state.CounterKeys;
-import io.nextval.server.state.Quota;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.collection.PagedTable;
 import io.nextval.server.state.memory.HeapBytes;
+import io.nextval.server.state.value.CounterKeys;
+import io.nextval.server.state.value.Quota;
 import io.nextval.server.state.view.Account;
 import io.nextval.server.state.view.CounterSummary;
 import io.nextval.sql.Days;

@@ -1,9 +1,9 @@
 package io.nextval.server.state.sequences;
 
-import io.nextval.server.state.CounterKeys;
-import io.nextval.server.state.Quota;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.accounts.AccountsCodec;
+import io.nextval.server.state.value.CounterKeys;
+import io.nextval.server.state.value.Quota;
 import io.nextval.sql.Days;
 import io.nextval.sql.Numbering;
 import io.nextval.sql.SequenceDefinition;

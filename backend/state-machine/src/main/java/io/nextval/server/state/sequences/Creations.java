@@ -3,11 +3,11 @@ package io.nextval.server.state.sequences;
 import io.nextval.server.command.Finding;
 import io.nextval.server.command.NewSequence;
 import io.nextval.server.command.Target;
-import io.nextval.server.state.SequenceName;
-import io.nextval.server.state.Slots;
-import io.nextval.server.state.StateLimits;
-import io.nextval.server.state.access.Access;
 import io.nextval.server.state.memory.HeapBytes;
+import io.nextval.server.state.value.SequenceName;
+import io.nextval.server.state.value.Slots;
+import io.nextval.server.state.value.StateLimits;
+import io.nextval.server.state.view.Access;
 import io.nextval.sql.SequenceDefinition;
 
 import java.util.ArrayList;

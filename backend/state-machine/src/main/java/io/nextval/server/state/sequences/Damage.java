@@ -1,9 +1,10 @@
 package io.nextval.server.state.sequences;
 
-import io.nextval.server.state.Answer;
-import io.nextval.server.state.NoticeText;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.accounts.OrderedAccounts;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.NoticeText;
+import io.nextval.server.state.value.Positions;
 import io.nextval.server.state.view.DamagedSequence;
 import io.nextval.server.state.view.Violation;
 import io.nextval.server.state.view.Violation.Rule;
@@ -191,7 +192,7 @@ public final class Damage {
         return violation.rule() != Rule.DEFINITION
                 && violation.reached() >= definition.minValue()
                 && violation.reached() <= definition.maxValue()
-                && Invariants.hasPassed(value, called, definition.increment(), violation.reached());
+                && Positions.hasPassed(value, called, definition.increment(), violation.reached());
     }
 
     /**

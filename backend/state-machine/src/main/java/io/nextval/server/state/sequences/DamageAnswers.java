@@ -1,8 +1,8 @@
 package io.nextval.server.state.sequences;
 
-import io.nextval.server.state.Answer;
-import io.nextval.server.state.NoticeText;
-import io.nextval.server.state.Refusals;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.NoticeText;
+import io.nextval.server.state.value.Refusals;
 import io.nextval.server.state.view.DamagedSequence;
 import io.nextval.server.state.view.Violation;
 import io.nextval.server.state.view.Violation.Rule;

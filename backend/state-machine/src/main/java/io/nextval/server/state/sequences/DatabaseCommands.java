@@ -8,13 +8,14 @@ import io.nextval.server.command.ForDatabaseCommand;
 import io.nextval.server.command.Privileges;
 import io.nextval.server.command.SetValueCommand;
 import io.nextval.server.command.UseSequenceCommand;
-import io.nextval.server.state.Answer;
-import io.nextval.server.state.Answers;
-import io.nextval.server.state.NoticeText;
-import io.nextval.server.state.Refusals;
-import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.access.AccessRefusals;
 import io.nextval.server.state.access.Caller;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.Answers;
+import io.nextval.server.state.value.NoticeText;
+import io.nextval.server.state.value.Positions;
+import io.nextval.server.state.value.Refusals;
+import io.nextval.server.state.value.SequenceName;
 import io.nextval.sql.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
@@ -191,8 +192,8 @@ public final class DatabaseCommands {
             Sequence sequence, long increment, long lastValue, boolean isCalled) {
         long now = sequence.definition().increment();
         int order =
-                Invariants.next(lastValue, isCalled, increment)
-                        .compareTo(Invariants.next(sequence.lastValue(), sequence.isCalled(), now));
+                Positions.next(lastValue, isCalled, increment)
+                        .compareTo(Positions.next(sequence.lastValue(), sequence.isCalled(), now));
         return now > 0 ? order < 0 : order > 0;
     }
 

@@ -1,9 +1,9 @@
 package io.nextval.server.state.sequences;
 
-import io.nextval.server.state.BlockLeases;
-import io.nextval.server.state.SequenceName;
-import io.nextval.server.state.StateLimits;
+import io.nextval.server.state.blocks.BlockLeases;
 import io.nextval.server.state.memory.HeapBytes;
+import io.nextval.server.state.value.SequenceName;
+import io.nextval.server.state.value.StateLimits;
 
 import org.jspecify.annotations.Nullable;
 

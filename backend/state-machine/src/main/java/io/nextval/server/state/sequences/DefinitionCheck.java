@@ -1,6 +1,6 @@
 package io.nextval.server.state.sequences;
 
-import io.nextval.server.state.NoticeText;
+import io.nextval.server.state.value.NoticeText;
 import io.nextval.sql.DataType;
 import io.nextval.sql.Numbering;
 import io.nextval.sql.SequenceDefinition;

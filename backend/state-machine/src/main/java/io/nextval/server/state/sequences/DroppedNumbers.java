@@ -1,11 +1,12 @@
 package io.nextval.server.state.sequences;
 
-import io.nextval.server.state.BlockLeases;
-import io.nextval.server.state.Grid;
-import io.nextval.server.state.NoticeText;
-import io.nextval.server.state.SequenceName;
-import io.nextval.server.state.StateLimits;
+import io.nextval.server.state.blocks.BlockLeases;
 import io.nextval.server.state.memory.HeapBytes;
+import io.nextval.server.state.value.Grid;
+import io.nextval.server.state.value.NoticeText;
+import io.nextval.server.state.value.Positions;
+import io.nextval.server.state.value.SequenceName;
+import io.nextval.server.state.value.StateLimits;
 import io.nextval.sql.Days;
 import io.nextval.sql.Identifier;
 import io.nextval.sql.SequenceDefinition;
@@ -105,7 +106,7 @@ public final class DroppedNumbers {
                             : values.before(counter.lastValue());
             if (last != null
                     && (furthest == null
-                            || !Invariants.hasPassed(
+                            || !Positions.hasPassed(
                                     furthest, true, definition.increment(), last))) {
                 furthest = last;
             }

@@ -1,9 +1,9 @@
 package io.nextval.server.state.sequences;
 
 import io.nextval.server.command.CommandLimits;
-import io.nextval.server.state.SequenceName;
-import io.nextval.server.state.StateLimits;
 import io.nextval.server.state.snapshot.SnapshotFormat;
+import io.nextval.server.state.value.SequenceName;
+import io.nextval.server.state.value.StateLimits;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
 

@@ -1,6 +1,6 @@
 package io.nextval.server.state.sequences;
 
-import io.nextval.server.state.estimate.NumbersLeft;
+import io.nextval.server.state.value.NumbersLeft;
 import io.nextval.server.state.view.SequenceInfo;
 
 import java.util.ArrayList;

@@ -4,12 +4,12 @@ import io.nextval.server.command.Finding;
 import io.nextval.server.command.GrantChange;
 import io.nextval.server.command.Privileges;
 import io.nextval.server.command.Target;
-import io.nextval.server.state.BrokenStateException;
-import io.nextval.server.state.Refusals;
-import io.nextval.server.state.SequenceName;
-import io.nextval.server.state.StateLimits;
-import io.nextval.server.state.access.Access;
 import io.nextval.server.state.access.AccessRefusals;
+import io.nextval.server.state.value.BrokenStateException;
+import io.nextval.server.state.value.Refusals;
+import io.nextval.server.state.value.SequenceName;
+import io.nextval.server.state.value.StateLimits;
+import io.nextval.server.state.view.Access;
 
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,9 +1,10 @@
 package io.nextval.server.state.sequences;
 
-import io.nextval.server.state.CounterKeys;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.keys.KeyTable;
 import io.nextval.server.state.keys.Keys;
+import io.nextval.server.state.value.CounterKeys;
+import io.nextval.server.state.value.Positions;
 import io.nextval.server.state.view.Violation;
 import io.nextval.server.state.view.Violation.Rule;
 import io.nextval.sql.Days;
@@ -11,7 +12,6 @@ import io.nextval.sql.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
 
-import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,8 +27,8 @@ import java.util.TreeMap;
  *   <li>{@link Rule#DEFINITION}: CREATE SEQUENCE would accept the definition.
  *   <li>{@link Rule#ONE_ACCOUNT_PER_NUMBER}: the accounts are in the order of the sequence, come
  *       after the forgotten ones, and do not overlap.
- *   <li>{@link Rule#PAST_ACCOUNTS}: the position {@linkplain #hasPassed has passed} every number
- *       that has or had an account.
+ *   <li>{@link Rule#PAST_ACCOUNTS}: the position {@linkplain Positions#hasPassed has passed} every
+ *       number that has or had an account.
  *   <li>{@link Rule#PAST_KEYS}: the position has passed the number of every key that is kept. A
  *       sequence with CYCLE is exempt, and so is a closed period, which issues nothing.
  *   <li>{@link Rule#WITHIN_BOUNDS}: the position lies between MINVALUE and MAXVALUE.
@@ -52,27 +52,6 @@ public final class Invariants {
 
     private Invariants(SequenceTable table) {
         this.table = table;
-    }
-
-    /** Whether a position never issues the number again, whatever the size of its steps becomes. */
-    public static boolean hasPassed(long lastValue, boolean isCalled, long increment, long number) {
-        return number == lastValue ? isCalled : number < lastValue == increment > 0;
-    }
-
-    /**
-     * Whether moving from the first position to the second is a move forward: the next value comes
-     * later, and the last value is one that the first position has not passed.
-     */
-    public static boolean isForward(
-            long from, boolean fromCalled, long to, boolean toCalled, long increment) {
-        return !hasPassed(from, fromCalled, increment, to)
-                && next(to, toCalled, increment).compareTo(next(from, fromCalled, increment))
-                        == Long.signum(increment);
-    }
-
-    /** The value that a position issues next; it may lie beyond 64 bits. */
-    static BigInteger next(long lastValue, boolean isCalled, long increment) {
-        return BigInteger.valueOf(lastValue).add(BigInteger.valueOf(isCalled ? increment : 0));
     }
 
     /**
@@ -204,7 +183,9 @@ public final class Invariants {
     private static Violation merged(Violation a, Violation b, long increment) {
         Violation first = a.rule().compareTo(b.rule()) <= 0 ? a : b;
         long furthest =
-                hasPassed(a.reached(), true, increment, b.reached()) ? a.reached() : b.reached();
+                Positions.hasPassed(a.reached(), true, increment, b.reached())
+                        ? a.reached()
+                        : b.reached();
         return first.rule() == Rule.DEFINITION
                 ? first
                 : new Violation(first.counter(), first.rule(), furthest);

@@ -2,14 +2,14 @@ package io.nextval.server.state.sequences;
 
 import io.nextval.server.command.CommandLimits;
 import io.nextval.server.command.PackedKeys;
-import io.nextval.server.state.BrokenStateException;
-import io.nextval.server.state.CounterKeys;
-import io.nextval.server.state.KeyId;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.collection.PagedTable;
 import io.nextval.server.state.keys.KeyTable;
 import io.nextval.server.state.keys.Keys;
 import io.nextval.server.state.memory.HeapBytes;
+import io.nextval.server.state.value.BrokenStateException;
+import io.nextval.server.state.value.CounterKeys;
+import io.nextval.server.state.value.KeyId;
 import io.nextval.server.state.view.Account;
 import io.nextval.server.state.view.DumpedKeys;
 import io.nextval.sql.Numbering;

@@ -1,8 +1,8 @@
 package io.nextval.server.state.sequences;
 
-import io.nextval.server.state.GroupLimit;
-import io.nextval.server.state.GroupLimit.Use;
-import io.nextval.server.state.Slots;
+import io.nextval.server.state.memory.GroupLimit;
+import io.nextval.server.state.memory.GroupLimit.Use;
+import io.nextval.server.state.value.Slots;
 
 import java.util.List;
 import java.util.function.Supplier;

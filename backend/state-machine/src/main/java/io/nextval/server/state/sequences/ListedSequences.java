@@ -1,9 +1,9 @@
 package io.nextval.server.state.sequences;
 
-import io.nextval.server.state.CounterKeys;
-import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.collection.PagedTable;
+import io.nextval.server.state.value.CounterKeys;
+import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.view.CounterInfo;
 import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.SequenceAccounts;

@@ -4,8 +4,8 @@ import io.nextval.server.command.GrantChange;
 import io.nextval.server.command.SchemaRef;
 import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
-import io.nextval.server.state.SequenceName;
-import io.nextval.server.state.Slots;
+import io.nextval.server.state.value.SequenceName;
+import io.nextval.server.state.value.Slots;
 
 import org.jspecify.annotations.Nullable;
 

@@ -4,9 +4,9 @@ import io.nextval.server.command.Privileges;
 import io.nextval.server.command.SchemaRef;
 import io.nextval.server.command.Target;
 import io.nextval.server.command.TaskCodec;
-import io.nextval.server.state.SequenceName;
-import io.nextval.server.state.Slots;
 import io.nextval.server.state.snapshot.SnapshotFormat;
+import io.nextval.server.state.value.SequenceName;
+import io.nextval.server.state.value.Slots;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
 

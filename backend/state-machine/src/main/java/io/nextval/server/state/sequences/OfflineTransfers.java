@@ -2,9 +2,9 @@ package io.nextval.server.state.sequences;
 
 import io.nextval.server.command.ChunkCommand;
 import io.nextval.server.command.Task;
-import io.nextval.server.state.BrokenStateException;
-import io.nextval.server.state.GroupState;
-import io.nextval.server.state.SequenceName;
+import io.nextval.server.state.catalog.Catalog;
+import io.nextval.server.state.value.BrokenStateException;
+import io.nextval.server.state.value.SequenceName;
 import io.nextval.wire.SlotRun;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
@@ -21,10 +21,25 @@ import java.util.Objects;
  * group. One thread.
  */
 public final class OfflineTransfers {
-    private final GroupState state;
+    /** The parts of a group's state that a transfer changes. */
+    public interface Group {
+        SequenceTable sequences();
+
+        TaskSteps steps();
+
+        Catalog catalog();
+
+        long logTimeMillis();
+
+        long appliedEntries();
+
+        void publishSizes();
+    }
+
+    private final Group state;
     private final SequenceTable table;
 
-    public OfflineTransfers(GroupState state) {
+    public OfflineTransfers(Group state) {
         this.state = state;
         this.table = state.sequences();
     }

@@ -1,14 +1,14 @@
 package io.nextval.server.state.sequences;
 
 import io.nextval.server.command.SetQuotaCommand;
-import io.nextval.server.state.Answer;
-import io.nextval.server.state.Answers;
-import io.nextval.server.state.Quota;
-import io.nextval.server.state.Refusals;
-import io.nextval.server.state.SequenceName;
-import io.nextval.server.state.StateLimits;
 import io.nextval.server.state.access.Caller;
 import io.nextval.server.state.memory.HeapBytes;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.Answers;
+import io.nextval.server.state.value.Quota;
+import io.nextval.server.state.value.Refusals;
+import io.nextval.server.state.value.SequenceName;
+import io.nextval.server.state.value.StateLimits;
 import io.nextval.sql.SqlState;
 
 import org.jspecify.annotations.Nullable;

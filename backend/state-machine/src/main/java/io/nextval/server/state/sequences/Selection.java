@@ -1,7 +1,7 @@
 package io.nextval.server.state.sequences;
 
 import io.nextval.server.command.CounterChoice;
-import io.nextval.server.state.CounterKeys;
+import io.nextval.server.state.value.CounterKeys;
 import io.nextval.sql.Days;
 import io.nextval.sql.Numbering;
 

@@ -1,16 +1,17 @@
 package io.nextval.server.state.sequences;
 
-import io.nextval.server.state.Answer;
-import io.nextval.server.state.BlockLeases;
-import io.nextval.server.state.BrokenStateException;
-import io.nextval.server.state.CounterKeys;
-import io.nextval.server.state.Grid;
-import io.nextval.server.state.Quota;
-import io.nextval.server.state.SequenceName;
-import io.nextval.server.state.access.Access;
 import io.nextval.server.state.accounts.Accounts;
-import io.nextval.server.state.estimate.NumbersLeft;
+import io.nextval.server.state.blocks.BlockLeases;
 import io.nextval.server.state.keys.Keys;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.BrokenStateException;
+import io.nextval.server.state.value.CounterKeys;
+import io.nextval.server.state.value.Grid;
+import io.nextval.server.state.value.NumbersLeft;
+import io.nextval.server.state.value.Positions;
+import io.nextval.server.state.value.Quota;
+import io.nextval.server.state.value.SequenceName;
+import io.nextval.server.state.view.Access;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.SequenceUsage;
 import io.nextval.server.state.view.Violation;
@@ -359,7 +360,7 @@ public final class Sequence implements Cloneable {
 
     /** Whether the sequence has passed a number, so that no draw issues it; true with CYCLE. */
     boolean isBehind(long number) {
-        return definition.cycle() || Invariants.hasPassed(lastValue, isCalled, increment, number);
+        return definition.cycle() || Positions.hasPassed(lastValue, isCalled, increment, number);
     }
 
     /** The numbers that are still to come in this run; null if there are none. */

@@ -1,8 +1,8 @@
 package io.nextval.server.state.sequences;
 
 import io.nextval.server.state.GroupState;
-import io.nextval.server.state.SequenceName;
-import io.nextval.server.state.StateLimits;
+import io.nextval.server.state.value.SequenceName;
+import io.nextval.server.state.value.StateLimits;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.EditDistance;
 

@@ -1,9 +1,9 @@
 package io.nextval.server.state.sequences;
 
-import io.nextval.server.state.Answer;
-import io.nextval.server.state.Refusals;
-import io.nextval.server.state.SequenceName;
-import io.nextval.server.state.StateLimits;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.Refusals;
+import io.nextval.server.state.value.SequenceName;
+import io.nextval.server.state.value.StateLimits;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SqlState;
 

@@ -1,20 +1,20 @@
 package io.nextval.server.state.sequences;
 
-import io.nextval.server.state.Answer;
-import io.nextval.server.state.Answers;
-import io.nextval.server.state.BrokenStateException;
-import io.nextval.server.state.DroppedBlocks;
-import io.nextval.server.state.Refusals;
-import io.nextval.server.state.SequenceName;
-import io.nextval.server.state.SlotRuns;
-import io.nextval.server.state.Slots;
-import io.nextval.server.state.StateLimits;
-import io.nextval.server.state.access.Access;
 import io.nextval.server.state.accounts.AccountBook;
 import io.nextval.server.state.accounts.Accounts;
+import io.nextval.server.state.blocks.DroppedBlocks;
 import io.nextval.server.state.collection.PagedTable;
 import io.nextval.server.state.keys.Keys;
 import io.nextval.server.state.memory.MemoryBudget;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.Answers;
+import io.nextval.server.state.value.BrokenStateException;
+import io.nextval.server.state.value.Refusals;
+import io.nextval.server.state.value.SequenceName;
+import io.nextval.server.state.value.SlotRuns;
+import io.nextval.server.state.value.Slots;
+import io.nextval.server.state.value.StateLimits;
+import io.nextval.server.state.view.Access;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.wire.SlotRun;
 

@@ -1,9 +1,9 @@
 package io.nextval.server.state.sequences;
 
-import io.nextval.server.state.Answer;
-import io.nextval.server.state.Grid;
 import io.nextval.server.state.accounts.AccountBook;
 import io.nextval.server.state.accounts.Accounts;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.Grid;
 import io.nextval.server.state.view.Account;
 
 import org.jspecify.annotations.Nullable;

@@ -9,11 +9,11 @@ import io.nextval.server.command.PrepareTaskCommand;
 import io.nextval.server.command.SchemaRef;
 import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
-import io.nextval.server.state.Answer;
-import io.nextval.server.state.Answers;
-import io.nextval.server.state.SequenceName;
-import io.nextval.server.state.Slots;
-import io.nextval.server.state.StateLimits;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.Answers;
+import io.nextval.server.state.value.SequenceName;
+import io.nextval.server.state.value.Slots;
+import io.nextval.server.state.value.StateLimits;
 
 import org.jspecify.annotations.Nullable;
 

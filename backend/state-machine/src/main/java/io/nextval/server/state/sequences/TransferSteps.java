@@ -7,14 +7,14 @@ import io.nextval.server.command.OfferCommand;
 import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
 import io.nextval.server.command.TransferSize;
-import io.nextval.server.state.Answer;
-import io.nextval.server.state.Answers;
-import io.nextval.server.state.BrokenStateException;
-import io.nextval.server.state.SequenceName;
-import io.nextval.server.state.Slots;
-import io.nextval.server.state.StateLimits;
 import io.nextval.server.state.memory.HeapBytes;
 import io.nextval.server.state.sequences.Transfers.Incoming;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.Answers;
+import io.nextval.server.state.value.BrokenStateException;
+import io.nextval.server.state.value.SequenceName;
+import io.nextval.server.state.value.Slots;
+import io.nextval.server.state.value.StateLimits;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,11 +1,11 @@
 package io.nextval.server.state.snapshot;
 
 import io.nextval.server.command.CommandLimits;
-import io.nextval.server.state.Answer;
-import io.nextval.server.state.Answers;
-import io.nextval.server.state.BrokenStateException;
-import io.nextval.server.state.NoticeText;
-import io.nextval.server.state.StateLimits;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.Answers;
+import io.nextval.server.state.value.BrokenStateException;
+import io.nextval.server.state.value.NoticeText;
+import io.nextval.server.state.value.StateLimits;
 import io.nextval.wire.Wrap;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;

@@ -1,6 +1,7 @@
 package io.nextval.server.state.snapshot;
 
-import io.nextval.server.state.GroupState;
+import io.nextval.server.state.SnapshotReader;
+import io.nextval.server.state.SnapshotWriter;
 
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
@@ -87,9 +88,9 @@ import java.util.zip.CRC32C;
  */
 public final class SnapshotFormat {
     /** "NXVS". */
-    static final int MAGIC = 0x4E58_5653;
+    public static final int MAGIC = 0x4E58_5653;
 
-    static final int OLDEST_VERSION = 5;
+    public static final int OLDEST_VERSION = 5;
 
     /** The first version with databases. */
     public static final int WITH_DATABASES = 6;
@@ -117,34 +118,16 @@ public final class SnapshotFormat {
     /** The same sections as version 11. A definition may have the option PROTECTED. */
     public static final int WITH_PROTECTION = 12;
 
-    static final int VERSION = WITH_PROTECTION;
+    public static final int VERSION = WITH_PROTECTION;
     public static final int CHECKSUM_BYTES = 4;
 
     private SnapshotFormat() {}
-
-    /** The oldest version that can hold the state. */
-    public static int versionOf(GroupState state) {
-        if (state.sequences().knowsProtection()) {
-            return WITH_PROTECTION;
-        } else if (state.sequences().damage().enforced()) {
-            return WITH_INVARIANTS;
-        } else if (state.sequences().transfers().known()) {
-            return WITH_TRANSFERS;
-        } else if (state.memory().budget().isSet() || state.stamped()) {
-            return WITH_BUDGET;
-        } else if (state.knowsKeys()) {
-            return WITH_KEYS;
-        } else if (state.knowsMembers()) {
-            return WITH_MEMBERS;
-        }
-        return state.knowsDatabases() ? WITH_DATABASES : OLDEST_VERSION;
-    }
 
     public static int checksum(byte[] bytes, int length) {
         return checksum(ByteBuffer.wrap(bytes, 0, length));
     }
 
-    static int checksum(ByteBuffer bytes) {
+    public static int checksum(ByteBuffer bytes) {
         CRC32C crc = new CRC32C();
         crc.update(bytes);
         return (int) crc.getValue();

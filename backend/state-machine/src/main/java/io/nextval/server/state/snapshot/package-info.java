@@ -1,4 +1,4 @@
-/** The snapshot format of a group, with its reader and writer. */
+/** The versions of the snapshot format, and what the codecs of all tables share. */
 @NullMarked
 package io.nextval.server.state.snapshot;
 

@@ -1,9 +1,9 @@
 package io.nextval.server.state.view;
 
 import io.nextval.server.command.CounterChoice;
-import io.nextval.server.state.Answer;
-import io.nextval.server.state.KeyId;
-import io.nextval.server.state.SequenceName;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.KeyId;
+import io.nextval.server.state.value.SequenceName;
 
 import org.jspecify.annotations.Nullable;
 
@@ -40,8 +40,8 @@ public interface CounterReader {
     record KeyNumber(long number, int periodStart) {}
 
     /**
-     * Looks a key up by {@link io.nextval.server.state.CounterKeys#keyId}; null if the key or the
-     * sequence is unknown.
+     * Looks a key up by {@link io.nextval.server.state.value.CounterKeys#keyId}; null if the key or
+     * the sequence is unknown.
      */
     @Nullable KeyNumber findKey(long id, KeyId hash, long nowMillis);
 }

@@ -5,6 +5,7 @@ package io.nextval.server.state.view;
  *
  * @param closedBefore the first date that is still open, see {@link io.nextval.sql.Days}
  * @param newCountersSkip how many values a new counter skips
- * @param quota how many counters there may be, or {@link io.nextval.server.state.Quota#DEFAULT}
+ * @param quota how many counters there may be, or {@link
+ *     io.nextval.server.state.value.Quota#DEFAULT}
  */
 public record CounterSummary(long count, int closedBefore, long newCountersSkip, long quota) {}

@@ -1,6 +1,6 @@
 package io.nextval.server.state.view;
 
-import io.nextval.server.state.SequenceName;
+import io.nextval.server.state.value.SequenceName;
 
 /**
  * Some keys of a sequence, for a dump. Immutable.

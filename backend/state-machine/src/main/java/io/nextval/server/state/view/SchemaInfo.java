@@ -1,7 +1,5 @@
 package io.nextval.server.state.view;
 
-import io.nextval.server.state.access.Access;
-
 import java.util.List;
 
 /**

@@ -1,10 +1,8 @@
 package io.nextval.server.state.view;
 
-import io.nextval.server.state.SequenceName;
-import io.nextval.server.state.access.Access;
-import io.nextval.server.state.estimate.NumbersLeft;
-import io.nextval.server.state.estimate.TimeLeft;
-import io.nextval.server.state.sequences.Invariants;
+import io.nextval.server.state.value.NumbersLeft;
+import io.nextval.server.state.value.Positions;
+import io.nextval.server.state.value.SequenceName;
 import io.nextval.sql.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
@@ -91,7 +89,7 @@ public record SequenceInfo(
         Violation violation = violation(Violation.WHOLE);
         return violation == null
                         || (violation.rule() != Violation.Rule.WITHIN_BOUNDS
-                                && Invariants.hasPassed(
+                                && Positions.hasPassed(
                                         lastValue,
                                         isCalled,
                                         definition.increment(),
@@ -119,12 +117,22 @@ public record SequenceInfo(
      * sequence cycles.
      */
     public @Nullable Long secondsLeftByHour() {
-        return TimeLeft.seconds(this, drawnLastHour, 3_600);
+        return secondsLeft(drawnLastHour, 3_600);
     }
 
     /** The same at the last day's rate. */
     public @Nullable Long secondsLeftByDay() {
-        return TimeLeft.seconds(this, drawnLastDay, 86_400);
+        return secondsLeft(drawnLastDay, 86_400);
+    }
+
+    private @Nullable Long secondsLeft(long drawn, long periodSeconds) {
+        if (definition.cycle()) {
+            return null;
+        }
+        double left = numbersLeft().doubleValue();
+        return left == 0
+                ? (Long) 0L
+                : drawn == 0 ? null : (Long) (long) (left / drawn * periodSeconds);
     }
 
     /**

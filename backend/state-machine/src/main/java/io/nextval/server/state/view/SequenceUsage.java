@@ -1,8 +1,8 @@
 package io.nextval.server.state.view;
 
-import io.nextval.server.state.Answer;
-import io.nextval.server.state.NoticeText;
-import io.nextval.server.state.Quota;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.NoticeText;
+import io.nextval.server.state.value.Quota;
 
 import org.jspecify.annotations.Nullable;
 

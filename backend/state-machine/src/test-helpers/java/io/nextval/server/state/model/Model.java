@@ -26,14 +26,13 @@ import io.nextval.server.command.NumberForCommand;
 import io.nextval.server.command.OnCounterCommand;
 import io.nextval.server.command.RestoreAccountsCommand;
 import io.nextval.server.command.SetValueCommand;
-import io.nextval.server.state.Answer;
-import io.nextval.server.state.Answers;
 import io.nextval.server.state.model.ModelSequence.CounterId;
 import io.nextval.server.state.model.ModelSequence.KeptKey;
 import io.nextval.server.state.model.ModelSequence.Track;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.Answers;
 import io.nextval.server.state.view.Account;
 import io.nextval.server.state.view.AccountList;
-import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.Days;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SqlState;
@@ -45,7 +44,6 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +52,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
-/** Checks each answer against the manual, and the cluster's state against the answers so far. */
+/** Checks each answer against the manual, and keeps the state that the answers imply. */
 public final class Model {
 
     private static final Set<String> NO_ROOM =
@@ -67,12 +65,14 @@ public final class Model {
     private record ExpectedKey(CounterChoice counter, String key, long number) {}
 
     private final ModelCluster cluster;
+    private final StateComparison state;
     private final Map<String, ModelSequence> sequences = new TreeMap<>();
     private @Nullable ExpectedKey expectedKey;
     private final List<ExpectedKey> expectedDocuments = new ArrayList<>();
 
     Model(ModelCluster cluster) {
         this.cluster = cluster;
+        this.state = new StateComparison(cluster);
     }
 
     /** All keys that cannot have expired. */
@@ -403,7 +403,7 @@ public final class Model {
     }
 
     private int dayOfLastAccount(String name, CounterId id) {
-        AccountList list = accounts(name, id);
+        AccountList list = state.accounts(name, id);
         Iterator<Account> latest =
                 list == null
                         ? Collections.emptyIterator()
@@ -508,7 +508,7 @@ public final class Model {
         if (changed && !entry.key().isEmpty()) {
             addKey(s, batch.counter(), entry.key(), entry.number());
         }
-        AccountList now = accounts(restore.name(), s.id(batch.counter()));
+        AccountList now = state.accounts(restore.name(), s.id(batch.counter()));
         boolean forgotten =
                 now == null
                         || (now.forgotten() != null
@@ -528,87 +528,7 @@ public final class Model {
         }
     }
 
-    /** The accounts that the cluster has for a sequence or one of its counters. */
-    @Nullable AccountList accounts(String name, CounterId id) {
-        SequenceInfo info = cluster.info(name);
-        int day = id.period() == Days.NONE ? Choices.FIRST_DAY : id.period();
-        return info == null
-                ? null
-                : cluster.group(cluster.owner(name))
-                        .counters()
-                        .accounts(info.id(), new CounterChoice(id.series(), day));
-    }
-
-    /** Compares the positions and accounts of a sequence with the model's. */
     void verify(String name) {
-        ModelSequence s = sequences.get(name);
-        SequenceInfo info = cluster.info(name);
-        assertThat(info != null).as("whether %s exists", name).isEqualTo(s != null);
-        if (s == null || info == null) {
-            return;
-        }
-        assertThat(info.definition()).isEqualTo(s.definition);
-        assertThat(info.sequenceUsage().violations()).isEmpty();
-        s.age(cluster.nowMillis());
-        for (KeptKey key : s.keys.values()) {
-            if (!key.mayHaveExpired) {
-                assertThat(s.code(key)).as("the text of a key never changes").isEqualTo(key.code);
-            }
-        }
-        Map<CounterId, String> positions = new HashMap<>();
-        if (s.hasCounters()) {
-            cluster.counters(name)
-                    .forEach(
-                            one ->
-                                    positions.put(
-                                            new CounterId(one.series(), one.periodStart()),
-                                            one.lastValue()
-                                                    + " "
-                                                    + one.isCalled()
-                                                    + " "
-                                                    + one.latestDay()));
-        } else {
-            s.track(new CounterId("", Days.NONE));
-            positions.put(
-                    new CounterId("", Days.NONE),
-                    info.lastValue() + " " + info.isCalled() + " " + Days.NONE);
-        }
-        Map<CounterId, String> expected = new HashMap<>();
-        s.tracks.forEach(
-                (id, track) -> {
-                    expected.put(id, track.last + " " + track.called + " " + track.latestDay);
-                    assertThat(singles(s, accounts(name, id)))
-                            .as("the accounts of %s", id)
-                            .isEqualTo(track.accounts);
-                    assertThat(
-                                    s.isClosed(id)
-                                            || track.accounted.stream()
-                                                    .allMatch(number -> s.hasPassed(track, number)))
-                            .as("%s has passed its accounts", id)
-                            .isTrue();
-                });
-        positions.keySet().removeIf(s::isClosed);
-        expected.keySet().removeIf(s::isClosed);
-        assertThat(positions).as("the positions of %s", name).isEqualTo(expected);
-    }
-
-    private static Map<Long, Account.State> singles(ModelSequence s, @Nullable AccountList list) {
-        Map<Long, Account.State> singles = new HashMap<>();
-        Long last = list == null ? null : list.forgotten();
-        Iterator<Account> all =
-                list == null
-                        ? Collections.emptyIterator()
-                        : list.between(Long.MIN_VALUE, Long.MAX_VALUE, false, false);
-        while (all.hasNext()) {
-            Account account = all.next();
-            assertThat(last == null || s.order(account.number(), last) > 0)
-                    .as("accounts are in order")
-                    .isTrue();
-            last = account.last();
-            if (account.span() == null) {
-                singles.put(account.number(), account.state());
-            }
-        }
-        return singles;
+        state.verify(name, sequences.get(name));
     }
 }

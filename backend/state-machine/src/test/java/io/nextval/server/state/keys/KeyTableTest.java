@@ -2,7 +2,7 @@ package io.nextval.server.state.keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.state.KeyId;
+import io.nextval.server.state.value.KeyId;
 
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;

@@ -22,10 +22,11 @@ import io.nextval.server.command.NumberForCommand;
 import io.nextval.server.command.Privileges;
 import io.nextval.server.command.RememberDropsCommand;
 import io.nextval.server.command.SetBudgetCommand;
-import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
+import io.nextval.server.state.SnapshotWriter;
 import io.nextval.server.state.memory.MemoryUsage.Kind;
 import io.nextval.server.state.snapshot.SnapshotFormat;
+import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.SequenceMemory;
 import io.nextval.sql.DataType;
@@ -176,7 +177,7 @@ class MemoryBudgetTest {
 
     @Test
     void onlyAStateWithABudgetNeedsSnapshotVersionNine() {
-        assertThat(SnapshotFormat.versionOf(readyGroup())).isLessThan(SnapshotFormat.WITH_BUDGET);
-        assertThat(SnapshotFormat.versionOf(state)).isEqualTo(SnapshotFormat.WITH_BUDGET);
+        assertThat(SnapshotWriter.versionOf(readyGroup())).isLessThan(SnapshotFormat.WITH_BUDGET);
+        assertThat(SnapshotWriter.versionOf(state)).isEqualTo(SnapshotFormat.WITH_BUDGET);
     }
 }

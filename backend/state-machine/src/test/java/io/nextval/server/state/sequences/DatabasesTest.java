@@ -2,8 +2,8 @@ package io.nextval.server.state.sequences;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.state.SequenceName;
-import io.nextval.server.state.StateLimits;
+import io.nextval.server.state.value.SequenceName;
+import io.nextval.server.state.value.StateLimits;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

@@ -1,6 +1,6 @@
 package io.nextval.server.state.sequences;
 
-import io.nextval.server.state.Answer;
+import io.nextval.server.state.value.Answer;
 import io.nextval.wire.Wrap;
 
 /** The values of a grant, computed as a client computes them. */

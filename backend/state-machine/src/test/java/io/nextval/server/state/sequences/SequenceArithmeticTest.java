@@ -5,10 +5,10 @@ import static io.nextval.server.state.Requests.MIN;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.state.Answer;
 import io.nextval.server.state.Requests;
-import io.nextval.server.state.SequenceName;
-import io.nextval.server.state.access.Access;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.SequenceName;
+import io.nextval.server.state.view.Access;
 import io.nextval.sql.SequenceDefinition;
 
 import net.jqwik.api.ForAll;

@@ -1,0 +1,164 @@
+package io.nextval.server.clusterstatus;
+
+import io.nextval.server.cluster.MoveProgress;
+import io.nextval.server.clusterstatus.NodeStatus.Follower;
+import io.nextval.server.instruments.ClientActivity;
+import io.nextval.server.state.view.KnownNode;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * How a cluster is, as one of its nodes sees it.
+ *
+ * @param by the node that looked
+ * @param nodes all that the catalog knows, by id
+ * @param groups the catalog first
+ * @param seconds what all nodes did together, from the last full second back
+ * @param problems what is not well; empty if all is
+ * @param moves the slot map and its changes
+ */
+public record ClusterReport(
+        String by,
+        List<NodeReport> nodes,
+        List<GroupReport> groups,
+        List<ActivitySecond> seconds,
+        List<Problem> problems,
+        MoveProgress moves) {
+
+    /** Before anybody looked. */
+    public static final ClusterReport EMPTY =
+            new ClusterReport("", List.of(), List.of(), List.of(), List.of(), MoveProgress.NONE);
+
+    public ClusterReport {
+        nodes = List.copyOf(nodes);
+        groups = List.copyOf(groups);
+        seconds = List.copyOf(seconds);
+        problems = List.copyOf(problems);
+    }
+
+    /** What all nodes do together at the moment. */
+    public Rates now() {
+        return Rates.of(seconds);
+    }
+
+    /** The actions of all nodes that have answered, by group. */
+    public List<ActionStatus> actions() {
+        return nodes.stream()
+                .flatMap(node -> node.actions().stream())
+                .sorted(Comparator.comparingInt(ActionStatus::group))
+                .toList();
+    }
+
+    /** A client of one node. */
+    public record NodeClient(String node, ClientActivity.Rate rate) {}
+
+    /**
+     * The clients of all nodes that have answered, the busiest first.
+     *
+     * @param user whose clients to return; null for those of all users
+     */
+    public List<NodeClient> clients(@Nullable String user) {
+        List<NodeClient> all = new ArrayList<>();
+        for (NodeReport node : nodes) {
+            NodeStatus status = node.nodeStatus();
+            (status == null ? List.<ClientActivity.Rate>of() : status.clients())
+                    .stream()
+                            .filter(rate -> user == null || rate.client().user().equals(user))
+                            .forEach(rate -> all.add(new NodeClient(node.id(), rate)));
+        }
+        all.sort(Comparator.comparingDouble(client -> -client.rate().callsPerSecond()));
+        return all;
+    }
+
+    /** The actions, with the leader zone and the spare groups. */
+    public PlannerStatus planner() {
+        List<Integer> spare =
+                groups.stream()
+                        .filter(group -> group.isIdleAmong(groups))
+                        .map(GroupReport::group)
+                        .filter(group -> moves.plannedSlotsOf(group) == 0)
+                        .toList();
+        return new PlannerStatus(moves.leaderZone(), spare, moves.splits(), actions());
+    }
+
+    /** How many more nodes may fail; not for {@link #EMPTY}. */
+    public FaultTolerance tolerance() {
+        List<String> live = nodes.stream().filter(NodeReport::up).map(NodeReport::id).toList();
+        return FaultTolerance.of(
+                groups.stream()
+                        .filter(group -> !group.isIdleAmong(groups))
+                        .map(GroupReport::members)
+                        .toList(),
+                live::contains);
+    }
+
+    /**
+     * A node.
+     *
+     * @param known its addresses, its zone, whether it leaves
+     * @param up whether it answered, or was heard of lately
+     * @param learner whether it votes in no group yet
+     * @param behind how many entries it lacks of the group in which it lacks most, -1 if not known
+     * @param nodeStatus what it says of itself; null if it is down, too busy or of an older version
+     */
+    public record NodeReport(
+            KnownNode known,
+            boolean up,
+            boolean learner,
+            long behind,
+            @Nullable NodeStatus nodeStatus) {
+
+        public String id() {
+            return known.record().id();
+        }
+
+        List<ActionStatus> actions() {
+            return nodeStatus == null ? List.of() : nodeStatus.actions();
+        }
+    }
+
+    /**
+     * A group.
+     *
+     * @param group its number, 0 for the catalog
+     * @param leader the node that leads it, empty if none does
+     * @param term 0 if not known
+     * @param members ids of the nodes that vote
+     * @param learners ids of those that get its log and do not vote
+     * @param slots how many it owns
+     * @param numbersPerSecond that it hands out
+     * @param followers how its leader sees the others; empty if the leader does not say
+     */
+    public record GroupReport(
+            int group,
+            String leader,
+            long term,
+            List<String> members,
+            List<String> learners,
+            int slots,
+            double numbersPerSecond,
+            List<Follower> followers) {
+        public GroupReport {
+            members = List.copyOf(members);
+            learners = List.copyOf(learners);
+            followers = List.copyOf(followers);
+        }
+
+        /**
+         * Whether the slots are assigned, and all to other groups. Such a group is new or spare,
+         * and no sequence depends on it.
+         */
+        public boolean isIdleAmong(List<GroupReport> all) {
+            return group != 0 && slots == 0 && all.stream().anyMatch(other -> other.slots > 0);
+        }
+
+        /** As people call it. */
+        public String name() {
+            return group == 0 ? "the catalog" : "group " + group;
+        }
+    }
+}
