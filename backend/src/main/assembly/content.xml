@@ -30,6 +30,9 @@
       <!-- Error messages refer to these pages. -->
       <directory>${maven.multiModuleProjectDirectory}/docs</directory>
       <outputDirectory>docs</outputDirectory>
+      <excludes>
+        <exclude>internals/**</exclude>
+      </excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>

@@ -44,6 +44,7 @@ final class ArchiveIT {
         List<Path> pages = ManualTest.files(home(), ".md");
 
         assertThat(pages).contains(home().resolve("examples/README.md"));
+        assertThat(home().resolve("docs/internals")).doesNotExist();
         assertThat(ManualTest.brokenLinks(home(), pages)).isEmpty();
     }
 
@@ -55,7 +56,8 @@ final class ArchiveIT {
         }
         assertThat(home().resolve("docker/rollout")).isExecutable();
         assertThat(home().resolve(".dockerignore")).isRegularFile();
-        for (String page : List.of("operating.md", "testing.md", "backup.md")) {
+        for (String page :
+                List.of("operate/containers.md", "develop/testing.md", "operate/backup.md")) {
             assertThat(Files.readString(home().resolve("docs").resolve(page)))
                     .doesNotContain("backend/docker");
         }

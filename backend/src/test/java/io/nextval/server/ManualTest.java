@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,6 +29,34 @@ final class ManualTest {
     private static final Pattern CLASS = Pattern.compile("`([A-Z][a-z]+[A-Za-z]*)[`.]");
     private static final Pattern VERSION =
             Pattern.compile("nextval(?:-[a-z]+)*[-:](\\d+\\.\\d+\\.\\d+)");
+
+    private static final Pattern CITATION = Pattern.compile("(docs/[\\w/-]+\\.md)");
+    private static final Pattern COMMIT = Pattern.compile("(a1944e3|5b4221f3|115272bc|077db2ad)");
+    private static final List<String> MODULES =
+            List.of(
+                    "sql",
+                    "jdbc-driver",
+                    "backend",
+                    "backend/state-machine",
+                    "backend/server",
+                    "backend/cli",
+                    "backend/testkit",
+                    "backend/interop-tests");
+
+    /** The addresses that released messages and configuration files cite. */
+    private static final List<Path> POINTERS =
+            Stream.of(
+                            "backup",
+                            "dates",
+                            "jdbc",
+                            "operating",
+                            "recovery",
+                            "security",
+                            "sizing",
+                            "sql",
+                            "upgrading")
+                    .map(name -> DOCS.resolve(name + ".md"))
+                    .toList();
 
     @Test
     void everyLinkLeadsToAFileAndAHeading() throws IOException {
@@ -53,10 +82,38 @@ final class ManualTest {
 
     @Test
     void theIndexListsEveryPage() throws IOException {
-        Path index = DOCS.resolve("README.md");
-        List<Path> listed = matches(LINK, prose(index)).stream().map(DOCS::resolve).toList();
+        List<Path> listed = new ArrayList<>(POINTERS);
+        for (Path index : List.of(DOCS.resolve("README.md"), DOCS.resolve("internals/README.md"))) {
+            listed.add(index);
+            matches(LINK, prose(index)).forEach(link -> listed.add(index.resolveSibling(link)));
+        }
 
-        assertThat(files(DOCS, ".md")).filteredOn(page -> !page.equals(index)).isSubsetOf(listed);
+        assertThat(files(DOCS, ".md")).isSubsetOf(listed).containsAll(POINTERS);
+    }
+
+    @Test
+    void everyPageThatTheProductCitesExists() throws IOException {
+        List<String> cited = new ArrayList<>();
+        for (String module : MODULES) {
+            for (Path file : files(ROOT.resolve(module).resolve("src"), "")) {
+                if (Files.isRegularFile(file)
+                        && ROOT.resolve(module).relativize(file).startsWith("src/main")) {
+                    cited.addAll(
+                            matches(CITATION, Files.readString(file, StandardCharsets.ISO_8859_1)));
+                }
+            }
+        }
+
+        assertThat(cited).isNotEmpty().allSatisfy(page -> assertThat(ROOT.resolve(page)).exists());
+    }
+
+    @Test
+    void onlyTheChangelogNamesCommits() throws IOException {
+        for (Path page : pages()) {
+            if (!page.endsWith("changelog.md")) {
+                assertThat(matches(COMMIT, Files.readString(page))).as("%s", page).isEmpty();
+            }
+        }
     }
 
     @Test
@@ -71,16 +128,7 @@ final class ManualTest {
     @Test
     void theClassesThatTheDesignPagesNameExist() throws IOException {
         List<String> classes = new ArrayList<>();
-        for (String module :
-                List.of(
-                        "sql",
-                        "jdbc-driver",
-                        "backend",
-                        "backend/state-machine",
-                        "backend/server",
-                        "backend/cli",
-                        "backend/testkit",
-                        "backend/interop-tests")) {
+        for (String module : MODULES) {
             files(ROOT.resolve(module).resolve("src"), ".java")
                     .forEach(
                             file ->
@@ -88,7 +136,14 @@ final class ManualTest {
                                             file.getFileName().toString().replace(".java", "")));
         }
         for (String page :
-                List.of("architecture.md", "contributing.md", "glossary.md", "decisions/raft.md")) {
+                List.of(
+                        "concepts/glossary.md",
+                        "internals/architecture.md",
+                        "internals/control-plane.md",
+                        "internals/contributing.md",
+                        "internals/tests.md",
+                        "internals/harnesses.md",
+                        "internals/raft.md")) {
             assertThat(matches(CLASS, prose(DOCS.resolve(page))))
                     .as(page)
                     .isNotEmpty()

@@ -104,6 +104,23 @@ final class LauncherTest {
     }
 
     @Test
+    void helpLeadsWithTheCommonCommands() {
+        assertThat(run("help")).isZero();
+        assertThat(out.toString())
+                .containsSubsequence(
+                        "Common commands:",
+                        "  demo ",
+                        "  server ",
+                        "  sql ",
+                        "  status ",
+                        "  dump ",
+                        "Other commands:",
+                        "  recover ",
+                        "Options:",
+                        "Exit codes:");
+    }
+
+    @Test
     void helpOfTheServerNamesEverySetting() {
         assertThat(run("server", "--help")).isZero();
         assertThat(out.toString())

@@ -111,7 +111,7 @@ public final class PeerRequests {
                         BatchCodec.encode(new Batch(logTimeMillis.getAsLong(), commands)));
     }
 
-    /** The stale read with which release a1944e3 asks for the incarnation of a node. */
+    /** The stale read with which the first release asks for the incarnation of a node. */
     public static Message whoIs(String id) {
         return Message.valueOf(id);
     }

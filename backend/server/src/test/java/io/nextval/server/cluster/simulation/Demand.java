@@ -3,11 +3,9 @@ package io.nextval.server.cluster.simulation;
 import io.nextval.server.cluster.health.Fill;
 import io.nextval.server.cluster.health.ProcessorUse;
 import io.nextval.server.cluster.health.SlotWeights;
-import io.nextval.server.state.GroupLimit;
-import io.nextval.server.state.Slots;
-import io.nextval.wire.SlotRun;
 import io.nextval.server.state.memory.GroupLimit;
 import io.nextval.server.state.value.Slots;
+import io.nextval.wire.SlotRun;
 
 import java.util.HashMap;
 import java.util.List;

@@ -139,7 +139,7 @@ public final class Nodes {
         return Answers.DONE;
     }
 
-    /** Whether this holds only the nodes' records, which is all that release a1944e3 stores. */
+    /** Whether this holds only the nodes' records, which is all that the first release stores. */
     public boolean plain() {
         return replicas == Replicas.UNSET
                 && removed.isEmpty()
