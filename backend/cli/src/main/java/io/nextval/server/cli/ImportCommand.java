@@ -3,6 +3,7 @@ package io.nextval.server.cli;
 import io.nextval.server.cli.backup.DumpMarks;
 import io.nextval.server.cli.backup.DumpPositions;
 import io.nextval.server.cli.backup.MarginEstimate;
+import io.nextval.server.cli.backup.PositionRule;
 import io.nextval.server.cli.connect.Passwords;
 import io.nextval.server.cli.connect.SourceDatabase;
 import io.nextval.server.cli.connect.Target;
@@ -294,8 +295,7 @@ final class ImportCommand implements Callable<Integer> {
         if (dump == null) {
             return;
         }
-        long skipped =
-                dump.margin() + Math.min(writing(0).margin(), Long.MAX_VALUE - dump.margin());
+        long skipped = PositionRule.sum(dump.margin(), writing(0).margin());
         Duration age = Duration.between(dump.taken(), Instant.now());
         List<String> warnings = new ArrayList<>();
         dump.rates()

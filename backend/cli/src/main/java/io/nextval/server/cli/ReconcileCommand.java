@@ -1,11 +1,10 @@
 package io.nextval.server.cli;
 
+import io.nextval.server.cli.backup.ClusterWriter;
 import io.nextval.server.cli.backup.CounterSettings;
 import io.nextval.server.cli.backup.Definitions;
 import io.nextval.server.cli.backup.LiveSequence;
 import io.nextval.server.cli.backup.PositionRule;
-import io.nextval.server.cli.backup.RecordSink;
-import io.nextval.server.cli.backup.StatementWriter;
 import io.nextval.server.cli.documents.DocumentMerge;
 import io.nextval.server.cli.documents.DocumentSources;
 import io.nextval.server.cli.documents.MergeSummary;
@@ -17,7 +16,6 @@ import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.AddAccounts;
-import io.nextval.sql.statement.AddKeys;
 
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +26,6 @@ import picocli.CommandLine.Option;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -107,7 +104,7 @@ final class ReconcileCommand implements Callable<Integer> {
                 MergeSummary summary =
                         merge.merge(sources.of(name), new PositionRule(definition, settings, 0));
                 summary.remarks().forEach(streams.err()::println);
-                load(merge, cluster);
+                load(merge, new ClusterWriter(cluster));
                 streams.out().println(summary.keys(name, dryRun));
             }
             return 0;
@@ -125,35 +122,27 @@ final class ReconcileCommand implements Callable<Integer> {
         }
     }
 
-    /** The cluster checks all accounts before the first is written. */
-    private void load(DocumentMerge merge, Connection cluster) throws SQLException, IOException {
-        try (Statement statement = cluster.createStatement()) {
-            try {
-                merge.writeTo(new Trial(statement));
-            } catch (SQLException e) {
-                if (!SqlState.UNIQUE_VIOLATION.equals(e.getSQLState())) {
-                    throw e;
-                }
-                throw new StartupException(
-                        StartupException.EXIT_FAILURE, "nothing was loaded: " + e.getMessage(), e);
+    /**
+     * The cluster checks all accounts before the first is written; the merge has checked the keys.
+     */
+    private void load(DocumentMerge merge, ClusterWriter writer) throws SQLException, IOException {
+        try {
+            merge.writeTo(
+                    record -> {
+                        if (record instanceof AddAccounts accounts) {
+                            AccountBatch batch = AccountBatch.unpack(accounts.packed());
+                            writer.check(accounts.name(), batch.counter(), batch.entries());
+                        }
+                    });
+        } catch (SQLException e) {
+            if (!SqlState.UNIQUE_VIOLATION.equals(e.getSQLState())) {
+                throw e;
             }
-            if (!dryRun) {
-                merge.writeTo((StatementWriter) statement::execute);
-            }
+            throw new StartupException(
+                    StartupException.EXIT_FAILURE, "nothing was loaded: " + e.getMessage(), e);
         }
-    }
-
-    private record Trial(Statement statement) implements RecordSink {
-        @Override
-        public void accounts(AddAccounts accounts) throws SQLException {
-            AccountBatch batch = AccountBatch.unpack(accounts.packed());
-            for (String packed : new AccountBatch(true, batch.counter(), batch.entries()).pack()) {
-                statement.execute(new AddAccounts(accounts.name(), packed).toSql());
-            }
+        if (!dryRun) {
+            merge.writeTo(writer);
         }
-
-        /** The merge has compared the keys. */
-        @Override
-        public void keys(AddKeys keys) {}
     }
 }

@@ -3,6 +3,8 @@ package io.nextval.server.cli;
 import io.nextval.server.cli.backup.DumpMarks;
 import io.nextval.server.cli.backup.DumpPages;
 import io.nextval.server.cli.backup.DumpPositions;
+import io.nextval.server.cli.backup.DumpSource;
+import io.nextval.server.cli.backup.RecordSpool;
 import io.nextval.server.cli.documents.DocumentSources;
 import io.nextval.server.cli.importing.DumpLoader;
 import io.nextval.server.cli.importing.ImportOptions;
@@ -25,8 +27,6 @@ import picocli.CommandLine.Option;
 
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.Writer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -121,15 +121,12 @@ final class RestoreCommand implements Callable<Integer> {
                             + " is not a file that nextval dump has written; nextval import reads the dumps of other databases");
         }
         String password = passwords.get("Password: ", streams, environment);
-        Path statements = Files.createTempFile("nextval-restore-", ".sql");
-        statements.toFile().deleteOnExit();
+
         try (Connection first = connection.connect(password, environment);
-                RestorePlan plan =
-                        new RestorePlan(dump, null, positions, sources, margin, Instant.now())) {
+                RecordSpool statements = new RecordSpool();
+                RestorePlan plan = new RestorePlan(positions, sources, margin, Instant.now())) {
             requireSuperuser(first);
-            try (Writer out = Files.newBufferedWriter(statements)) {
-                plan.write(out);
-            }
+            plan.write(DumpSource.file(dump, null), statements);
             plan.requireReachable(first);
             plan.report().forEach(streams.out()::println);
             streams.out().println();
@@ -139,14 +136,12 @@ final class RestoreCommand implements Callable<Integer> {
             return print(
                     DumpLoader.load(
                             statements,
-                            StandardCharsets.UTF_8,
+                            DumpMarks.clusterId(dump, null),
                             List.of(),
                             everything,
                             () -> connection.connect(password, environment),
                             new ImportOptions(0, 0, dryRun)),
                     plan);
-        } finally {
-            Files.deleteIfExists(statements);
         }
     }
 

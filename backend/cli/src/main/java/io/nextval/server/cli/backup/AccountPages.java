@@ -1,8 +1,9 @@
 package io.nextval.server.cli.backup;
 
-import io.nextval.server.command.AccountBatch;
 import io.nextval.server.command.AccountEntry;
 import io.nextval.server.state.value.Grid;
+import io.nextval.server.command.CounterChoice;
+import io.nextval.server.state.Grid;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SqlState;
 
@@ -28,11 +29,6 @@ public final class AccountPages {
     private final Connection cluster;
     private final DumpPages pages;
 
-    /** Takes a text of {@link AccountBatch}. */
-    public interface Sink {
-        void take(String packed) throws SQLException, IOException;
-    }
-
     /**
      * A sequence that keeps accounts.
      *
@@ -47,8 +43,9 @@ public final class AccountPages {
         this.pages = new DumpPages(cluster);
     }
 
-    /** Gives all accounts, and after them the margin with this reason. */
-    public void read(Source source, String reason, Sink to) throws SQLException, IOException {
+    /** Gives all accounts under another or the same name, and then the margin with this reason. */
+    public void read(Source source, QualifiedName as, String reason, RecordSink to)
+            throws SQLException, IOException {
         boolean up = source.increment() > 0;
         String sql =
                 "SELECT * FROM nextval.numbers WHERE sequence_schema = ? AND sequence_name = ? AND number "
@@ -76,7 +73,7 @@ public final class AccountPages {
             }
             if (!page.isEmpty()) {
                 read = page.get(page.size() - 1).last();
-                give(page, to);
+                to.takeAll(RecordBatches.accounts(as, CounterChoice.NONE, page));
             }
         }
         Long first =
@@ -84,13 +81,8 @@ public final class AccountPages {
                         ? source.next()
                         : new Grid(source.next(), source.increment()).after(read);
         if (first != null) {
-            give(List.of(AccountEntry.margin(first, reason)), to);
-        }
-    }
-
-    private static void give(List<AccountEntry> entries, Sink to) throws SQLException, IOException {
-        for (String packed : new AccountBatch(false, entries).pack()) {
-            to.take(packed);
+            List<AccountEntry> margin = List.of(AccountEntry.margin(first, reason));
+            to.takeAll(RecordBatches.accounts(as, CounterChoice.NONE, margin));
         }
     }
 

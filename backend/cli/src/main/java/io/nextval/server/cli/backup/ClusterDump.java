@@ -8,7 +8,6 @@ import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SequenceOptions;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
-import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AlterSequence;
 import io.nextval.sql.statement.CreateSequence;
 
@@ -46,6 +45,7 @@ public final class ClusterDump {
     private final DumpPages pages;
     private final long margin;
     private final ChecksumWriter out;
+    private final RecordSink script;
     private final List<AccountPages.Source> withAccounts = new ArrayList<>();
     private final Map<QualifiedName, SequenceDefinition> withCounters = new LinkedHashMap<>();
     private final Instant begun = Instant.now().truncatedTo(ChronoUnit.SECONDS);
@@ -92,6 +92,7 @@ public final class ClusterDump {
         this.pages = new DumpPages(cluster);
         this.margin = margin;
         this.out = new ChecksumWriter(out);
+        this.script = RecordSink.script(this.out);
     }
 
     /**
@@ -147,10 +148,7 @@ public final class ClusterDump {
         // After the keys, so that every key in the dump has its account there.
         AccountPages accounts = new AccountPages(cluster);
         for (AccountPages.Source source : withAccounts) {
-            accounts.read(
-                    source,
-                    reason(),
-                    packed -> out.write(new AddAccounts(source.name(), packed).toSql() + ";\n"));
+            accounts.read(source, source.name(), reason(), script);
         }
         for (QualifiedName name : endLast) {
             alter(name, SequenceOptions.NONE.withLoading(false));
@@ -182,16 +180,16 @@ public final class ClusterDump {
                         if (ofCounters && withCounters.containsKey(keys.name())) {
                             counters.hold(keys);
                         } else if (!ofCounters) {
-                            out.write(keys.toSql() + ";\n");
+                            script.take(keys);
                         }
                     });
             for (Map.Entry<QualifiedName, SequenceDefinition> sequence : withCounters.entrySet()) {
                 QualifiedName name = sequence.getKey();
-                if (counters.write(name, name, sequence.getValue(), out)) {
+                if (counters.write(name, name, sequence.getValue(), script)) {
                     cut.add(name);
                 }
             }
-            counters.writeKeys(out);
+            counters.writeKeys(script);
             exactPositions.append(counters.exactPositions());
         }
     }
@@ -238,10 +236,10 @@ public final class ClusterDump {
             throw e;
         }
         sequences++;
-        boolean derivable =
-                !definition.cycle()
-                        && !Position.of(definition, sequence.lastValue(), sequence.called(), margin)
-                                .ended();
+        Position position =
+                new PositionRule(definition, margin)
+                        .continued(sequence.lastValue(), sequence.called());
+        boolean derivable = !definition.cycle() && !position.ended();
         if (!derivable || !sequence.rate().equals(DumpPositions.Rate.NONE)) {
             exactPositions.append(
                     DumpPositions.line(
@@ -253,14 +251,12 @@ public final class ClusterDump {
         boolean counters = definition.numbering().hasCounters();
         boolean records = counters || definition.accounts() || sequence.mayHaveKeys();
         if (counters) {
-            out.write(
-                    new CreateSequence(create.name(), false, create.options().withLoading(true))
-                                    .toSql()
-                            + ";\n");
+            script.take(
+                    new CreateSequence(create.name(), false, create.options().withLoading(true)));
             out.write(sequence.item().more());
             withCounters.put(create.name(), definition);
         } else {
-            writePlain(sequence, create, definition);
+            writePlain(sequence, create, definition, position);
             // START was the position so far. From here on, RESTART begins where it does in the
             // source.
             alter(
@@ -280,10 +276,11 @@ public final class ClusterDump {
     }
 
     private void writePlain(
-            DumpPages.Sequence sequence, CreateSequence create, SequenceDefinition definition)
+            DumpPages.Sequence sequence,
+            CreateSequence create,
+            SequenceDefinition definition,
+            Position position)
             throws IOException {
-        Position position =
-                Position.of(definition, sequence.lastValue(), sequence.called(), margin);
         out.write(position.begin(create).toSql());
         out.write(";\n");
         if (position.ended()) {
@@ -298,7 +295,9 @@ public final class ClusterDump {
                             + "');\n");
         }
         if (definition.accounts()) {
-            Position now = Position.of(definition, sequence.lastValue(), sequence.called(), 0);
+            Position now =
+                    new PositionRule(definition, 0)
+                            .continued(sequence.lastValue(), sequence.called());
             long step = definition.increment();
             Long last =
                     position.ended()

@@ -1,6 +1,5 @@
 package io.nextval.server.cli.backup;
 
-import io.nextval.server.command.AccountBatch;
 import io.nextval.server.command.AccountEntry;
 import io.nextval.server.command.AdvanceCountersCommand;
 import io.nextval.server.command.CounterChoice;
@@ -8,19 +7,13 @@ import io.nextval.sql.Days;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SqlState;
-import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AddKeys;
 import io.nextval.sql.statement.AdvanceCounters;
 import io.nextval.sql.statement.AlterCounters;
+import io.nextval.sql.statement.AlterCounters.Setting;
 
-import org.jspecify.annotations.Nullable;
-
-import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.Writer;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -40,8 +33,7 @@ public final class CounterDump implements Closeable {
     private final long margin;
     private final String reason;
     private final StringBuilder exactPositions = new StringBuilder();
-    private @Nullable Path keysFile;
-    private @Nullable Writer keys;
+    private final RecordSpool keys = new RecordSpool();
 
     /**
      * Creates a dump.
@@ -55,13 +47,8 @@ public final class CounterDump implements Closeable {
     }
 
     /** Keeps keys of counters for {@link #writeKeys}. */
-    public void hold(AddKeys some) throws IOException {
-        if (keys == null) {
-            keysFile = Files.createTempFile("nextval-keys-", ".sql");
-            keysFile.toFile().deleteOnExit();
-            keys = Files.newBufferedWriter(keysFile);
-        }
-        keys.write(some.toSql() + ";\n");
+    public void hold(AddKeys some) {
+        keys.take(some);
     }
 
     /**
@@ -71,7 +58,7 @@ public final class CounterDump implements Closeable {
      * @return whether the margin covers all remaining values of a counter
      */
     public boolean write(
-            QualifiedName name, QualifiedName as, SequenceDefinition definition, Writer out)
+            QualifiedName name, QualifiedName as, SequenceDefinition definition, RecordSink out)
             throws SQLException, IOException {
         CounterPages pages = new CounterPages(cluster, name, definition.accounts());
         boolean cut = false;
@@ -87,25 +74,15 @@ public final class CounterDump implements Closeable {
             throw e;
         }
         CounterSettings settings = pages.settings();
-        long skip = new PositionRule(definition, settings, margin).newCountersSkip();
-        if (skip > 0) {
-            out.write(
-                    new AlterCounters(as, AlterCounters.Setting.NEW_COUNTERS_SKIP, skip).toSql()
-                            + ";\n");
+        PositionRule rule = new PositionRule(definition, settings, margin);
+        if (rule.newCountersSkip() > 0) {
+            out.take(new AlterCounters(as, Setting.NEW_COUNTERS_SKIP, rule.newCountersSkip()));
         }
         if (settings.closedBefore() != Days.NONE) {
-            out.write(
-                    new AlterCounters(
-                                            as,
-                                            AlterCounters.Setting.CLOSE_BEFORE,
-                                            settings.closedBefore())
-                                    .toSql()
-                            + ";\n");
+            out.take(new AlterCounters(as, Setting.CLOSE_BEFORE, settings.closedBefore()));
         }
-        out.write(
-                new AlterCounters(as, AlterCounters.Setting.QUOTA, settings.quota()).toSql()
-                        + ";\n");
-        return cut || Position.of(definition, definition.start(), false, skip).cut();
+        out.take(new AlterCounters(as, Setting.QUOTA, settings.quota()));
+        return cut || rule.exhaustsNewCounters();
     }
 
     private boolean writePage(
@@ -113,8 +90,8 @@ public final class CounterDump implements Closeable {
             SequenceDefinition definition,
             List<CounterPages.Counter> page,
             CounterSettings settings,
-            Writer out)
-            throws IOException {
+            RecordSink out)
+            throws SQLException, IOException {
         List<AdvanceCounters.Position> positions = new ArrayList<>();
         PositionRule rule = new PositionRule(definition, settings, margin);
         boolean cut = false;
@@ -133,14 +110,10 @@ public final class CounterDump implements Closeable {
                 counter.accounts().add(AccountEntry.margin(next, reason));
             }
         }
-        for (String sql : CounterPositions.statements(name, positions)) {
-            out.write(sql + ";\n");
-        }
+        out.takeAll(RecordBatches.positions(name, positions));
         for (CounterPages.Counter counter : page) {
             CounterChoice choice = AdvanceCountersCommand.choice(counter.position());
-            for (String packed : new AccountBatch(false, choice, counter.accounts()).pack()) {
-                out.write(new AddAccounts(name, packed).toSql() + ";\n");
-            }
+            out.takeAll(RecordBatches.accounts(name, choice, counter.accounts()));
         }
         return cut;
     }
@@ -151,20 +124,12 @@ public final class CounterDump implements Closeable {
     }
 
     /** Writes the keys that were held; after all sequences. */
-    public void writeKeys(Writer out) throws IOException {
-        if (keys != null && keysFile != null) {
-            keys.close();
-            try (BufferedReader in = Files.newBufferedReader(keysFile)) {
-                in.transferTo(out);
-            }
-        }
+    public void writeKeys(RecordSink out) throws SQLException, IOException {
+        keys.read(out);
     }
 
     @Override
-    public void close() throws IOException {
-        if (keys != null && keysFile != null) {
-            keys.close();
-            Files.deleteIfExists(keysFile);
-        }
+    public void close() {
+        keys.close();
     }
 }

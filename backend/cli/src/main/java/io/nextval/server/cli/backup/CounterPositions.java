@@ -4,39 +4,14 @@ import io.nextval.server.command.CounterChoice;
 import io.nextval.server.state.value.Positions;
 import io.nextval.sql.Days;
 import io.nextval.sql.Numbering;
-import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;
-import io.nextval.sql.SqlLimits;
 import io.nextval.sql.statement.AdvanceCounters;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayList;
-import java.util.List;
-
-/** Computes where counters continue, and the statements that move them there. Stateless. */
+/** Names counters and compares their positions; {@link PositionRule} moves them. Stateless. */
 public final class CounterPositions {
     private CounterPositions() {}
-
-    /** The same counter, a margin further on, or exhausted if it has fewer values left. */
-    static AdvanceCounters.Position skip(
-            SequenceDefinition definition, AdvanceCounters.Position from, long margin) {
-        long last = Math.max(definition.minValue(), Math.min(definition.maxValue(), from.value()));
-        Position to = Position.of(definition, last, false, margin);
-        return new AdvanceCounters.Position(
-                from.series(),
-                from.day(),
-                to.value(),
-                from.called() || to.ended() || last != from.value());
-    }
-
-    /** Where a counter is that does not exist yet, under NEW COUNTERS SKIP. */
-    public static AdvanceCounters.Position ofNew(
-            SequenceDefinition definition, String series, int day, long skip) {
-        AdvanceCounters.Position start =
-                new AdvanceCounters.Position(series, day, definition.start(), skip > 0);
-        return skip(definition, start, Math.max(0, skip - 1));
-    }
 
     /** The counter's next value; null if it is exhausted. */
     public static @Nullable Long next(
@@ -65,23 +40,5 @@ public final class CounterPositions {
         return number == position.value()
                 ? position.called()
                 : number < position.value() == increment > 0;
-    }
-
-    /** As many ADVANCE COUNTERS as the limits of a statement require. */
-    public static List<String> statements(
-            QualifiedName name, List<AdvanceCounters.Position> positions) {
-        List<String> statements = new ArrayList<>();
-        int size = AdvanceCounters.POSITIONS_MAX;
-        for (int from = 0; from < positions.size(); ) {
-            int to = Math.min(positions.size(), from + size);
-            String sql = new AdvanceCounters(name, positions.subList(from, to)).toSql();
-            if (sql.length() >= SqlLimits.STATEMENT_CHARS_MAX) {
-                size /= 2;
-            } else {
-                statements.add(sql);
-                from = to;
-            }
-        }
-        return statements;
     }
 }

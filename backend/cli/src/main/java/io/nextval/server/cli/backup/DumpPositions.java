@@ -180,15 +180,8 @@ public final class DumpPositions {
             QualifiedName name, SequenceDefinition definition, AdvanceCounters.Position dumped) {
         AdvanceCounters.Position recorded =
                 positions.get(new CounterId(name, dumped.series(), dumped.day()));
-        if (recorded != null) {
-            return recorded;
-        }
-        return definition.cycle() || CounterPositions.next(definition, dumped) == null
-                ? dumped
-                : new AdvanceCounters.Position(
-                        dumped.series(),
-                        dumped.day(),
-                        dumped.value() - margin * definition.increment(),
-                        dumped.called());
+        return recorded != null
+                ? recorded
+                : new PositionRule(definition, margin).withoutMargin(dumped);
     }
 }

@@ -1,12 +1,10 @@
 package io.nextval.server.cli.backup;
 
-import io.nextval.server.command.AccountBatch;
 import io.nextval.server.command.AdvanceCountersCommand;
 import io.nextval.server.command.CounterChoice;
 import io.nextval.sql.Days;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;
-import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AdvanceCounters;
 
 import java.io.IOException;
@@ -27,32 +25,24 @@ public record LiveSequence(Connection cluster, QualifiedName name, SequenceDefin
                 cluster,
                 keys -> {
                     if (keys.name().equals(name)) {
-                        to.keys(keys);
+                        to.take(keys);
                     }
                 });
         if (!definition.numbering().hasCounters()) {
-            to.positions(new AdvanceCounters(name, List.of(ownPosition())));
+            to.take(new AdvanceCounters(name, List.of(ownPosition())));
             if (definition.accounts()) {
-                new AccountPages(cluster)
-                        .read(
-                                new AccountPages.Source(name, definition.increment(), null, null),
-                                "",
-                                packed -> to.accounts(new AddAccounts(name, packed)));
+                AccountPages.Source all =
+                        new AccountPages.Source(name, definition.increment(), null, null);
+                new AccountPages(cluster).read(all, name, "", to);
             }
             return CounterSettings.NONE;
         }
         CounterPages pages = new CounterPages(cluster, name, definition.accounts());
         while (pages.hasNext()) {
             for (CounterPages.Counter counter : pages.next()) {
-                to.positions(new AdvanceCounters(name, List.of(counter.position())));
-                for (String packed :
-                        new AccountBatch(
-                                        false,
-                                        AdvanceCountersCommand.choice(counter.position()),
-                                        counter.accounts())
-                                .pack()) {
-                    to.accounts(new AddAccounts(name, packed));
-                }
+                to.take(new AdvanceCounters(name, List.of(counter.position())));
+                CounterChoice choice = AdvanceCountersCommand.choice(counter.position());
+                to.takeAll(RecordBatches.accounts(name, choice, counter.accounts()));
             }
         }
         return pages.settings();

@@ -41,7 +41,7 @@ public record PackedKey(KeyId hash, long number, long tag) {
     }
 
     /** As many texts as the limits of a command require. The keys count as just used. */
-    public static List<String> pack(List<PackedKey> keys) {
+    static List<String> pack(List<PackedKey> keys) {
         List<String> texts = new ArrayList<>();
         boolean tagged = !keys.isEmpty() && keys.get(0).tag != 0;
         int most = tagged ? PackedKeys.TAGGED_KEYS_MAX : CommandLimits.ADDED_KEYS_MAX;

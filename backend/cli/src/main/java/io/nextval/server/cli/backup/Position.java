@@ -20,8 +20,7 @@ public record Position(long value, boolean ended, boolean cut) {
      * @param lastValue the value drawn last, or the next one unless {@code called}
      * @param margin 0 or more
      */
-    public static Position of(
-            SequenceDefinition definition, long lastValue, boolean called, long margin) {
+    static Position of(SequenceDefinition definition, long lastValue, boolean called, long margin) {
         BigInteger step = BigInteger.valueOf(definition.increment());
         BigInteger least = BigInteger.valueOf(definition.minValue());
         BigInteger greatest = BigInteger.valueOf(definition.maxValue());

@@ -1,23 +1,31 @@
 package io.nextval.server.cli.backup;
 
-import io.nextval.sql.statement.AddAccounts;
-import io.nextval.sql.statement.AddKeys;
-import io.nextval.sql.statement.AdvanceCounters;
+import io.nextval.sql.statement.Statement;
 
 import java.io.IOException;
+import java.io.Writer;
 import java.sql.SQLException;
+import java.util.List;
 
 /**
- * Takes the records of sequences, from a dump, a cluster, a stopped node or documents. A counter's
- * position precedes its accounts. A sequence without counters has one position, without a series
- * and a date.
+ * Takes the records of sequences, from a dump, a cluster, a stopped node or documents. A record is
+ * the statement that loads it: ADVANCE COUNTERS, ADD ACCOUNTS, ADD KEYS, or a setting of the
+ * counters. {@link RecordBatches} builds them. A counter's position precedes its accounts.
+ *
+ * <p>A sequence without counters has one position, without a series and a date. SQL cannot load
+ * that record, so a script or a cluster gets the position as START.
  */
 public interface RecordSink {
+    void take(Statement record) throws SQLException, IOException;
 
-    /** An import ignores the positions here, because it moves the counters beforehand. */
-    default void positions(AdvanceCounters positions) throws SQLException, IOException {}
+    default void takeAll(List<Statement> records) throws SQLException, IOException {
+        for (Statement record : records) {
+            take(record);
+        }
+    }
 
-    void accounts(AddAccounts accounts) throws SQLException, IOException;
-
-    void keys(AddKeys keys) throws SQLException, IOException;
+    /** Writes each record as a line of SQL. */
+    static RecordSink script(Writer out) {
+        return record -> out.write(record.toSql() + ";\n");
+    }
 }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.nextval.server.cli.backup.CounterPositions;
 import io.nextval.server.cli.backup.PackedKey;
 import io.nextval.server.cli.backup.PositionRule;
+import io.nextval.server.cli.backup.RecordBatches;
 import io.nextval.server.cli.backup.RecordSink;
 import io.nextval.server.command.AccountBatch;
 import io.nextval.server.command.AccountEntry;
@@ -22,6 +23,7 @@ import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AddKeys;
 import io.nextval.sql.statement.AdvanceCounters;
 import io.nextval.sql.statement.AdvanceCounters.Position;
+import io.nextval.sql.statement.Statement;
 
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +33,7 @@ import java.sql.SQLException;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -59,7 +62,7 @@ public final class DocumentMerge implements RecordSink, Closeable {
     private final Objections objections;
     private final KnownNames known = new KnownNames();
     private final Map<CounterChoice, CounterFacts> counters = new LinkedHashMap<>();
-    private final NewRecords added = new NewRecords();
+    private final NewRecords added;
     private final MergeSummary summary = new MergeSummary();
 
     /**
@@ -82,31 +85,40 @@ public final class DocumentMerge implements RecordSink, Closeable {
         this.reason = reason;
         this.join = new DocumentJoin(definition);
         this.keys = new KeyMerge(name, definition, purpose);
+        this.added = new NewRecords(name);
         this.objections = new Objections(name);
     }
 
-    /** Takes exact positions, without a margin. */
+    /** Takes a record. Its positions must be exact, without a margin. */
     @Override
-    public void positions(AdvanceCounters positions) {
-        for (Position at : positions.positions()) {
-            CounterFacts counter =
-                    counters.computeIfAbsent(
-                            choice(at.series(), at.day()), first -> new CounterFacts(at));
-            counter.recorded = at;
-            counter.position = at;
-            counter.latestDay = at.day();
-            known.add(at.series(), "");
+    public void take(Statement record) {
+        if (record instanceof AdvanceCounters advance) {
+            advance.positions().forEach(this::position);
+        } else if (record instanceof AddAccounts accounts) {
+            AccountBatch batch = AccountBatch.unpack(accounts.packed());
+            batch.entries().forEach(entry -> account(batch.counter(), entry));
+        } else if (record instanceof AddKeys some) {
+            summary.hasKeys = true;
+            for (PackedKey key : PackedKey.unpack(some.packed())) {
+                keys.add(key);
+                known.add(key.hash());
+            }
         }
+    }
+
+    /** Takes one exact position. */
+    public void position(Position at) {
+        CounterFacts counter =
+                counters.computeIfAbsent(
+                        choice(at.series(), at.day()), first -> new CounterFacts(at));
+        counter.recorded = at;
+        counter.position = at;
+        counter.latestDay = at.day();
+        known.add(at.series(), "");
     }
 
     private CounterChoice choice(String series, int day) {
         return CounterPositions.counter(numbering, series, day);
-    }
-
-    @Override
-    public void accounts(AddAccounts accounts) {
-        AccountBatch batch = AccountBatch.unpack(accounts.packed());
-        batch.entries().forEach(entry -> account(batch.counter(), entry));
     }
 
     /** Takes one entry of a batch. */
@@ -132,15 +144,6 @@ public final class DocumentMerge implements RecordSink, Closeable {
                             "",
                             entry.endedMillis(),
                             entry.reason()));
-        }
-    }
-
-    @Override
-    public void keys(AddKeys some) {
-        summary.hasKeys = true;
-        for (PackedKey key : PackedKey.unpack(some.packed())) {
-            keys.add(key);
-            known.add(key.hash());
         }
     }
 
@@ -440,18 +443,13 @@ public final class DocumentMerge implements RecordSink, Closeable {
      * positions of new counters, unless their accounts create them.
      */
     public void writeTo(RecordSink to) throws SQLException, IOException {
-        to.positions(
-                new AdvanceCounters(
-                        name,
-                        counters.values().stream()
-                                .filter(
-                                        counter ->
-                                                moves
-                                                        || (counter.recorded == null
-                                                                && !definition.accounts()))
-                                .map(counter -> counter.position)
-                                .toList()));
-        added.writeTo(name, to);
+        List<Position> positions =
+                counters.values().stream()
+                        .filter(each -> moves || (each.recorded == null && !definition.accounts()))
+                        .map(each -> each.position)
+                        .toList();
+        to.takeAll(RecordBatches.positions(name, positions));
+        added.writeTo(to);
     }
 
     @Override

@@ -1,15 +1,12 @@
 package io.nextval.server.cli.documents;
 
 import io.nextval.server.cli.backup.PackedKey;
+import io.nextval.server.cli.backup.RecordBatches;
 import io.nextval.server.cli.backup.RecordSink;
-import io.nextval.server.cli.spill.Codec;
-import io.nextval.server.cli.spill.SpillFile;
-import io.nextval.server.command.AccountBatch;
+import io.nextval.server.cli.backup.RecordSpool;
 import io.nextval.server.command.AccountEntry;
 import io.nextval.server.command.CounterChoice;
 import io.nextval.sql.QualifiedName;
-import io.nextval.sql.statement.AddAccounts;
-import io.nextval.sql.statement.AddKeys;
 
 import java.io.Closeable;
 import java.io.IOException;
@@ -22,11 +19,16 @@ final class NewRecords implements Closeable {
 
     private static final int BATCH_ITEMS = 6_000;
 
-    private final SpillFile<String> accountBatches = new SpillFile<>(Codec.TEXT);
-    private final SpillFile<String> keyBatches = new SpillFile<>(Codec.TEXT);
+    private final RecordSpool accountBatches = new RecordSpool();
+    private final RecordSpool keyBatches = new RecordSpool();
     private final List<AccountEntry> entries = new ArrayList<>();
     private final List<PackedKey> keys = new ArrayList<>();
+    private final QualifiedName name;
     private CounterChoice ofEntries = CounterChoice.NONE;
+
+    NewRecords(QualifiedName name) {
+        this.name = name;
+    }
 
     /** A margin is a batch of its own, because it may overlap the other entries. */
     void add(CounterChoice choice, AccountEntry entry) {
@@ -49,20 +51,16 @@ final class NewRecords implements Closeable {
     }
 
     private void flush() {
-        new AccountBatch(false, ofEntries, entries).pack().forEach(accountBatches::add);
-        PackedKey.pack(keys).forEach(keyBatches::add);
+        RecordBatches.accounts(name, ofEntries, entries).forEach(accountBatches::take);
+        RecordBatches.keys(name, keys).forEach(keyBatches::take);
         entries.clear();
         keys.clear();
     }
 
-    void writeTo(QualifiedName name, RecordSink to) throws SQLException, IOException {
+    void writeTo(RecordSink to) throws SQLException, IOException {
         flush();
-        for (String packed : accountBatches) {
-            to.accounts(new AddAccounts(name, packed));
-        }
-        for (String packed : keyBatches) {
-            to.keys(new AddKeys(name, packed));
-        }
+        accountBatches.read(to);
+        keyBatches.read(to);
     }
 
     @Override

@@ -5,7 +5,9 @@ import io.nextval.server.cli.backup.CounterDump;
 import io.nextval.server.cli.backup.Definitions;
 import io.nextval.server.cli.backup.KeyPages;
 import io.nextval.server.cli.backup.Position;
+import io.nextval.server.cli.backup.PositionRule;
 import io.nextval.server.cli.backup.RecordSink;
+import io.nextval.server.cli.backup.RecordSpool;
 import io.nextval.server.cli.backup.RenamedException;
 import io.nextval.server.cli.backup.TransferMark;
 import io.nextval.sql.QualifiedName;
@@ -13,18 +15,11 @@ import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SequenceOptions;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
-import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AddKeys;
 import io.nextval.sql.statement.AlterSequenceQuota;
 
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
-import java.io.Writer;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -56,7 +51,7 @@ final class ClusterRecords implements Records, AutoCloseable {
     private boolean keysDenied;
 
     /** A dump of the sequences that have counters, so that each reading finds the same. */
-    private @Nullable Path counterDump;
+    private final RecordSpool counterDump = new RecordSpool();
 
     private final Map<String, String> refusals = new HashMap<>();
 
@@ -89,12 +84,9 @@ final class ClusterRecords implements Records, AutoCloseable {
         for (Pair pair : pairs.values()) {
             SourceSequence sequence = pair.sequence();
             BigInteger last = sequence.last();
-            Position position =
-                    Position.of(
-                            pair.definition(),
-                            (last == null ? sequence.next() : last).longValueExact(),
-                            last != null,
-                            options.margin());
+            long value = (last == null ? sequence.next() : last).longValueExact();
+            PositionRule rule = new PositionRule(pair.definition(), options.margin());
+            Position position = rule.continued(value, last != null);
             if (position.cut() && !pair.hasCounters()) {
                 refusals.put(sequence.name(), Importer.marginBeyond(sequence, options.margin()));
             }
@@ -134,12 +126,10 @@ final class ClusterRecords implements Records, AutoCloseable {
         if (withCounters.isEmpty()) {
             return Map.of();
         }
-        Path file = Files.createTempFile("nextval-counters-", ".sql");
-        file.toFile().deleteOnExit();
-        counterDump = file;
+
         String problem = "it was dropped in the source during the import";
         try {
-            dumpCounters(withCounters, file);
+            dumpCounters(withCounters);
         } catch (SQLException e) {
             if (!SqlState.INSUFFICIENT_PRIVILEGE.equals(e.getSQLState())) {
                 throw e;
@@ -147,7 +137,7 @@ final class ClusterRecords implements Records, AutoCloseable {
             problem = "only a superuser of the source can read its counters";
         }
         Map<QualifiedName, DumpedCounters> dumped =
-                new DumpRecords(file, StandardCharsets.UTF_8).survey(name -> true).counters();
+                new DumpRecords(counterDump).survey(name -> true).counters();
         for (Pair pair : withCounters.values()) {
             if (!dumped.containsKey(pair.here())) {
                 refusals.put(pair.here().name(), problem);
@@ -156,10 +146,8 @@ final class ClusterRecords implements Records, AutoCloseable {
         return dumped;
     }
 
-    private void dumpCounters(Map<QualifiedName, Pair> sequences, Path file)
-            throws SQLException, IOException {
-        try (CounterDump dump = new CounterDump(source, 0, REASON);
-                Writer out = Files.newBufferedWriter(file)) {
+    private void dumpCounters(Map<QualifiedName, Pair> sequences) throws SQLException, IOException {
+        try (CounterDump dump = new CounterDump(source, 0, REASON)) {
             KeyPages.read(
                     source,
                     keys -> {
@@ -169,13 +157,10 @@ final class ClusterRecords implements Records, AutoCloseable {
                         }
                     });
             for (Map.Entry<QualifiedName, Pair> entry : sequences.entrySet()) {
-                dump.write(
-                        entry.getKey(),
-                        entry.getValue().here(),
-                        entry.getValue().definition(),
-                        out);
+                Pair pair = entry.getValue();
+                dump.write(entry.getKey(), pair.here(), pair.definition(), counterDump);
             }
-            dump.writeKeys(out);
+            dump.writeKeys(counterDump);
         }
     }
 
@@ -185,10 +170,8 @@ final class ClusterRecords implements Records, AutoCloseable {
     }
 
     @Override
-    public void close() throws IOException {
-        if (counterDump != null) {
-            Files.deleteIfExists(counterDump);
-        }
+    public void close() {
+        counterDump.close();
     }
 
     /** Whether the source's user may not read its keys; those of accounts come all the same. */
@@ -205,7 +188,7 @@ final class ClusterRecords implements Records, AutoCloseable {
                     keys -> {
                         Pair pair = pairs.get(keys.name());
                         if (pair != null && !pair.hasCounters() && wanted.test(pair.here())) {
-                            to.keys(new AddKeys(pair.here(), keys.packed()));
+                            to.take(new AddKeys(pair.here(), keys.packed()));
                         }
                     });
         } catch (SQLException e) {
@@ -214,9 +197,7 @@ final class ClusterRecords implements Records, AutoCloseable {
             }
             keysDenied = true;
         }
-        if (counterDump != null) {
-            new DumpRecords(counterDump, StandardCharsets.UTF_8).read(wanted, to);
-        }
+        new DumpRecords(counterDump).read(wanted, to);
         AccountPages accounts = new AccountPages(source);
         for (Map.Entry<QualifiedName, Pair> entry : pairs.entrySet()) {
             Pair pair = entry.getValue();
@@ -229,8 +210,9 @@ final class ClusterRecords implements Records, AutoCloseable {
                 accounts.read(
                         new AccountPages.Source(
                                 entry.getKey(), pair.definition().increment(), next, null),
+                        pair.here(),
                         REASON,
-                        packed -> to.accounts(new AddAccounts(pair.here(), packed)));
+                        to);
             }
         }
         RenamedException.check(source, start);

@@ -1,16 +1,21 @@
 package io.nextval.server.cli.importing;
 
+import io.nextval.server.cli.backup.ClusterWriter;
 import io.nextval.server.cli.backup.CounterPages;
 import io.nextval.server.cli.backup.CounterPositions;
 import io.nextval.server.cli.backup.CounterSettings;
 import io.nextval.server.cli.backup.PositionRule;
+import io.nextval.server.cli.backup.RecordBatches;
+import io.nextval.server.command.AccountBatch;
 import io.nextval.server.command.AdvanceCountersCommand;
 import io.nextval.server.command.CounterChoice;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SqlState;
+import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AdvanceCounters;
 import io.nextval.sql.statement.AlterCounters;
+import io.nextval.sql.statement.Statement;
 
 import org.jspecify.annotations.Nullable;
 
@@ -91,8 +96,9 @@ final class CounterImport {
     /**
      * Whether the accounts of a counter are not wanted, because the cluster has closed its period.
      */
-    boolean leavesOut(CounterChoice counter) {
-        return leftOut.contains(counter);
+    boolean leavesOut(AddAccounts accounts) {
+        return !leftOut.isEmpty()
+                && leftOut.contains(AccountBatch.unpack(accounts.packed()).counter());
     }
 
     /** Closes what the source has closed, once. That frees the counters that have no accounts. */
@@ -169,6 +175,7 @@ final class CounterImport {
      */
     private BitSet advanceOwn(Connection cluster, SequenceDefinition here) throws SQLException {
         BitSet done = new BitSet();
+        PositionRule ownBounds = new PositionRule(here, rule.settings(), rule.margin());
         for (CounterPages pages = new CounterPages(cluster, name, false); pages.hasNext(); ) {
             List<AdvanceCounters.Position> targets = new ArrayList<>();
             for (CounterPages.Counter counter : pages.next()) {
@@ -177,8 +184,7 @@ final class CounterImport {
                 AdvanceCounters.Position target =
                         index >= 0
                                 ? rule.continued(dumped.positions().get(index))
-                                : CounterPositions.ofNew(
-                                        here, now.series(), now.day(), rule.newCountersSkip());
+                                : ownBounds.continuedUnlisted(now.series(), now.day());
                 boolean behind = CounterPositions.isBehind(now, target, here.increment());
                 if (index >= 0) {
                     done.set(index, !behind);
@@ -214,9 +220,9 @@ final class CounterImport {
 
     private void advance(Connection cluster, List<AdvanceCounters.Position> targets)
             throws SQLException {
-        for (String sql : CounterPositions.statements(name, targets)) {
+        for (Statement record : RecordBatches.positions(name, targets)) {
             try {
-                execute(cluster, sql);
+                write(cluster, record);
             } catch (SQLException e) {
                 refusals.add(TargetCluster.refusal(e));
             }
@@ -226,12 +232,12 @@ final class CounterImport {
 
     private void alter(Connection cluster, AlterCounters.Setting setting, long value)
             throws SQLException {
-        execute(cluster, new AlterCounters(name, setting, value).toSql());
+        write(cluster, new AlterCounters(name, setting, value));
     }
 
-    private void execute(Connection cluster, String sql) throws SQLException {
+    private void write(Connection cluster, Statement record) throws SQLException {
         if (!options.dryRun()) {
-            TargetCluster.execute(cluster, sql);
+            new ClusterWriter(cluster).take(record);
         }
     }
 

@@ -2,10 +2,8 @@ package io.nextval.server.cli.importing;
 
 import io.nextval.server.cli.backup.Definitions;
 import io.nextval.server.cli.backup.DumpMarks;
+import io.nextval.server.cli.backup.DumpSource;
 import io.nextval.server.cli.backup.DumpedAccess;
-import io.nextval.server.cli.console.StatementReader;
-import io.nextval.server.text.TextFile;
-import io.nextval.sql.Parser;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.statement.AddAccounts;
@@ -22,7 +20,6 @@ import io.nextval.sql.statement.Statement;
 
 import org.jspecify.annotations.Nullable;
 
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
@@ -76,6 +73,7 @@ public final class DumpLoader implements AutoCloseable {
 
     private DumpLoader(
             DumpRecords records,
+            String clusterId,
             List<Connection> connections,
             List<String> schemas,
             ReadOptions reading,
@@ -88,11 +86,7 @@ public final class DumpLoader implements AutoCloseable {
         this.options = options;
         this.survey = records.survey(this::isWanted);
         this.refusals = RecordCheck.refusals(records, first, this::isWanted);
-        this.access =
-                new DumpedAccess(
-                        first,
-                        DumpMarks.clusterId(records.dump(), records.encoding()),
-                        options.privileges());
+        this.access = new DumpedAccess(first, clusterId, options.privileges());
     }
 
     /**
@@ -110,16 +104,30 @@ public final class DumpLoader implements AutoCloseable {
             Supplier<Connection> cluster,
             ImportOptions options)
             throws IOException, SQLException {
-        DumpRecords records = new DumpRecords(dump, encoding);
+        String clusterId = DumpMarks.clusterId(dump, encoding);
+        return load(DumpSource.file(dump, encoding), clusterId, schemas, reading, cluster, options);
+    }
+
+    /** The same for statements from any source, which were dumped from the cluster with this id. */
+    public static List<Outcome> load(
+            DumpSource dump,
+            String clusterId,
+            List<String> schemas,
+            ReadOptions reading,
+            Supplier<Connection> cluster,
+            ImportOptions options)
+            throws IOException, SQLException {
+        DumpRecords records = new DumpRecords(dump);
         List<Connection> connections = new ArrayList<>();
         try {
             while (connections.size() < CONNECTIONS) {
                 connections.add(cluster.get());
             }
             try (DumpLoader loader =
-                            new DumpLoader(records, connections, schemas, reading, options);
-                    BufferedReader text = TextFile.open(dump, encoding)) {
-                loader.read(text);
+                    new DumpLoader(records, clusterId, connections, schemas, reading, options)) {
+                dump.read(loader::take);
+                loader.bringSequence();
+                loader.settle(0);
                 loader.copy(records);
                 return loader.outcomes;
             }
@@ -136,33 +144,6 @@ public final class DumpLoader implements AutoCloseable {
         } else if (!options.dryRun() && !lost) {
             outcomes.addAll(RecordCopy.copy(records, first, waiting));
         }
-    }
-
-    private void read(BufferedReader dump) throws IOException {
-        StatementReader statements = new StatementReader(dump);
-        for (String sql = statements.next(); sql != null; sql = statements.next()) {
-            take(parse(sql, statements));
-        }
-        bringSequence();
-        settle(0);
-    }
-
-    /** Parses a statement of a dump; the error names its line. */
-    public static Statement parse(String sql, StatementReader statements) throws IOException {
-        try {
-            return Parser.parseStored(sql);
-        } catch (SqlException e) {
-            throw unreadable(statements, e);
-        }
-    }
-
-    private static IOException unreadable(StatementReader statements, SqlException e) {
-        return new IOException(
-                "the statement that ends in line "
-                        + statements.lines()
-                        + " cannot be read: "
-                        + e.getMessage(),
-                e);
     }
 
     /** The statements about a sequence follow the one that creates it, and precede all records. */

@@ -1,7 +1,7 @@
 package io.nextval.server.cli.importing;
 
 import io.nextval.server.cli.backup.DumpedAccess;
-import io.nextval.server.cli.backup.Position;
+import io.nextval.server.cli.backup.PositionRule;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SequenceOptions;
@@ -60,7 +60,8 @@ final class DumpedSequence {
                         null,
                         name,
                         original.resolve(),
-                        Position.of(dumped, dumped.start(), exhausted, options.margin()),
+                        new PositionRule(dumped, options.margin())
+                                .continued(dumped.start(), exhausted),
                         survey.counters().get(name),
                         options);
         for (Statement statement : more) {

@@ -1,6 +1,7 @@
 package io.nextval.server.cli.importing;
 
 import io.nextval.jdbc.SqlErrorDetail;
+import io.nextval.server.cli.backup.ClusterWriter;
 import io.nextval.server.cli.backup.CounterPositions;
 import io.nextval.server.cli.backup.Definitions;
 import io.nextval.server.cli.backup.KeyIndex;
@@ -17,6 +18,7 @@ import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AddKeys;
 import io.nextval.sql.statement.AdvanceCounters;
+import io.nextval.sql.statement.Statement;
 
 import org.jspecify.annotations.Nullable;
 
@@ -91,7 +93,15 @@ final class RecordCheck implements RecordSink {
     }
 
     @Override
-    public void keys(AddKeys keys) throws SQLException, IOException {
+    public void take(Statement record) throws SQLException, IOException {
+        if (record instanceof AddKeys keys) {
+            keys(keys);
+        } else if (record instanceof AddAccounts accounts) {
+            accounts(accounts);
+        }
+    }
+
+    private void keys(AddKeys keys) throws SQLException, IOException {
         QualifiedName name = keys.name();
         SequenceDefinition here = definition(name);
         KeyIndex index = here == null ? null : index(name);
@@ -157,8 +167,7 @@ final class RecordCheck implements RecordSink {
                 .toList();
     }
 
-    @Override
-    public void accounts(AddAccounts accounts) throws SQLException {
+    private void accounts(AddAccounts accounts) throws SQLException, IOException {
         QualifiedName name = accounts.name();
         SequenceDefinition here = definition(name);
         if (here == null || withMore.contains(name)) {
@@ -171,12 +180,10 @@ final class RecordCheck implements RecordSink {
                             + " WITH ACCOUNTS in the cluster first");
             return;
         }
-        try (java.sql.Statement statement = cluster.createStatement()) {
-            AccountBatch batch = AccountBatch.unpack(accounts.packed());
-            for (String packed :
-                    new AccountBatch(true, batch.counter(), comparable(name, here, batch)).pack()) {
-                statement.execute(new AddAccounts(name, packed).toSql());
-            }
+        AccountBatch batch = AccountBatch.unpack(accounts.packed());
+        CounterChoice counter = batch.counter();
+        try {
+            new ClusterWriter(cluster).check(name, counter, comparable(name, here, batch));
         } catch (SQLException e) {
             if (!Set.of(
                             SqlState.UNIQUE_VIOLATION,
@@ -185,7 +192,7 @@ final class RecordCheck implements RecordSink {
                     .contains(String.valueOf(e.getSQLState()))) {
                 throw e;
             }
-            CounterChoice counter = AccountBatch.unpack(accounts.packed()).counter();
+
             note(
                     name,
                     SqlErrorDetail.of(e).message()

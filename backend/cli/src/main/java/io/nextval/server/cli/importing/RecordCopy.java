@@ -1,16 +1,17 @@
 package io.nextval.server.cli.importing;
 
+import io.nextval.server.cli.backup.ClusterWriter;
 import io.nextval.server.cli.backup.RecordSink;
 import io.nextval.server.command.AccountBatch;
 import io.nextval.server.state.value.Answer;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AddKeys;
+import io.nextval.sql.statement.Statement;
 
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.SQLWarning;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -130,30 +131,24 @@ final class RecordCopy implements RecordSink {
                 (before, next) -> new Refused(before.first(), before.count() + 1));
     }
 
-    /** The key of a counter that CLOSE BEFORE has freed is accepted only in a closed period. */
     @Override
-    public void keys(AddKeys keys) throws SQLException {
-        close(load(keys.name()));
-        add(keys.name(), keys.toSql());
-    }
-
-    @Override
-    public void accounts(AddAccounts accounts) throws SQLException {
-        CounterImport counters = load(accounts.name()).counters();
-        if (counters == null
-                || !counters.leavesOut(AccountBatch.unpack(accounts.packed()).counter())) {
-            add(accounts.name(), accounts.toSql());
+    public void take(Statement record) throws SQLException {
+        if (record instanceof AddKeys keys) {
+            // The key of a counter that CLOSE BEFORE has freed is accepted only in a closed period.
+            close(load(keys.name()));
+            add(keys.name(), keys);
+        } else if (record instanceof AddAccounts accounts) {
+            CounterImport counters = load(accounts.name()).counters();
+            if (counters == null || !counters.leavesOut(accounts)) {
+                add(accounts.name(), accounts);
+            }
         }
     }
 
     /** Runs a statement, and notes its failure. */
-    private void add(QualifiedName name, String sql) throws SQLException {
-        try (java.sql.Statement statement = cluster.createStatement()) {
-            statement.execute(sql);
-            SQLWarning warning = statement.getWarnings();
-            if (warning != null && Answer.FORGOTTEN.equals(warning.getSQLState())) {
-                note(name, String.valueOf(warning.getMessage()));
-            }
+    private void add(QualifiedName name, Statement record) throws SQLException {
+        try {
+            new ClusterWriter(cluster, warning -> note(name, warning)).take(record);
         } catch (SQLException e) {
             note(name, TargetCluster.refusal(e));
         }

@@ -2,7 +2,6 @@ package io.nextval.server.cli.recovery;
 
 import io.nextval.server.cli.backup.CounterPositions;
 import io.nextval.server.cli.backup.CounterSettings;
-import io.nextval.server.cli.backup.Position;
 import io.nextval.server.cli.backup.PositionRule;
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.state.value.Answer;
@@ -55,7 +54,7 @@ final class CounterMargin {
     }
 
     /** Moves all counters of open periods, and makes new counters skip the margin too. */
-    void apply(OfflineGroup group, long margin, String reason) {
+    void apply(OfflineWriter writer, long margin) {
         Set<CounterChoice> missing = new LinkedHashSet<>();
         long furthestSkip = settings.skip();
         for (CounterList list : earlier) {
@@ -72,10 +71,10 @@ final class CounterMargin {
             }
         }
         PositionRule rule = new PositionRule(definition, settings.withSkip(furthestSkip), margin);
-        current.from(0).forEachRemaining(counter -> move(group, choice(counter), rule, reason));
-        missing.forEach(counter -> move(group, counter, rule, reason));
+        current.from(0).forEachRemaining(counter -> move(writer, choice(counter), rule));
+        missing.forEach(counter -> move(writer, counter, rule));
         skip = rule.newCountersSkip();
-        group.state().skipInNewCounters(current.sequence().fullName(), skip - settings.skip());
+        writer.skipInNewCounters(skip - settings.skip());
     }
 
     private CounterChoice choice(CounterInfo counter) {
@@ -83,7 +82,7 @@ final class CounterMargin {
                 definition.numbering(), counter.series(), counter.periodStart());
     }
 
-    private void move(OfflineGroup group, CounterChoice counter, PositionRule rule, String reason) {
+    private void move(OfflineWriter writer, CounterChoice counter, PositionRule rule) {
         if (rule.isClosed(counter.day())) {
             return;
         }
@@ -97,18 +96,7 @@ final class CounterMargin {
                             : furthest;
         }
         AdvanceCounters.Position to = rule.continued(furthest);
-        Answer answer =
-                group.state()
-                        .moveOn(
-                                current.sequence().fullName(),
-                                counter,
-                                to.value(),
-                                to.called(),
-                                reason);
-        if (!(answer instanceof Answer.Granted)) {
-            throw new IllegalStateException(
-                    counter + " of " + name() + " cannot be advanced: " + answer);
-        }
+        writer.move(to);
         counters++;
         movedBack += furthest.equals(now) ? 0 : 1;
         exhausted += CounterPositions.next(definition, to) == null ? 1 : 0;
@@ -119,11 +107,8 @@ final class CounterMargin {
         CounterInfo counter =
                 list.find(choice.series(), definition.numbering().periodStart(choice.day()));
         return counter == null
-                ? CounterPositions.ofNew(
-                        definition,
-                        choice.series(),
-                        choice.day(),
-                        CounterSettings.of(list.sequence()).skip())
+                ? new PositionRule(definition, CounterSettings.of(list.sequence()), 0)
+                        .unlisted(choice.series(), choice.day())
                 : new AdvanceCounters.Position(
                         choice.series(), choice.day(), counter.lastValue(), counter.isCalled());
     }
@@ -144,7 +129,8 @@ final class CounterMargin {
 
     /** What was done, for the operator. */
     String remark() {
-        boolean newOnesEnd = Position.of(definition, definition.start(), false, skip).ended();
+        boolean newOnesEnd =
+                new PositionRule(definition, settings.withSkip(skip), 0).exhaustsNewCounters();
         return "has counters; advanced: "
                 + counters
                 + (movedBack == 0

@@ -1,6 +1,5 @@
 package io.nextval.server.cli.recovery;
 
-import io.nextval.server.cli.backup.Position;
 import io.nextval.server.command.BarrierCommand;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.Command;
@@ -9,6 +8,7 @@ import io.nextval.server.state.GroupState;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.value.StateLimits;
+import io.nextval.server.state.StateLimits;
 import io.nextval.wire.Ticket;
 
 import java.util.List;
@@ -46,12 +46,6 @@ final class OfflineGroup {
     Answer apply(Command command) {
         long wallMillis = Batch.stamp(System.currentTimeMillis());
         return state.apply(new Batch(state.logTimeMillis(), wallMillis, List.of(command))).get(0);
-    }
-
-    /** Moves a sequence forward with its keys; its accounts get the skipped range, dated now. */
-    Answer moveOn(SequenceName name, Position to, String reason) {
-        stampNow();
-        return state.moveOn(name, to.value(), to.ended(), reason);
     }
 
     /** Makes the accounts that are recorded from now on carry the current time. */

@@ -2,19 +2,13 @@ package io.nextval.server.cli.recovery;
 
 import io.nextval.server.cli.backup.CounterPositions;
 import io.nextval.server.cli.backup.CounterSettings;
-import io.nextval.server.cli.backup.Position;
 import io.nextval.server.cli.backup.PositionRule;
-import io.nextval.server.cli.backup.RecordSink;
 import io.nextval.server.cli.documents.DocumentMerge;
 import io.nextval.server.cli.documents.DocumentSources;
 import io.nextval.server.cli.documents.MergeSummary;
 import io.nextval.server.cli.documents.Purpose;
 import io.nextval.server.command.AccountEntry;
-import io.nextval.server.command.AddKeysCommand;
-import io.nextval.server.command.AdvanceCountersCommand;
-import io.nextval.server.command.AlterCountersCommand;
 import io.nextval.server.command.CounterChoice;
-import io.nextval.server.command.RestoreAccountsCommand;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.query.run.SingleCounter;
 import io.nextval.server.state.GroupState;
@@ -24,19 +18,18 @@ import io.nextval.server.state.view.AccountList;
 import io.nextval.server.state.view.CounterInfo;
 import io.nextval.server.state.view.DumpedKeys;
 import io.nextval.server.state.view.SequenceInfo;
+import io.nextval.sql.Days;
 import io.nextval.sql.QualifiedName;
-import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AddKeys;
-import io.nextval.sql.statement.AdvanceCounters;
+import io.nextval.sql.statement.AdvanceCounters.Position;
 import io.nextval.sql.statement.AlterCounters;
 
 import java.io.IOException;
 import java.sql.SQLException;
-import java.util.List;
 import java.util.Objects;
 
 /** Continues a recovered sequence directly after its documents, in place of a margin. */
-final class RecoveredDocuments implements RecordSink {
+final class RecoveredDocuments {
     static final String REASON = "on no document at nextval recover";
 
     private final OfflineGroup group;
@@ -63,17 +56,11 @@ final class RecoveredDocuments implements RecordSink {
                             documents.of(name),
                             new PositionRule(
                                     sequence.definition(), CounterSettings.of(sequence), margin));
+            OfflineWriter writer = new OfflineWriter(group, sequence, REASON, this::check);
             if (sequence.counters() != null) {
-                check(
-                        group.apply(
-                                new AlterCountersCommand(
-                                        group.ticket(),
-                                        sequence.schema(),
-                                        sequence.name(),
-                                        AlterCounters.Setting.NEW_COUNTERS_SKIP,
-                                        0)));
+                writer.take(new AlterCounters(name, AlterCounters.Setting.NEW_COUNTERS_SKIP, 0));
             }
-            merge.writeTo(this);
+            merge.writeTo(writer);
             return summary;
         } catch (IOException | SQLException e) {
             throw new StartupException(
@@ -81,74 +68,27 @@ final class RecoveredDocuments implements RecordSink {
         }
     }
 
-    @Override
-    public void positions(AdvanceCounters positions) {
-        for (AdvanceCounters.Position at : positions.positions()) {
-            check(
-                    sequence.counters() == null
-                            ? group.moveOn(
-                                    sequence.fullName(),
-                                    Position.of(sequence.definition(), at.value(), at.called(), 0),
-                                    REASON)
-                            : group.state()
-                                    .moveOn(
-                                            sequence.fullName(),
-                                            AdvanceCountersCommand.choice(at),
-                                            at.value(),
-                                            at.called(),
-                                            REASON));
-        }
-    }
-
-    @Override
-    public void accounts(AddAccounts accounts) {
-        check(
-                group.apply(
-                        new RestoreAccountsCommand(
-                                group.ticket(),
-                                sequence.schema(),
-                                sequence.name(),
-                                accounts.packed())));
-    }
-
-    @Override
-    public void keys(AddKeys keys) {
-        check(
-                group.apply(
-                        new AddKeysCommand(
-                                group.ticket(),
-                                sequence.schema(),
-                                sequence.name(),
-                                keys.packed())));
-    }
-
     private void collect(DocumentMerge merge) {
         GroupState state = group.state();
         if (sequence.counters() == null) {
-            merge.positions(at(CounterChoice.NONE, sequence.lastValue(), sequence.isCalled()));
+            merge.position(new Position("", Days.NONE, sequence.lastValue(), sequence.isCalled()));
         }
         SingleCounter.andOthers(state.sequenceList(), sequence.fullName()::equals)
                 .forEach(list -> list.from(0).forEachRemaining(counter -> collect(merge, counter)));
         for (int part = 0; part < DumpedKeys.PARTS; part++) {
             state.dumpedKeys(part).stream()
                     .filter(keys -> keys.sequence().equals(sequence.fullName()))
-                    .forEach(keys -> merge.keys(new AddKeys(name, keys.packed())));
+                    .forEach(keys -> merge.take(new AddKeys(name, keys.packed())));
         }
-    }
-
-    private AdvanceCounters at(CounterChoice choice, long value, boolean called) {
-        return new AdvanceCounters(
-                name,
-                List.of(
-                        new AdvanceCounters.Position(
-                                choice.series(), choice.day(), value, called)));
     }
 
     private void collect(DocumentMerge merge, CounterInfo counter) {
         CounterChoice choice =
                 CounterPositions.counter(
                         sequence.definition().numbering(), counter.series(), counter.periodStart());
-        merge.positions(at(choice, counter.lastValue(), counter.isCalled()));
+        merge.position(
+                new Position(
+                        choice.series(), choice.day(), counter.lastValue(), counter.isCalled()));
         AccountList accounts = counter.accounts();
         if (accounts == null) {
             return;

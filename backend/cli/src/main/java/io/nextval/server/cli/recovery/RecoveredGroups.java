@@ -3,6 +3,7 @@ package io.nextval.server.cli.recovery;
 import static java.util.Objects.requireNonNull;
 
 import io.nextval.server.cli.backup.Position;
+import io.nextval.server.cli.backup.PositionRule;
 import io.nextval.server.cli.documents.DocumentSources;
 import io.nextval.server.cli.documents.MergeSummary;
 import io.nextval.server.cli.documents.Verdict;
@@ -145,7 +146,7 @@ final class RecoveredGroups {
                                         .getOrDefault(name, none)
                                         .of(list.sequence(), group.state().group())
                                         .counters());
-                move.apply(group, marginOf(list.sequence(), margin), REASON);
+                move.apply(writer(group, list.sequence()), marginOf(list.sequence(), margin));
                 counterMoves.add(move);
             }
             reportDamage(group, sequences);
@@ -160,12 +161,21 @@ final class RecoveredGroups {
             OfflineGroup group, SequenceInfo now, EarlierPositions.Positions before, long margin) {
         RecoveryMargin move =
                 RecoveryMargin.of(now.repaired(), before.furthest(now.repaired()), margin);
-        // Not by setval, which would forget the numbers of its keys.
-        Answer answer = group.moveOn(now.fullName(), move.to(), REASON);
-        if (!(answer instanceof Answer.Granted)) {
-            throw new IllegalStateException(move.name() + " cannot be advanced: " + answer);
-        }
+        writer(group, now).move(move.to());
         moves.add(move);
+    }
+
+    private static OfflineWriter writer(OfflineGroup group, SequenceInfo sequence) {
+        String name = sequence.fullName().qualified();
+        return new OfflineWriter(
+                group,
+                sequence,
+                REASON,
+                answer -> {
+                    if (!(answer instanceof Answer.Granted)) {
+                        throw new IllegalStateException(name + " cannot be advanced: " + answer);
+                    }
+                });
     }
 
     private long marginOf(SequenceInfo sequence, long margin) {
@@ -195,17 +205,12 @@ final class RecoveredGroups {
     private void reportPosition(OfflineGroup group, SequenceInfo sequence) {
         SequenceInfo now = requireNonNull(group.state().sequenceInfo(sequence.id()));
         String name = sequence.fullName().qualified();
+        Position to =
+                new PositionRule(now.definition(), 0).continued(now.lastValue(), now.isCalled());
         moves.replaceAll(
                 move ->
                         move.name().equals(name)
-                                ? new RecoveryMargin(
-                                        move.from(),
-                                        move.movedBack(),
-                                        Position.of(
-                                                now.definition(),
-                                                now.lastValue(),
-                                                now.isCalled(),
-                                                0))
+                                ? new RecoveryMargin(move.from(), move.movedBack(), to)
                                 : move);
         counterMoves.stream()
                 .filter(move -> move.name().equals(name))

@@ -2,6 +2,8 @@ package io.nextval.server.cli.recovery;
 
 import io.nextval.server.cli.backup.Position;
 import io.nextval.server.state.value.SequenceName;
+import io.nextval.server.cli.backup.PositionRule;
+import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.SequenceDefinition;
 
@@ -15,22 +17,15 @@ import io.nextval.sql.SequenceDefinition;
 record RecoveryMargin(SequenceInfo from, boolean movedBack, Position to) {
 
     /**
-     * Skips the margin, plus one block if drivers cache blocks: a single lost log entry may have
-     * reserved a whole block.
+     * Applies the margin to the furthest position.
      *
      * @param current the state at the end of the log
      * @param furthest the same, or the state before the last changes if that was further
      */
     static RecoveryMargin of(SequenceInfo current, SequenceInfo furthest, long margin) {
-        SequenceDefinition definition = current.definition();
-        long block = definition.cache() > 1 && !definition.ordered() ? definition.cache() : 0;
-        long min = definition.minValue();
-        long max = definition.maxValue();
-        long last = Math.max(min, Math.min(max, furthest.lastValue()));
-        boolean called = furthest.isCalled() || last != furthest.lastValue();
-        long skip = margin > Long.MAX_VALUE - block ? Long.MAX_VALUE : margin + block;
-        return new RecoveryMargin(
-                furthest, !furthest.equals(current), Position.of(definition, last, called, skip));
+        PositionRule rule = new PositionRule(current.definition(), margin);
+        Position to = rule.recovered(furthest.lastValue(), furthest.isCalled());
+        return new RecoveryMargin(furthest, !furthest.equals(current), to);
     }
 
     String name() {

@@ -1,36 +1,26 @@
 package io.nextval.server.cli.restore;
 
-import io.nextval.server.cli.backup.DumpMarks;
 import io.nextval.server.cli.backup.DumpPositions;
+import io.nextval.server.cli.backup.DumpSource;
 import io.nextval.server.cli.backup.MarginEstimate;
-import io.nextval.server.cli.console.StatementReader;
+import io.nextval.server.cli.backup.RecordSpool;
 import io.nextval.server.cli.documents.DocumentSources;
 import io.nextval.server.cli.documents.Verdict;
-import io.nextval.server.cli.importing.DumpLoader;
-import io.nextval.server.cli.spill.Codec;
-import io.nextval.server.cli.spill.SpillFile;
 import io.nextval.server.config.StartupException;
-import io.nextval.server.text.TextFile;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SqlException;
-import io.nextval.sql.statement.AccountCall;
 import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AddKeys;
 import io.nextval.sql.statement.AdvanceCounters;
 import io.nextval.sql.statement.AlterCounters;
 import io.nextval.sql.statement.AlterSequence;
 import io.nextval.sql.statement.CreateSequence;
-import io.nextval.sql.statement.Select;
 import io.nextval.sql.statement.Statement;
 
 import org.jspecify.annotations.Nullable;
 
-import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.Writer;
-import java.nio.charset.Charset;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -48,8 +38,7 @@ import java.util.Objects;
  * repeated like any import. One thread.
  */
 public final class RestorePlan implements Closeable {
-    private final Path dump;
-    private final @Nullable Charset encoding;
+
     private final DumpPositions positions;
     private final DocumentSources documents;
     private final @Nullable Long chosenMargin;
@@ -57,18 +46,18 @@ public final class RestorePlan implements Closeable {
     private final Verdict verdict = new Verdict();
     private final Map<QualifiedName, RestoredSequence> sequences = new LinkedHashMap<>();
 
+    /** The sequence whose CREATE SEQUENCE was read last. */
+    private @Nullable QualifiedName created;
+
     /**
      * @param margin null to estimate one for each sequence
      */
     public RestorePlan(
-            Path dump,
-            @Nullable Charset encoding,
             DumpPositions positions,
             DocumentSources documents,
             @Nullable Long margin,
             Instant now) {
-        this.dump = dump;
-        this.encoding = encoding;
+
         this.positions = positions;
         this.documents = documents;
         this.chosenMargin = margin;
@@ -78,51 +67,48 @@ public final class RestorePlan implements Closeable {
                         : Duration.between(positions.taken(), now);
     }
 
-    private interface Step {
-        void take(Statement statement, @Nullable RestoredSequence sequence) throws IOException;
+    /** Reads the dump and the documents, and writes the statements of the restore. */
+    public void write(DumpSource dump, RecordSpool out) throws IOException, SQLException {
+        try (RecordSpool keys = new RecordSpool();
+                RecordSpool others = new RecordSpool()) {
+            // The settings of counters follow their positions, and decide how those are read.
+            dump.read(
+                    statement -> {
+                        survey(statement, sequenceOf(statement));
+                        if (!RestoredSequence.marksExhausted(statement)) {
+                            (statement instanceof AddKeys ? keys : others).take(statement);
+                        }
+                    });
+            documents.requireKnown(sequences::containsKey, "the dump");
+            if (!documents.bySequence().isEmpty()) {
+                others.read(this::collect);
+                keys.read(this::collect);
+            }
+            for (RestoredSequence sequence : sequences.values()) {
+                sequence.merge(verdict);
+            }
+            others.read(statement -> rewrite(statement, out));
+            for (RestoredSequence sequence : sequences.values()) {
+                sequence.writeDocuments(out);
+            }
+            // A load closes periods before their keys, so the keys follow all accounts.
+            keys.read(out);
+        }
     }
 
-    /** Reads the dump and the documents, and writes the statements of the restore. */
-    public void write(Writer out) throws IOException, SQLException {
-        // The settings of counters follow their positions, and decide how those are read.
-        read(this::survey);
-        documents.requireKnown(sequences::containsKey, "the dump");
-        if (!documents.bySequence().isEmpty()) {
-            read(
-                    (statement, sequence) -> {
-                        if (sequence != null) {
-                            sequence.collect(statement);
-                        }
-                    });
-            for (RestoredSequence sequence : sequences.values()) {
-                sequence.merge();
-            }
+    private void collect(Statement statement) {
+        RestoredSequence sequence = sequenceOf(statement);
+        if (sequence != null) {
+            sequence.collect(statement);
         }
-        sequences.values().forEach(sequence -> sequence.addTo(verdict));
-        String cluster = DumpMarks.clusterId(dump, encoding);
-        out.write(cluster.isEmpty() ? "" : DumpMarks.CLUSTER + cluster + "\n");
-        try (SpillFile<String> keys = new SpillFile<>(Codec.TEXT)) {
-            read(
-                    (statement, sequence) -> {
-                        for (String sql :
-                                sequence == null
-                                        ? List.of(statement.toSql())
-                                        : sequence.rewrite(statement)) {
-                            // A load closes periods before their keys, so the keys follow all
-                            // accounts.
-                            if (statement instanceof AddKeys) {
-                                keys.add(sql);
-                            } else {
-                                out.write(sql + ";\n");
-                            }
-                        }
-                    });
-            for (RestoredSequence sequence : sequences.values()) {
-                sequence.writeDocuments(sql -> out.write(sql + ";\n"));
-            }
-            for (String sql : keys) {
-                out.write(sql + ";\n");
-            }
+    }
+
+    private void rewrite(Statement statement, RecordSpool out) throws IOException, SQLException {
+        RestoredSequence sequence = sequenceOf(statement);
+        if (sequence == null) {
+            out.take(statement);
+        } else {
+            sequence.rewrite(statement, out);
         }
     }
 
@@ -150,26 +136,17 @@ public final class RestorePlan implements Closeable {
         }
     }
 
-    private void read(Step step) throws IOException {
-        try (BufferedReader text = TextFile.open(dump, encoding)) {
-            StatementReader statements = new StatementReader(text);
-            QualifiedName created = null;
-            for (String sql = statements.next(); sql != null; sql = statements.next()) {
-                Statement statement = DumpLoader.parse(sql, statements);
-                created = statement instanceof CreateSequence create ? create.name() : created;
-                QualifiedName name = sequenceOf(statement, created);
-                step.take(statement, name == null ? null : sequences.get(qualified(name)));
-            }
-        }
+    /** The sequence whose position, keys or accounts a statement is about; null for any other. */
+    private @Nullable RestoredSequence sequenceOf(Statement statement) {
+        created = statement instanceof CreateSequence create ? create.name() : created;
+        QualifiedName name = nameOf(statement);
+        return name == null ? null : sequences.get(qualified(name));
     }
 
-    /** The sequence whose position, keys or accounts a statement is about; null for any other. */
-    private static @Nullable QualifiedName sequenceOf(
-            Statement statement, @Nullable QualifiedName created) {
+    private @Nullable QualifiedName nameOf(Statement statement) {
         if (statement instanceof CreateSequence
                 || (statement instanceof AlterSequence alter && alter.name().equals(created))
-                || statement instanceof Select
-                || statement instanceof AccountCall) {
+                || RestoredSequence.marksExhausted(statement)) {
             return created;
         }
         return statement instanceof AdvanceCounters advance

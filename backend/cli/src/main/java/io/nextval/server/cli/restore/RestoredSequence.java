@@ -11,7 +11,9 @@ import io.nextval.server.cli.backup.LiveSequence;
 import io.nextval.server.cli.backup.PackedKey;
 import io.nextval.server.cli.backup.Position;
 import io.nextval.server.cli.backup.PositionRule;
-import io.nextval.server.cli.backup.StatementWriter;
+import io.nextval.server.cli.backup.RecordBatches;
+import io.nextval.server.cli.backup.RecordSink;
+import io.nextval.server.cli.backup.RecordSpool;
 import io.nextval.server.cli.documents.DocumentMerge;
 import io.nextval.server.cli.documents.DocumentSources;
 import io.nextval.server.cli.documents.MergeSummary;
@@ -29,6 +31,7 @@ import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AddKeys;
 import io.nextval.sql.statement.AdvanceCounters;
 import io.nextval.sql.statement.AlterCounters;
+import io.nextval.sql.statement.AlterCounters.Setting;
 import io.nextval.sql.statement.AlterSequence;
 import io.nextval.sql.statement.CreateSequence;
 import io.nextval.sql.statement.Select;
@@ -97,8 +100,13 @@ final class RestoredSequence implements Closeable {
                 margin);
     }
 
+    /** A dump draws from a sequence or advances it only to use up its last value. */
+    static boolean marksExhausted(Statement statement) {
+        return statement instanceof Select || statement instanceof AccountCall;
+    }
+
     void survey(Statement statement) throws SqlException {
-        if (statement instanceof Select || statement instanceof AccountCall) {
+        if (marksExhausted(statement)) {
             exhaustedInDump = true;
         } else if (statement instanceof AlterSequence alter && alter.options().start() != null) {
             original = create.options().withStart(alter.options().start()).resolve();
@@ -141,28 +149,20 @@ final class RestoredSequence implements Closeable {
                             "on no document at the restore from the dump of " + positions.taken());
         }
         if (statement instanceof CreateSequence && !hasCounters()) {
-            merge.positions(new AdvanceCounters(name, List.of(ownPosition())));
+            merge.position(ownPosition());
         } else if (statement instanceof AdvanceCounters advance) {
-            merge.positions(
-                    new AdvanceCounters(
-                            name, advance.positions().stream().map(this::exact).toList()));
-        } else if (statement instanceof AddKeys keys) {
-            merge.keys(keys);
-        } else if (statement instanceof AddAccounts accounts) {
-            merge.accounts(accounts);
+            advance.positions().stream().map(this::exact).forEach(merge::position);
+        } else {
+            merge.take(statement);
         }
     }
 
-    void merge() throws IOException {
-        if (merge != null) {
-            summary = merge.merge(documents.of(name), rule());
-        }
-    }
-
-    void addTo(Verdict verdict) {
-        if (summary == null) {
+    /** Compares the documents, if there are any, and adds the sequence to the verdict. */
+    void merge(Verdict verdict) throws IOException {
+        if (merge == null) {
             verdict.add(name, definition, margin);
         } else {
+            summary = merge.merge(documents.of(name), rule());
             verdict.add(name, summary);
         }
     }
@@ -175,15 +175,7 @@ final class RestoredSequence implements Closeable {
                         definition,
                         new AdvanceCounters.Position(
                                 "", Days.NONE, definition.start(), exhaustedInDump));
-        if (furthest == null
-                || definition.cycle()
-                || furthest < definition.minValue()
-                || furthest > definition.maxValue()) {
-            return exact;
-        }
-        Long next = CounterPositions.next(definition, exact);
-        Long reached = next == null ? null : new Grid(next, definition.increment()).upTo(furthest);
-        return reached == null ? exact : new AdvanceCounters.Position("", Days.NONE, reached, true);
+        return furthest == null ? exact : rule().past(exact, furthest);
     }
 
     /** A counter of a closed period has no margin in the dump. */
@@ -191,58 +183,51 @@ final class RestoredSequence implements Closeable {
         return rule().isClosed(dumped.day()) ? dumped : positions.exact(name, definition, dumped);
     }
 
-    /** The statements that replace one of the dump. */
-    List<String> rewrite(Statement statement) {
+    /** Writes the statements that replace one of the dump. */
+    void rewrite(Statement statement, RecordSpool out) throws IOException, SQLException {
         if (statement instanceof CreateSequence && !hasCounters()) {
-            return merge == null ? begin(ownPosition(), margin) : begin(merge.ownPosition(), 0);
-        } else if (statement instanceof Select || statement instanceof AccountCall) {
-            return List.of();
+            begin(out);
         } else if (statement instanceof AdvanceCounters advance) {
-            return merge != null
-                    ? List.of()
-                    : CounterPositions.statements(
-                            name, advance.positions().stream().map(this::skipped).toList());
+            if (merge == null) {
+                out.takeAll(
+                        RecordBatches.positions(
+                                name, advance.positions().stream().map(this::skipped).toList()));
+            }
         } else if (statement instanceof AlterCounters alter
-                && alter.setting() != AlterCounters.Setting.CLOSE_BEFORE) {
+                && alter.setting() != Setting.CLOSE_BEFORE) {
             // Each sequence with counters has the statement about its quota, but not always a skip.
             // Documents show every counter that was used, so a new one then starts at START.
-            return alter.setting() == AlterCounters.Setting.QUOTA
-                    ? List.of(
-                            alter.toSql(),
-                            new AlterCounters(
-                                            name,
-                                            AlterCounters.Setting.NEW_COUNTERS_SKIP,
-                                            merge == null ? rule().newCountersSkip() : 0)
-                                    .toSql())
-                    : List.of();
+            if (alter.setting() == Setting.QUOTA) {
+                long skip = merge == null ? rule().newCountersSkip() : 0;
+                out.take(alter);
+                out.take(new AlterCounters(name, Setting.NEW_COUNTERS_SKIP, skip));
+            }
         } else if (statement instanceof AddAccounts accounts && merge != null) {
             // The merge records its own range, except in a period that was closed during the dump.
             AccountBatch batch = AccountBatch.unpack(accounts.packed());
-            boolean closed = rule().isClosed(batch.counter().day());
-            return new AccountBatch(
-                            false, batch.counter(), closed ? batch.entries() : withoutMargin(batch))
-                    .pack().stream().map(packed -> new AddAccounts(name, packed).toSql()).toList();
+            List<AccountEntry> kept =
+                    rule().isClosed(batch.counter().day()) ? batch.entries() : withoutMargin(batch);
+            out.takeAll(RecordBatches.accounts(name, batch.counter(), kept));
+        } else {
+            out.take(statement);
         }
-        return List.of(statement.toSql());
     }
 
-    private List<String> begin(AdvanceCounters.Position from, long skip) {
-        Position position = Position.of(definition, from.value(), from.called(), skip);
-        exhaustedByMargin = position.cut() && skip > 0;
-        String creation =
-                new CreateSequence(
-                                create.name(), false, create.options().withStart(position.value()))
-                        .toSql();
-        // As in a dump, this says that the last value is used too.
-        return position.ended()
-                ? List.of(
-                        creation,
-                        "SELECT advance('"
-                                + name.toSql().replace("'", "''")
-                                + "', "
-                                + position.value()
-                                + ")")
-                : List.of(creation);
+    private void begin(RecordSpool out) {
+        AdvanceCounters.Position from = merge == null ? ownPosition() : merge.ownPosition();
+        long skip = merge == null ? margin : 0;
+        Position to = new PositionRule(definition, skip).continued(from.value(), from.called());
+        exhaustedByMargin = to.cut() && skip > 0;
+        out.take(new CreateSequence(create.name(), false, create.options().withStart(to.value())));
+        if (to.ended()) {
+            // As in a dump, this says that the last value is used too.
+            out.takeSql(
+                    "SELECT advance('"
+                            + name.toSql().replace("'", "''")
+                            + "', "
+                            + to.value()
+                            + ")");
+        }
     }
 
     private AdvanceCounters.Position skipped(AdvanceCounters.Position dumped) {
@@ -252,9 +237,15 @@ final class RestoredSequence implements Closeable {
     }
 
     /** Writes what the documents add, after the accounts of the dump. */
-    void writeDocuments(StatementWriter out) throws IOException, SQLException {
+    void writeDocuments(RecordSink out) throws IOException, SQLException {
         if (merge != null) {
-            merge.writeTo(out);
+            merge.writeTo(
+                    record -> {
+                        // Without counters, the position is the START that begin() has written.
+                        if (hasCounters() || !(record instanceof AdvanceCounters)) {
+                            out.take(record);
+                        }
+                    });
         }
     }
 

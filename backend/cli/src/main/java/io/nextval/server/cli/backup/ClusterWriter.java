@@ -1,0 +1,43 @@
+package io.nextval.server.cli.backup;
+
+import io.nextval.server.command.AccountBatch;
+import io.nextval.server.command.AccountEntry;
+import io.nextval.server.command.CounterChoice;
+import io.nextval.sql.QualifiedName;
+import io.nextval.sql.SqlState;
+import io.nextval.sql.statement.Statement;
+
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLWarning;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Writes records to a running cluster, for a restore, an import or a reconciliation.
+ *
+ * @param forgotten takes the cluster's warning that it has not kept all of a record
+ */
+public record ClusterWriter(Connection cluster, Consumer<String> forgotten) implements RecordSink {
+    public ClusterWriter(Connection cluster) {
+        this(cluster, warning -> {});
+    }
+
+    @Override
+    public void take(Statement record) throws SQLException {
+        try (java.sql.Statement statement = cluster.createStatement()) {
+            statement.execute(record.toSql());
+            SQLWarning warning = statement.getWarnings();
+            if (warning != null && SqlState.RECORDS_FORGOTTEN.equals(warning.getSQLState())) {
+                forgotten.accept(String.valueOf(warning.getMessage()));
+            }
+        }
+    }
+
+    /** Throws if the cluster would refuse these accounts, and changes nothing. */
+    public void check(QualifiedName name, CounterChoice counter, List<AccountEntry> entries)
+            throws SQLException, IOException {
+        takeAll(RecordBatches.accounts(name, new AccountBatch(true, counter, entries)));
+    }
+}
