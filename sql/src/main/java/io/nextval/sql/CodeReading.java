@@ -12,6 +12,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -85,12 +86,9 @@ public record CodeReading(String series, int day, long number, String text) {
     private static List<Candidate> candidates(Numbering numbering, String series, String code) {
         List<Candidate> candidates = new ArrayList<>();
         if (code.length() <= CHARS_MAX) {
-            numbering.formats().stream()
-                    .distinct()
-                    .forEach(
-                            format ->
-                                    new Splitter(numbering, format, series, code, candidates)
-                                            .from(0, 0));
+            for (String format : new LinkedHashSet<>(numbering.formats())) {
+                new Splitter(numbering, format, series, code, candidates).from(0, 0);
+            }
         }
         return candidates;
     }
@@ -157,17 +155,33 @@ public record CodeReading(String series, int day, long number, String text) {
                         field == Field.X32
                                 ? base32(code.substring(at, end))
                                 : code.substring(at, end);
-                if (field == Field.SERIES
-                        || text.chars()
-                                .allMatch(
-                                        c ->
-                                                field == Field.X32
-                                                        ? CodeFormat.BASE32.indexOf(c) >= 0
-                                                        : CheckDigits.isDigit(c))) {
+                if (field == Field.SERIES || hasOnlyDigits(field, text)) {
                     fields.put(field, text);
                     from(index + 1, end);
                 }
             }
+        }
+
+        private static boolean hasOnlyDigits(Field field, String text) {
+            for (int i = 0; i < text.length(); i++) {
+                char c = text.charAt(i);
+                if (field == Field.X32
+                        ? CodeFormat.BASE32.indexOf(c) < 0
+                        : !CheckDigits.isDigit(c)) {
+                    return false;
+                }
+            }
+            return true;
+        }
+
+        /** The most informative field that has a year; null if there is none. */
+        private @Nullable Field yearField() {
+            for (Field year : YEARS) {
+                if (fields.containsKey(year)) {
+                    return year;
+                }
+            }
+            return null;
         }
 
         /** Crockford's alphabet ignores case, and reads letters that resemble digits as those. */
@@ -197,7 +211,7 @@ public record CodeReading(String series, int day, long number, String text) {
                                     : code.substring(0, numberAt)
                                             + base32
                                             + code.substring(numberAt + base32.length()));
-            Field named = YEARS.stream().filter(fields::containsKey).findFirst().orElse(null);
+            Field named = yearField();
             if (named == null) {
                 for (int i = 0; i < (fields.containsKey(Field.IW) ? CALENDAR_YEARS : 1); i++) {
                     found.add(new Candidate(split, Field.CYYY, LEAP_YEAR + i));

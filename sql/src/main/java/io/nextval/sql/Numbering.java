@@ -81,7 +81,10 @@ public record Numbering(
     public List<String> formats() {
         return format.isEmpty()
                 ? List.of()
-                : Stream.concat(Stream.of(format), changes.stream().map(Change::format)).toList();
+                : changes.isEmpty()
+                        ? List.of(format)
+                        : Stream.concat(Stream.of(format), changes.stream().map(Change::format))
+                                .toList();
     }
 
     /** The format of a date. */
@@ -388,9 +391,13 @@ public record Numbering(
                     + SERIES_BYTES_MAX
                     + " bytes";
         }
-        boolean invalid =
-                name.codePoints()
-                        .anyMatch(c -> c == 0 || Character.getType(c) == Character.SURROGATE);
-        return invalid ? "series must not contain a zero byte or invalid Unicode" : null;
+        for (int at = 0; at < name.length(); ) {
+            int c = name.codePointAt(at);
+            if (c == 0 || Character.getType(c) == Character.SURROGATE) {
+                return "series must not contain a zero byte or invalid Unicode";
+            }
+            at += Character.charCount(c);
+        }
+        return null;
     }
 }

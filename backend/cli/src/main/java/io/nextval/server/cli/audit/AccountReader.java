@@ -53,6 +53,9 @@ final class AccountReader {
     /** The counters of closed periods that still have accounts. */
     private final Set<List<Object>> closed = new HashSet<>();
 
+    /** Many accounts have the same date. */
+    private final Map<String, Integer> days = new HashMap<>();
+
     private int closedBefore = Days.NONE;
 
     private record Counter(String series, long accounts, @Nullable Long forgotten) {}
@@ -178,7 +181,7 @@ final class AccountReader {
                                     + OF_SEQUENCE
                                     + inPeriod(period)
                                     + " AND series >= ? AND series <= ?",
-                            AccountReader::account,
+                            this::account,
                             counters.get(0).series(),
                             counters.get(counters.size() - 1).series());
         } catch (SQLException e) {
@@ -208,7 +211,7 @@ final class AccountReader {
             List<ReportedAccount> page =
                     pages.page(
                             sql,
-                            AccountReader::account,
+                            this::account,
                             series.isEmpty() ? arguments(from) : arguments(series, from));
             page.forEach(to);
             from =
@@ -251,7 +254,7 @@ final class AccountReader {
         }
     }
 
-    private static ReportedAccount account(ResultSet row) throws SQLException {
+    private ReportedAccount account(ResultSet row) throws SQLException {
         return new ReportedAccount(
                 text(row, 1),
                 day(row, 2),
@@ -273,10 +276,12 @@ final class AccountReader {
         return Objects.requireNonNullElse(row.getString(column), "");
     }
 
-    private static int day(ResultSet row, int column) throws SQLException {
+    private int day(ResultSet row, int column) throws SQLException {
         // The driver's conversion to LocalDate would take a third of the audit's time.
         String date = row.getString(column);
-        return date == null ? Days.NONE : Days.of(LocalDate.parse(date));
+        return date == null
+                ? Days.NONE
+                : days.computeIfAbsent(date, text -> Days.of(LocalDate.parse(text)));
     }
 
     static long millis(ResultSet row, int column) throws SQLException {

@@ -5,6 +5,8 @@ import io.nextval.server.command.PackedKeys;
 import io.nextval.server.state.value.CounterKeys;
 import io.nextval.server.state.value.KeyId;
 import io.nextval.sql.Days;
+import io.nextval.server.state.CounterKeys;
+import io.nextval.server.state.KeyId;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -16,17 +18,6 @@ import java.util.List;
  * @param tag its date and the hash of its series, see {@link CounterKeys}; 0 without counters
  */
 public record PackedKey(KeyId hash, long number, long tag) {
-    /**
-     * The key of a document.
-     *
-     * @param tagged whether the sequence has counters
-     */
-    public static PackedKey of(boolean tagged, String series, String key, int day, long number) {
-        return new PackedKey(
-                CounterKeys.keyId(series, key),
-                number,
-                tagged ? CounterKeys.tag(CounterKeys.key(series, Days.NONE), day) : 0);
-    }
 
     public static List<PackedKey> unpack(String packed) {
         boolean tagged = PackedKeys.isTagged(packed);

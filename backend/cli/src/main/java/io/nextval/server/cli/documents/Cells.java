@@ -32,7 +32,7 @@ final class Cells {
 
     /** Whether the cell has a long number that a spreadsheet has rounded, as in 1.23457E+11. */
     static boolean isRounded(String cell) {
-        return SCIENTIFIC.matcher(cell.strip()).matches();
+        return cell.indexOf('E') >= 0 && SCIENTIFIC.matcher(cell.strip()).matches();
     }
 
     /** The separator in a cell such as 1,000, whose meaning only other cells tell; else null. */
@@ -49,6 +49,9 @@ final class Cells {
 
     /** The whole number in a cell; null if there is none of 64 bits. */
     static @Nullable Long number(String cell) {
+        if (cell.isEmpty() || Character.isLetter(cell.charAt(0))) {
+            return null;
+        }
         Matcher grouped = GROUPED.matcher(cell.strip());
         Matcher plain = PLAIN.matcher(cell.strip());
         String digits =

@@ -37,6 +37,9 @@ final class CounterFacts {
     /** Whether the skipped range is written out of which the new accounts are cut. */
     boolean hasRange;
 
+    /** Whether a document has moved the counter. */
+    boolean moved;
+
     CounterFacts(Position position) {
         this.position = position;
     }

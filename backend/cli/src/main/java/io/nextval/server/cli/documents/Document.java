@@ -7,9 +7,7 @@ import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.server.state.view.Account;
 import io.nextval.sql.Days;
 
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
+import java.nio.ByteBuffer;
 
 /**
  * A row of an application that has a number. An absent text is empty.
@@ -42,13 +40,13 @@ public record Document(
     static final Codec<Document> CODEC =
             new Codec<>() {
                 @Override
-                public void write(DataOutput out, Document document) throws IOException {
+                public void write(ByteBuffer out, Document document) {
                     Codec.writeText(out, document.key);
-                    out.writeLong(document.number);
-                    out.writeLong(document.line);
+                    out.putLong(document.number);
+                    out.putLong(document.line);
                     Codec.writeText(out, document.series);
-                    out.writeInt(document.day);
-                    out.writeInt(document.statedDay);
+                    out.putInt(document.day);
+                    out.putInt(document.statedDay);
                     Codec.writeText(out, document.code);
                     Codec.writeText(out, document.state.name());
                     Codec.writeText(out, document.reason);
@@ -57,14 +55,14 @@ public record Document(
                 }
 
                 @Override
-                public Document read(DataInput in) throws IOException {
+                public Document read(ByteBuffer in) {
                     return new Document(
                             Codec.readText(in),
-                            in.readLong(),
-                            in.readLong(),
+                            in.getLong(),
+                            in.getLong(),
                             Codec.readText(in),
-                            in.readInt(),
-                            in.readInt(),
+                            in.getInt(),
+                            in.getInt(),
                             Codec.readText(in),
                             Account.State.valueOf(Codec.readText(in)),
                             Codec.readText(in),

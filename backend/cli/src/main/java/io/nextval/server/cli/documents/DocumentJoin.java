@@ -10,14 +10,13 @@ import io.nextval.sql.SequenceDefinition;
 import org.jspecify.annotations.Nullable;
 
 import java.io.Closeable;
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
+import java.util.function.Function;
 
 /**
  * Sorts the accounts and the documents of one sequence, and visits them side by side in constant
@@ -27,39 +26,39 @@ public final class DocumentJoin implements Closeable {
     private static final Codec<ReportedAccount> ACCOUNT =
             new Codec<>() {
                 @Override
-                public void write(DataOutput out, ReportedAccount account) throws IOException {
+                public void write(ByteBuffer out, ReportedAccount account) {
                     Codec.writeText(out, account.series());
-                    out.writeInt(account.period());
-                    out.writeLong(account.number());
-                    out.writeLong(account.last());
-                    out.writeLong(account.count());
+                    out.putInt(account.period());
+                    out.putLong(account.number());
+                    out.putLong(account.last());
+                    out.putLong(account.count());
                     Codec.writeText(out, account.state().name());
                     Codec.writeText(out, account.key());
                     Codec.writeText(out, account.code());
-                    out.writeInt(account.day());
+                    out.putInt(account.day());
                     Codec.writeText(out, account.drawnBy());
-                    out.writeLong(account.drawnMillis());
+                    out.putLong(account.drawnMillis());
                     Codec.writeText(out, account.endedBy());
-                    out.writeLong(account.endedMillis());
+                    out.putLong(account.endedMillis());
                     Codec.writeText(out, account.reason());
                 }
 
                 @Override
-                public ReportedAccount read(DataInput in) throws IOException {
+                public ReportedAccount read(ByteBuffer in) {
                     return new ReportedAccount(
                             Codec.readText(in),
-                            in.readInt(),
-                            in.readLong(),
-                            in.readLong(),
-                            in.readLong(),
+                            in.getInt(),
+                            in.getLong(),
+                            in.getLong(),
+                            in.getLong(),
                             Account.State.valueOf(Codec.readText(in)),
                             Codec.readText(in),
                             Codec.readText(in),
-                            in.readInt(),
+                            in.getInt(),
                             Codec.readText(in),
-                            in.readLong(),
+                            in.getLong(),
                             Codec.readText(in),
-                            in.readLong(),
+                            in.getLong(),
                             Codec.readText(in));
                 }
             };
@@ -70,6 +69,7 @@ public final class DocumentJoin implements Closeable {
     private final SortedSpill<ReportedAccount> accounts;
     private final SortedSpill<Document> documents;
     private final Numbering numbering;
+    private final Function<Integer, Integer> periodStart;
     private long lineItems;
     private final StringJoiner firstLineItems = new StringJoiner(", ");
 
@@ -96,6 +96,7 @@ public final class DocumentJoin implements Closeable {
 
     public DocumentJoin(SequenceDefinition definition) {
         numbering = definition.numbering();
+        periodStart = numbering::periodStart;
         direction = Long.signum(definition.increment());
         accounts =
                 new SortedSpill<>(
@@ -133,7 +134,7 @@ public final class DocumentJoin implements Closeable {
 
     /** The first day of a document's period. */
     public int period(Document document) {
-        return periods.computeIfAbsent(document.day(), numbering::periodStart);
+        return periods.computeIfAbsent(document.day(), periodStart);
     }
 
     private int compare(Document document, String series, int period, long number) {

@@ -331,7 +331,11 @@ public final class DocumentMerge implements RecordSink, Closeable {
                         !counter.hasAccounts
                                 && !ahead
                                 && new Grid(number, definition.increment()).has(next);
-                skipFrom(choice, counter, fromDocument ? number : next);
+                // A cluster appends an account much faster than it cuts one out of a range. So the
+                // range begins at the first gap, or else in judge(), after the last document.
+                if (!ahead || number != next) {
+                    skipFrom(choice, counter, fromDocument ? number : next);
+                }
                 if (ahead) {
                     move(choice, counter, document, next);
                 } else if (counter.jump == null) {
@@ -360,6 +364,7 @@ public final class DocumentMerge implements RecordSink, Closeable {
                     counter.jump != null
                             ? counter.jump
                             : evidence.jump(choice, counter, document, next);
+            counter.moved = true;
             counter.latestDay = Math.max(counter.latestDay, document.day());
             counter.position =
                     new Position(
@@ -419,6 +424,10 @@ public final class DocumentMerge implements RecordSink, Closeable {
         void judge(CounterChoice choice, CounterFacts counter, Set<Doubt.Kind> accepted) {
             Doubt missing = evidence.missing(choice, counter);
             Long next = CounterPositions.next(definition, counter.position);
+            if (counter.moved && next != null) {
+                // The range is empty unless an interrupted restore has moved the counter further.
+                skipFrom(choice, counter, next);
+            }
             if (missing == null
                     || accepted.contains(missing.kind())
                     || !evidence.isArchived(choice, counter, firstDay)) {

@@ -14,9 +14,7 @@ import io.nextval.sql.SequenceDefinition;
 import org.jspecify.annotations.Nullable;
 
 import java.io.Closeable;
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -29,30 +27,30 @@ final class KeyMerge implements Closeable {
     private static final Codec<Key> CODEC =
             new Codec<>() {
                 @Override
-                public void write(DataOutput out, Key key) throws IOException {
-                    out.writeLong(key.packed.hash().high());
-                    out.writeLong(key.packed.hash().low());
-                    out.writeLong(key.packed.number());
-                    out.writeLong(key.packed.tag());
-                    out.writeLong(key.counter);
+                public void write(ByteBuffer out, Key key) {
+                    out.putLong(key.packed.hash().high());
+                    out.putLong(key.packed.hash().low());
+                    out.putLong(key.packed.number());
+                    out.putLong(key.packed.tag());
+                    out.putLong(key.counter);
                     Codec.writeText(out, key.where);
                     Codec.writeText(out, key.series);
                     Codec.writeText(out, key.text);
-                    out.writeBoolean(key.inAccount);
+                    out.put((byte) (key.inAccount ? 1 : 0));
                 }
 
                 @Override
-                public Key read(DataInput in) throws IOException {
+                public Key read(ByteBuffer in) {
                     return new Key(
                             new PackedKey(
-                                    new KeyId(in.readLong(), in.readLong()),
-                                    in.readLong(),
-                                    in.readLong()),
-                            in.readLong(),
+                                    new KeyId(in.getLong(), in.getLong()),
+                                    in.getLong(),
+                                    in.getLong()),
+                            in.getLong(),
                             Codec.readText(in),
                             Codec.readText(in),
                             Codec.readText(in),
-                            in.readBoolean());
+                            in.get() != 0);
                 }
             };
 
@@ -90,6 +88,10 @@ final class KeyMerge implements Closeable {
                             .thenComparingLong(key -> key.packed.number())
                             .thenComparing(key -> !key.where.isEmpty()));
 
+    // Documents arrive series by series, so each series is hashed once.
+    private String series = "";
+    private long seriesHash = CounterKeys.key("", Days.NONE);
+
     KeyMerge(QualifiedName name, SequenceDefinition definition, Purpose purpose) {
         this.name = name;
         this.definition = definition;
@@ -104,13 +106,13 @@ final class KeyMerge implements Closeable {
     }
 
     void add(Document document, boolean inAccount) {
+        if (!document.series().equals(series)) {
+            series = document.series();
+            seriesHash = CounterKeys.key(series, Days.NONE);
+        }
+        long tag = tagged ? CounterKeys.tag(seriesHash, document.day()) : 0;
         PackedKey key =
-                PackedKey.of(
-                        tagged,
-                        document.series(),
-                        document.key(),
-                        document.day(),
-                        document.number());
+                new PackedKey(CounterKeys.keyId(series, document.key()), document.number(), tag);
         byHash.add(
                 new Key(
                         key,

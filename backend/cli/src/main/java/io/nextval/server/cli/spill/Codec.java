@@ -1,41 +1,27 @@
 package io.nextval.server.cli.spill;
 
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 
 /** Writes and reads the items of a {@link SpillFile}. */
 public interface Codec<T> {
-    Codec<String> TEXT =
-            new Codec<>() {
-                @Override
-                public void write(DataOutput out, String text) throws IOException {
-                    writeText(out, text);
-                }
-
-                @Override
-                public String read(DataInput in) throws IOException {
-                    return readText(in);
-                }
-            };
 
     /** Rows of texts. */
     Codec<List<String>> ROW =
             new Codec<>() {
                 @Override
-                public void write(DataOutput out, List<String> row) throws IOException {
-                    out.writeByte(row.size());
+                public void write(ByteBuffer out, List<String> row) {
+                    out.put((byte) row.size());
                     for (String cell : row) {
                         writeText(out, cell);
                     }
                 }
 
                 @Override
-                public List<String> read(DataInput in) throws IOException {
-                    String[] row = new String[in.readUnsignedByte()];
+                public List<String> read(ByteBuffer in) {
+                    String[] row = new String[Byte.toUnsignedInt(in.get())];
                     for (int i = 0; i < row.length; i++) {
                         row[i] = readText(in);
                     }
@@ -43,27 +29,32 @@ public interface Codec<T> {
                 }
             };
 
-    void write(DataOutput out, T item) throws IOException;
+    /** Is called again with a larger buffer if the item does not fit. */
+    void write(ByteBuffer out, T item);
 
-    T read(DataInput in) throws IOException;
+    T read(ByteBuffer in);
 
-    /** Unlike {@link DataOutput#writeUTF}, has no limit on the length. */
-    static void writeText(DataOutput out, String text) throws IOException {
-        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        out.writeByte(Math.min(bytes.length, 255));
-        if (bytes.length >= 255) {
-            out.writeInt(bytes.length);
+    static void writeText(ByteBuffer out, String text) {
+        if (text.isEmpty()) {
+            out.put((byte) 0);
+            return;
         }
-        out.write(bytes);
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        out.put((byte) Math.min(bytes.length, 255));
+        if (bytes.length >= 255) {
+            out.putInt(bytes.length);
+        }
+        out.put(bytes);
     }
 
-    static String readText(DataInput in) throws IOException {
-        int length = in.readUnsignedByte();
+    static String readText(ByteBuffer in) {
+        int length = Byte.toUnsignedInt(in.get());
         if (length == 0) {
             return "";
         }
-        byte[] bytes = new byte[length < 255 ? length : in.readInt()];
-        in.readFully(bytes);
-        return new String(bytes, StandardCharsets.UTF_8);
+        int bytes = length < 255 ? length : in.getInt();
+        int from = in.position();
+        in.position(from + bytes);
+        return new String(in.array(), in.arrayOffset() + from, bytes, StandardCharsets.UTF_8);
     }
 }

@@ -13,6 +13,8 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.BufferOverflowException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,11 +29,15 @@ import java.util.NoSuchElementException;
 public final class SpillFile<T> implements Iterable<T>, Closeable {
     private static final int MEMORY_BYTES_MAX = 1 << 18;
 
+    /** Items are stored in blocks, because the streams take a lock for each call. */
+    private static final int BLOCK_BYTES = 1 << 13;
+
     private final Codec<T> codec;
     private final List<Closeable> readers = new ArrayList<>();
     private ByteArrayOutputStream memory = new ByteArrayOutputStream();
     private DataOutputStream out = new DataOutputStream(memory);
     private @Nullable Path file;
+    private ByteBuffer block = ByteBuffer.allocate(256);
     private long size;
 
     public SpillFile(Codec<T> codec) {
@@ -39,9 +45,25 @@ public final class SpillFile<T> implements Iterable<T>, Closeable {
     }
 
     public void add(T item) {
+        int start = block.position();
         try {
-            codec.write(out, item);
-            size++;
+            codec.write(block, item);
+        } catch (BufferOverflowException e) {
+            block = ByteBuffer.allocate(2 * block.capacity()).put(block.array(), 0, start);
+            add(item);
+            return;
+        }
+        size++;
+        if (block.position() >= BLOCK_BYTES) {
+            writeBlock();
+        }
+    }
+
+    private void writeBlock() {
+        try {
+            out.writeInt(block.position());
+            out.write(block.array(), 0, block.position());
+            block.clear();
             if (file == null && memory.size() > MEMORY_BYTES_MAX) {
                 Path created = Files.createTempFile("nextval-", ".tmp");
                 created.toFile().deleteOnExit();
@@ -63,8 +85,12 @@ public final class SpillFile<T> implements Iterable<T>, Closeable {
 
     @Override
     public Iterator<T> iterator() {
+        if (block.position() > 0) {
+            writeBlock();
+        }
         DataInputStream in = open();
         return new Iterator<>() {
+            private ByteBuffer items = ByteBuffer.allocate(0);
             private long left = size;
 
             @Override
@@ -78,7 +104,12 @@ public final class SpillFile<T> implements Iterable<T>, Closeable {
                     throw new NoSuchElementException();
                 }
                 try {
-                    return codec.read(in);
+                    if (!items.hasRemaining()) {
+                        byte[] bytes = new byte[in.readInt()];
+                        in.readFully(bytes);
+                        items = ByteBuffer.wrap(bytes);
+                    }
+                    return codec.read(items);
                 } catch (IOException e) {
                     throw failed(e);
                 }

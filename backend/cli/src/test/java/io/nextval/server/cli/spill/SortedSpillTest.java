@@ -17,11 +17,11 @@ final class SortedSpillTest {
     @ValueSource(ints = {0, 1, 4, 5, 36, 37, 1_000})
     void sortsAsAStableSortInMemoryDoes(int count) {
         Random random = new Random(Seed.next("SortedSpillTest"));
-        Comparator<String> byFirstLetter = Comparator.comparing(text -> text.charAt(0));
-        List<String> expected = new ArrayList<>();
-        try (SortedSpill<String> spill = new SortedSpill<>(Codec.TEXT, byFirstLetter, 4, 3)) {
+        Comparator<List<String>> byFirstLetter = Comparator.comparing(row -> row.get(0).charAt(0));
+        List<List<String>> expected = new ArrayList<>();
+        try (SortedSpill<List<String>> spill = new SortedSpill<>(Codec.ROW, byFirstLetter, 4, 3)) {
             for (int i = 0; i < count; i++) {
-                expected.add((char) ('a' + random.nextInt(9)) + "🙂" + i);
+                expected.add(List.of((char) ('a' + random.nextInt(9)) + "🙂" + i));
                 spill.add(expected.get(i));
             }
             expected.sort(byFirstLetter);
