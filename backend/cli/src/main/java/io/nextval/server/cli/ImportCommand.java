@@ -2,6 +2,7 @@ package io.nextval.server.cli;
 
 import io.nextval.server.cli.backup.DumpMarks;
 import io.nextval.server.cli.backup.DumpPositions;
+import io.nextval.server.cli.backup.DumpSource;
 import io.nextval.server.cli.backup.MarginEstimate;
 import io.nextval.server.cli.backup.PositionRule;
 import io.nextval.server.cli.connect.Passwords;
@@ -279,11 +280,12 @@ final class ImportCommand implements Callable<Integer> {
     private int load(Path dump, @Nullable Charset charset, String name)
             throws IOException, SQLException {
         Target target = target();
-        int code =
-                print(
-                        name,
-                        DumpLoader.load(
-                                dump, charset, schemas, reading(), () -> open(target), writing(0)));
+        DumpSource file = DumpSource.file(dump, charset);
+        String clusterId = DumpMarks.clusterId(dump, charset);
+        List<Outcome> outcomes =
+                DumpLoader.load(
+                        file, clusterId, schemas, reading(), () -> open(target), writing(0));
+        int code = print(name, outcomes);
         warnOfSmallMargin(DumpPositions.read(dump, charset));
         if (!dryRun) {
             streams.err().println(DumpMarks.LOST_KEYS.formatted("this dump was taken"));

@@ -153,7 +153,13 @@ final class GeneratedRestoreIT {
         try (LocalNode target = LocalNode.start(own)) {
             for (int i = 0; interrupted && i < INTERRUPTIONS; i++) {
                 assertInterrupted(
-                        DumpLoader.load(dump, null, List.of(), ALL, breaking(target, i), EXACT),
+                        DumpLoader.load(
+                                DumpSource.file(dump, null),
+                                DumpMarks.clusterId(dump, null),
+                                List.of(),
+                                ALL,
+                                breaking(target, i),
+                                EXACT),
                         target);
             }
             importTwice(dump.toString(), target, true);

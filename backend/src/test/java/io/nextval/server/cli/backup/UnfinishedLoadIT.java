@@ -96,8 +96,8 @@ final class UnfinishedLoadIT {
 
         List<Outcome> outcomes =
                 DumpLoader.load(
-                        dump,
-                        null,
+                        DumpSource.file(dump, null),
+                        DumpMarks.clusterId(dump, null),
                         List.of(),
                         new ReadOptions(name -> true, ReadOptions.COLUMN_NAMES, true),
                         full,

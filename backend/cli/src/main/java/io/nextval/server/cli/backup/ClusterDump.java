@@ -251,8 +251,7 @@ public final class ClusterDump {
         boolean counters = definition.numbering().hasCounters();
         boolean records = counters || definition.accounts() || sequence.mayHaveKeys();
         if (counters) {
-            script.take(
-                    new CreateSequence(create.name(), false, create.options().withLoading(true)));
+            createLoading(create.name(), create.options());
             out.write(sequence.item().more());
             withCounters.put(create.name(), definition);
         } else {
@@ -281,8 +280,7 @@ public final class ClusterDump {
             SequenceDefinition definition,
             Position position)
             throws IOException {
-        out.write(position.begin(create).toSql());
-        out.write(";\n");
+        createLoading(create.name(), create.options().withStart(position.value()));
         if (position.ended()) {
             String name = create.name().toSql().replace("'", "''");
             out.write(
@@ -318,6 +316,10 @@ public final class ClusterDump {
         if (position.cut()) {
             cut.add(create.name());
         }
+    }
+
+    private void createLoading(QualifiedName name, SequenceOptions options) throws IOException {
+        out.write(new CreateSequence(name, false, options.withLoading(true)).toSql() + ";\n");
     }
 
     private void alter(QualifiedName name, SequenceOptions options) throws IOException {

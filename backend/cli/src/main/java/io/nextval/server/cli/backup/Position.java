@@ -1,7 +1,6 @@
 package io.nextval.server.cli.backup;
 
 import io.nextval.sql.SequenceDefinition;
-import io.nextval.sql.statement.CreateSequence;
 
 import java.math.BigInteger;
 
@@ -40,11 +39,5 @@ public record Position(long value, boolean ended, boolean cut) {
         }
         boolean some = !called || left.signum() > 0;
         return new Position(last.add(left.multiply(step)).longValueExact(), true, some);
-    }
-
-    /** The statement that creates the same sequence as LOADING, beginning here. */
-    public CreateSequence begin(CreateSequence create) {
-        return new CreateSequence(
-                create.name(), false, create.options().withStart(value).withLoading(true));
     }
 }

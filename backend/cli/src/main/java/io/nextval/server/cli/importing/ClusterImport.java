@@ -24,38 +24,29 @@ final class ClusterImport {
             throws SQLException {
         TargetCluster cluster = new TargetCluster(target);
         try (ClusterRecords records = new ClusterRecords(source, findings, cluster.schema())) {
-            return run(records, findings, target, cluster, options);
+
+            Map<String, SequenceLoad> loads = records.loads(options);
+            Map<String, String> refusals = new HashMap<>();
+            RecordCheck.refusals(records, target, name -> cluster.schema().equals(name.schema()))
+                    .forEach((name, why) -> refusals.put(name.name(), why));
+            refusals.putAll(records.refusals());
+            List<Outcome> outcomes =
+                    Importer.write(findings, new Importer(cluster, options, refusals, loads));
+            if (options.dryRun()) {
+                return outcomes;
+            }
+            outcomes.addAll(RecordCopy.copy(records, target, loads.values()));
+            if (records.keysDenied()) {
+                outcomes.add(
+                        Outcome.remark(
+                                "keys",
+                                "keys",
+                                Outcome.Kind.LEFT_ALONE,
+                                "only a superuser of the source can read them"));
+            }
+            return outcomes;
         } catch (IOException e) {
             throw new UncheckedIOException("cannot use a temporary file: " + e.getMessage(), e);
         }
-    }
-
-    private static List<Outcome> run(
-            ClusterRecords records,
-            List<Finding> findings,
-            Connection target,
-            TargetCluster cluster,
-            ImportOptions options)
-            throws SQLException, IOException {
-        Map<String, SequenceLoad> loads = records.loads(options);
-        Map<String, String> refusals = new HashMap<>();
-        RecordCheck.refusals(records, target, name -> cluster.schema().equals(name.schema()))
-                .forEach((name, why) -> refusals.put(name.name(), why));
-        refusals.putAll(records.refusals());
-        List<Outcome> outcomes =
-                Importer.write(findings, new Importer(cluster, options, refusals, loads));
-        if (options.dryRun()) {
-            return outcomes;
-        }
-        outcomes.addAll(RecordCopy.copy(records, target, loads.values()));
-        if (records.keysDenied()) {
-            outcomes.add(
-                    Outcome.remark(
-                            "keys",
-                            "keys",
-                            Outcome.Kind.LEFT_ALONE,
-                            "only a superuser of the source can read them"));
-        }
-        return outcomes;
     }
 }

@@ -1,7 +1,6 @@
 package io.nextval.server.cli.importing;
 
 import io.nextval.server.cli.backup.Definitions;
-import io.nextval.server.cli.backup.DumpMarks;
 import io.nextval.server.cli.backup.DumpSource;
 import io.nextval.server.cli.backup.DumpedAccess;
 import io.nextval.sql.QualifiedName;
@@ -21,8 +20,6 @@ import io.nextval.sql.statement.Statement;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
-import java.nio.charset.Charset;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
@@ -92,23 +89,11 @@ public final class DumpLoader implements AutoCloseable {
     /**
      * Loads all of a dump; an error is an outcome.
      *
+     * @param clusterId of the dumped cluster; empty if it is unknown
      * @param schemas those that are wanted; empty for all
      * @param cluster opens connections
      * @param options the margin is added to that of the dump; the cache is not used
      */
-    public static List<Outcome> load(
-            Path dump,
-            @Nullable Charset encoding,
-            List<String> schemas,
-            ReadOptions reading,
-            Supplier<Connection> cluster,
-            ImportOptions options)
-            throws IOException, SQLException {
-        String clusterId = DumpMarks.clusterId(dump, encoding);
-        return load(DumpSource.file(dump, encoding), clusterId, schemas, reading, cluster, options);
-    }
-
-    /** The same for statements from any source, which were dumped from the cluster with this id. */
     public static List<Outcome> load(
             DumpSource dump,
             String clusterId,

@@ -159,10 +159,12 @@ final class RecoveredGroups {
 
     private void advance(
             OfflineGroup group, SequenceInfo now, EarlierPositions.Positions before, long margin) {
-        RecoveryMargin move =
-                RecoveryMargin.of(now.repaired(), before.furthest(now.repaired()), margin);
-        writer(group, now).move(move.to());
-        moves.add(move);
+        SequenceInfo current = now.repaired();
+        SequenceInfo furthest = before.furthest(current);
+        PositionRule rule = new PositionRule(current.definition(), margin);
+        Position to = rule.recovered(furthest.lastValue(), furthest.isCalled());
+        writer(group, now).move(to);
+        moves.add(new RecoveryMargin(furthest, !furthest.equals(current), to));
     }
 
     private static OfflineWriter writer(OfflineGroup group, SequenceInfo sequence) {

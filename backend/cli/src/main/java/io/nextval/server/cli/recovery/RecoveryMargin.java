@@ -16,18 +16,6 @@ import io.nextval.sql.SequenceDefinition;
  */
 record RecoveryMargin(SequenceInfo from, boolean movedBack, Position to) {
 
-    /**
-     * Applies the margin to the furthest position.
-     *
-     * @param current the state at the end of the log
-     * @param furthest the same, or the state before the last changes if that was further
-     */
-    static RecoveryMargin of(SequenceInfo current, SequenceInfo furthest, long margin) {
-        PositionRule rule = new PositionRule(current.definition(), margin);
-        Position to = rule.recovered(furthest.lastValue(), furthest.isCalled());
-        return new RecoveryMargin(furthest, !furthest.equals(current), to);
-    }
-
     String name() {
         return new SequenceName(from.schema(), from.name()).qualified();
     }
