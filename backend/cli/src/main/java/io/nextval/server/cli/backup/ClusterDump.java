@@ -172,13 +172,14 @@ public final class ClusterDump {
 
     /** After the sequences: a load leaves out a key whose number is beyond its sequence. */
     private void writeKeysAndCounters() throws SQLException, IOException {
-        try (CounterDump counters = new CounterDump(cluster, margin, reason())) {
+        CounterDump counters = new CounterDump(cluster, margin, reason());
+        try (RecordSpool held = new RecordSpool()) {
             KeyPages.read(
                     cluster,
                     keys -> {
                         boolean ofCounters = PackedKeys.isTagged(keys.packed());
                         if (ofCounters && withCounters.containsKey(keys.name())) {
-                            counters.hold(keys);
+                            held.take(keys);
                         } else if (!ofCounters) {
                             script.take(keys);
                         }
@@ -189,7 +190,7 @@ public final class ClusterDump {
                     cut.add(name);
                 }
             }
-            counters.writeKeys(script);
+            held.read(script);
             exactPositions.append(counters.exactPositions());
         }
     }

@@ -7,12 +7,10 @@ import io.nextval.sql.Days;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SqlState;
-import io.nextval.sql.statement.AddKeys;
 import io.nextval.sql.statement.AdvanceCounters;
 import io.nextval.sql.statement.AlterCounters;
 import io.nextval.sql.statement.AlterCounters.Setting;
 
-import java.io.Closeable;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -20,20 +18,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Writes the part of a dump that restores counters: their positions, accounts, settings and keys.
- * The caller passes all keys first, and then writes each sequence.
+ * Writes the part of a dump that restores counters: their positions, accounts and settings.
  *
- * <p>Clients create counters while a dump is written. Keys are therefore read before the positions,
- * so that the dump has the counter of every key. They can only be loaded after the positions, so
- * they wait in a private temporary file. CLOSE BEFORE is taken from the last page, because it frees
- * counters that the pages may then lack.
+ * <p>Clients create counters while a dump is written. The caller therefore reads the keys before
+ * the positions, so that the dump has the counter of every key. They can only be loaded after the
+ * positions, so they wait in a {@link RecordSpool}. CLOSE BEFORE is taken from the last page,
+ * because it frees counters that the pages may then lack.
  */
-public final class CounterDump implements Closeable {
+public final class CounterDump {
     private final Connection cluster;
     private final long margin;
     private final String reason;
     private final StringBuilder exactPositions = new StringBuilder();
-    private final RecordSpool keys = new RecordSpool();
 
     /**
      * Creates a dump.
@@ -44,11 +40,6 @@ public final class CounterDump implements Closeable {
         this.cluster = cluster;
         this.margin = margin;
         this.reason = reason;
-    }
-
-    /** Keeps keys of counters for {@link #writeKeys}. */
-    public void hold(AddKeys some) {
-        keys.take(some);
     }
 
     /**
@@ -121,15 +112,5 @@ public final class CounterDump implements Closeable {
     /** The lines of {@link DumpPositions} for the counters that the margin has exhausted. */
     String exactPositions() {
         return exactPositions.toString();
-    }
-
-    /** Writes the keys that were held; after all sequences. */
-    public void writeKeys(RecordSink out) throws SQLException, IOException {
-        keys.read(out);
-    }
-
-    @Override
-    public void close() {
-        keys.close();
     }
 }

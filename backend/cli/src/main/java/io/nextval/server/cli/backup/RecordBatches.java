@@ -2,7 +2,9 @@ package io.nextval.server.cli.backup;
 
 import io.nextval.server.command.AccountBatch;
 import io.nextval.server.command.AccountEntry;
+import io.nextval.server.command.CommandLimits;
 import io.nextval.server.command.CounterChoice;
+import io.nextval.server.command.PackedKeys;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SqlLimits;
 import io.nextval.sql.statement.AddAccounts;
@@ -10,6 +12,7 @@ import io.nextval.sql.statement.AddKeys;
 import io.nextval.sql.statement.AdvanceCounters;
 import io.nextval.sql.statement.Statement;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -43,9 +46,28 @@ public final class RecordBatches {
         return batch.pack().stream().<Statement>map(text -> new AddAccounts(name, text)).toList();
     }
 
+    /** The keys count as just used. */
     public static List<Statement> keys(QualifiedName name, List<PackedKey> keys) {
-        return PackedKey.pack(keys).stream()
-                .<Statement>map(text -> new AddKeys(name, text))
-                .toList();
+        List<Statement> records = new ArrayList<>();
+        boolean tagged = !keys.isEmpty() && keys.get(0).tag() != 0;
+        int most = tagged ? PackedKeys.TAGGED_KEYS_MAX : CommandLimits.ADDED_KEYS_MAX;
+        for (int from = 0; from < keys.size(); from += most) {
+            ByteBuffer out = ByteBuffer.allocate(most * PackedKeys.TAGGED_KEY_BYTES);
+            for (PackedKey key : keys.subList(from, Math.min(keys.size(), from + most))) {
+                out.putLong(key.hash().high())
+                        .putLong(key.hash().low())
+                        .putLong(key.number())
+                        .putInt(0);
+                if (tagged) {
+                    out.putLong(key.tag());
+                }
+            }
+            String text =
+                    tagged
+                            ? PackedKeys.writeTagged(out.array(), 0, out.position())
+                            : PackedKeys.write(out.array(), 0, out.position());
+            records.add(new AddKeys(name, text));
+        }
+        return records;
     }
 }

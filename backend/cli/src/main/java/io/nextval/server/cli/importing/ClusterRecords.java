@@ -147,20 +147,21 @@ final class ClusterRecords implements Records, AutoCloseable {
     }
 
     private void dumpCounters(Map<QualifiedName, Pair> sequences) throws SQLException, IOException {
-        try (CounterDump dump = new CounterDump(source, 0, REASON)) {
+        CounterDump dump = new CounterDump(source, 0, REASON);
+        try (RecordSpool held = new RecordSpool()) {
             KeyPages.read(
                     source,
                     keys -> {
                         Pair pair = sequences.get(keys.name());
                         if (pair != null) {
-                            dump.hold(new AddKeys(pair.here(), keys.packed()));
+                            held.take(new AddKeys(pair.here(), keys.packed()));
                         }
                     });
             for (Map.Entry<QualifiedName, Pair> entry : sequences.entrySet()) {
                 Pair pair = entry.getValue();
                 dump.write(entry.getKey(), pair.here(), pair.definition(), counterDump);
             }
-            dump.writeKeys(counterDump);
+            held.read(counterDump);
         }
     }
 
