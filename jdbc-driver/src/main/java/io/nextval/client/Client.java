@@ -26,7 +26,9 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -134,6 +136,37 @@ public final class Client {
                                 deadline)
                         : askAnyNode(
                                 new Execute(-1, null, schema, sql, parameters, timeZone), deadline);
+        return result(reply);
+    }
+
+    /**
+     * Starts a program that is {@linkplain PreparedProgram#isDrawnByServer drawn by a server}, in
+     * UTC. It is for the server's ports; only retries take a thread.
+     */
+    public CompletableFuture<Result> start(
+            PreparedProgram prepared,
+            List<@Nullable Object> parameters,
+            Deadline deadline,
+            Executor retries)
+            throws ClientException {
+        int slot = prepared.program().slot();
+        if (prepared.isNumberOfKey()) {
+            KeyCall call = keyCall(prepared, parameters, ZoneOffset.UTC, deadline);
+            return PendingCall.start(cluster.groupOf(slot), call::offer, retries, call::await);
+        }
+        checkTexts(parameters);
+        WriteRequest request =
+                new CommandRequest(
+                        slot, prepared.schema(), prepared.sql(), parameters, Execute.UTC);
+        ExactlyOnceCall call = new ExactlyOnceCall(cluster, request, System.currentTimeMillis());
+        return PendingCall.start(
+                cluster.groupOf(slot),
+                call::offer,
+                retries,
+                () -> result(replyOrTimeout(call, call.run(deadline), deadline)));
+    }
+
+    private static Result result(Frame reply) throws ClientException {
         if (reply instanceof Result result) {
             return result;
         }
@@ -257,11 +290,8 @@ public final class Client {
      * to {@code schema}.
      */
     Result command(int slot, String schema, String sql, Deadline deadline) throws ClientException {
-        Frame reply = once(new CommandRequest(slot, schema, sql, List.of(), Execute.UTC), deadline);
-        if (reply instanceof Result result) {
-            return result;
-        }
-        throw RetryingCall.failure(reply);
+        return result(
+                once(new CommandRequest(slot, schema, sql, List.of(), Execute.UTC), deadline));
     }
 
     /**
@@ -347,7 +377,12 @@ public final class Client {
     private Frame once(WriteRequest request, boolean combined, Deadline deadline)
             throws ClientException {
         ExactlyOnceCall call = new ExactlyOnceCall(cluster, request, System.currentTimeMillis());
-        Frame reply = combined ? call.runCombined(deadline) : call.run(deadline);
+        return replyOrTimeout(
+                call, combined ? call.runCombined(deadline) : call.run(deadline), deadline);
+    }
+
+    private static Frame replyOrTimeout(
+            ExactlyOnceCall call, @Nullable Frame reply, Deadline deadline) throws ClientException {
         if (reply != null) {
             return reply;
         }

@@ -1,6 +1,5 @@
 package io.nextval.client;
 
-import io.nextval.client.connection.Exchange;
 import io.nextval.client.connection.Threads;
 import io.nextval.client.connection.WakeList;
 import io.nextval.wire.Granted;
@@ -77,42 +76,16 @@ public final class PendingDraw extends WaitingCaller {
         attempt(
                 () -> {
                     KeyCall call = client.keyCall(program, parameters, zone, deadline);
-                    GroupRoute group = sequence.cluster().groupOf(sequence.slot());
-                    if (group == null) {
-                        onThread(() -> finish(call));
-                    } else {
-                        group.combiner().submit(new OfKey(call));
-                        group.combiner().arrived();
-                    }
+                    var unused =
+                            PendingCall.start(
+                                    sequence.cluster().groupOf(sequence.slot()),
+                                    () -> over.get() ? null : call.offer(),
+                                    retries,
+                                    () -> {
+                                        attempt(() -> finish(call));
+                                        return call;
+                                    });
                 });
-    }
-
-    private final class OfKey implements Combiner.Call {
-        private final KeyCall call;
-
-        OfKey(KeyCall call) {
-            this.call = call;
-        }
-
-        @Override
-        public @Nullable Exchange send(WakeList wakes) {
-            Exchange sent = over.get() ? null : FirstAttempt.offered(call::offer);
-            if (sent == null) {
-                onThread(() -> finish(call));
-            }
-            return sent;
-        }
-
-        @Override
-        public int release(Exchange sent, WakeList wakes) {
-            if (sent.reply() instanceof Granted) {
-                attempt(() -> finish(call));
-                return 1;
-            }
-            sent.link.leave(sent);
-            onThread(() -> finish(call));
-            return 0;
-        }
     }
 
     private void finish(KeyCall call) throws ClientException {

@@ -12,6 +12,9 @@ import io.nextval.wire.Retry;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
 /**
  * One sequence, shared by all plans of a client. Thread-safe; calls block until they have their
  * values.
@@ -83,7 +86,28 @@ public final class SequenceHandle implements BlockSource {
     @Override
     public Granted draw(long count, Deadline deadline) throws ClientException {
         ExactlyOnceCall call = new ExactlyOnceCall(cluster, new NextRequest(this, count, true));
-        Frame reply = call.runCombined(deadline);
+        return all(count, call, call.runCombined(deadline), deadline);
+    }
+
+    /**
+     * As {@link #next(long, Deadline)}, for the server's ports. Only retries and CACHE take a
+     * thread.
+     */
+    public CompletableFuture<Granted> start(long count, Deadline deadline, Executor retries) {
+        if (hasCache()) {
+            return PendingCall.start(null, () -> null, retries, () -> next(count, deadline));
+        }
+        ExactlyOnceCall call = new ExactlyOnceCall(cluster, new NextRequest(this, count, true));
+        return PendingCall.start(
+                cluster.groupOf(slot),
+                call::offer,
+                retries,
+                () -> all(count, call, call.run(deadline), deadline));
+    }
+
+    private Granted all(long count, ExactlyOnceCall call, @Nullable Frame inTime, Deadline deadline)
+            throws ClientException {
+        Frame reply = inTime;
         if (reply == null) {
             boolean unknown = call.outcomeUnknown();
             reply = call.giveUp();

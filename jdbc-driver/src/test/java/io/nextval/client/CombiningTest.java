@@ -359,6 +359,17 @@ class CombiningTest {
     }
 
     @Test
+    void aPendingCallKeepsItsRequestIdWhenItsReplyIsLost() throws Exception {
+        cluster.create("orders", 100);
+        SequenceHandle orders = sequence("orders");
+        orders.next(SECONDS_20);
+        cluster.node(0).once(Next.class, new Drop(true));
+
+        assertThat(orders.start(3, Deadline.after(SECONDS_20), threads).get().first()).isEqualTo(2);
+        assertThat(orders.start(3, Deadline.after(SECONDS_20), threads).get().first()).isEqualTo(5);
+    }
+
+    @Test
     void aQueuedPendingDrawTimesOutOrIsWithdrawnWithoutAGap() throws Exception {
         cluster.create("orders", 100);
         SequenceHandle orders = sequence("orders");

@@ -26,6 +26,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -89,6 +90,11 @@ public final class Gateway implements AutoCloseable {
                 TimeUnit.MILLISECONDS.toNanos(millis),
                 retries,
                 listener);
+    }
+
+    /** Runs the retries of draws that began without a thread. It accepts every task. */
+    public Executor retries() {
+        return retries;
     }
 
     /** The user's client, without blocking; null unless it is logged in already. */

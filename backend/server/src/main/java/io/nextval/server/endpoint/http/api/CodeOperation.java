@@ -15,29 +15,13 @@ import java.sql.SQLWarning;
 import java.util.List;
 
 /**
- * Implements the requests about formatted numbers: {@code nextcode}, {@code peekcode} and {@code
- * number_of}. Stateless; blocks on a gateway thread.
+ * Implements the requests about formatted numbers: {@code peekcode} and {@code number_of}.
+ * Stateless; blocks on a gateway thread.
  */
 final class CodeOperation {
     private static final String CODE = "code";
 
     private CodeOperation() {}
-
-    static HttpReply draw(Connection connection, String name, AuthorizedRequest request)
-            throws SQLException {
-        Parameters parameters = new Parameters(request.parameters());
-        parameters.allow(
-                List.of(IdempotencyKey.PARAMETER, CounterArguments.SERIES, CounterArguments.DATE));
-        String key = IdempotencyKey.of(request, parameters);
-        Json json = AcceptHeader.json(request, parameters);
-        CounterArguments counter = CounterArguments.of(parameters);
-        try (PreparedStatement call =
-                key == null
-                        ? counter.prepare(connection, "nextcode(?", name)
-                        : counter.prepare(connection, "nextcode(?, key => ?", name, key)) {
-            return reply(call, json);
-        }
-    }
 
     static HttpReply peek(Connection connection, String name, AuthorizedRequest request)
             throws SQLException {
@@ -84,20 +68,22 @@ final class CodeOperation {
             throws SQLException {
         try (ResultSet row = call.executeQuery()) {
             row.next();
-            String code = row.getString(1);
-            SQLWarning warning = call.getWarnings();
-            Json.Fields fields =
-                    out -> {
-                        out.writeStringField("code", code);
-                        if (warning != null) {
-                            out.writeStringField("warning", String.valueOf(warning.getMessage()));
-                        }
-                    };
-            return WarningHeader.add(
-                    json == null
-                            ? HttpReply.text(200, code)
-                            : HttpReply.ok(HttpReply.JSON, json.object(fields) + "\n"),
-                    warning);
+            return reply(row.getString(1), json, call.getWarnings());
         }
+    }
+
+    static HttpReply reply(String code, @Nullable Json json, @Nullable SQLWarning warning) {
+        Json.Fields fields =
+                out -> {
+                    out.writeStringField("code", code);
+                    if (warning != null) {
+                        out.writeStringField("warning", String.valueOf(warning.getMessage()));
+                    }
+                };
+        return WarningHeader.add(
+                json == null
+                        ? HttpReply.text(200, code)
+                        : HttpReply.ok(HttpReply.JSON, json.object(fields) + "\n"),
+                warning);
     }
 }

@@ -33,20 +33,25 @@ record CounterArguments(@Nullable String series, @Nullable String date) {
      */
     PreparedStatement prepare(Connection connection, String call, String... values)
             throws SQLException {
-        String sql =
-                "SELECT "
-                        + call
-                        + (series == null ? "" : ", series => ?")
-                        + (date == null ? "" : ", on_date => ?")
-                        + ")";
-        List<String> all =
-                Stream.concat(Stream.of(values), Stream.of(series, date))
-                        .filter(Objects::nonNull)
-                        .toList();
-        PreparedStatement statement = connection.prepareStatement(sql);
+        List<String> all = values(values);
+        PreparedStatement statement = connection.prepareStatement(sql(call));
         for (int i = 0; i < all.size(); i++) {
             statement.setString(i + 1, all.get(i));
         }
         return statement;
+    }
+
+    String sql(String call) {
+        return "SELECT "
+                + call
+                + (series == null ? "" : ", series => ?")
+                + (date == null ? "" : ", on_date => ?")
+                + ")";
+    }
+
+    List<String> values(String... first) {
+        return Stream.concat(Stream.of(first), Stream.of(series, date))
+                .filter(Objects::nonNull)
+                .toList();
     }
 }

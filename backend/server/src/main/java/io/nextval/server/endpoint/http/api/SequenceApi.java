@@ -24,8 +24,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Routes the API requests under {@code /v1/sequences}. The HTTP port calls it on its event loop;
- * each request but the usual draw then waits for the cluster on a gateway thread. The node opens
- * and closes it.
+ * each request but a draw then waits for the cluster on a gateway thread. The node opens and closes
+ * it.
  */
 public final class SequenceApi implements HttpHandler, AutoCloseable {
     private static final int CALLS_MAX = ServerLimits.HTTP_CALLS.asInt();
@@ -99,7 +99,10 @@ public final class SequenceApi implements HttpHandler, AutoCloseable {
                             "try again soon, or use another node")
                     .now();
         }
-        boolean draws = request.path().size() == 3 && request.path().get(2).equals("next");
+        boolean draws =
+                request.path().size() == 3
+                        && List.of(DrawOperation.NEXT, DrawOperation.NEXTCODE)
+                                .contains(request.path().get(2));
         CompletableFuture<HttpReply> drawn =
                 draws ? DrawOperation.withoutThread(gateway, request) : null;
         return (drawn != null ? drawn : gateway.run(WAIT_MILLIS, () -> execute(request, operation)))
@@ -130,10 +133,8 @@ public final class SequenceApi implements HttpHandler, AutoCloseable {
     private static Map<String, Operation> calls(
             String name, String call, AuthorizedRequest request) {
         return switch (call) {
-            case "next" ->
-                    Map.of("POST", connection -> DrawOperation.run(connection, name, request));
-            case "nextcode" ->
-                    Map.of("POST", connection -> CodeOperation.draw(connection, name, request));
+            case DrawOperation.NEXT, DrawOperation.NEXTCODE ->
+                    Map.of("POST", connection -> DrawOperation.run(connection, request));
             case AccountOperation.SETTLE, AccountOperation.VOID ->
                     Map.of(
                             "POST",
