@@ -9,6 +9,7 @@ import io.nextval.server.cli.connect.Passwords;
 import io.nextval.server.cli.connect.SourceDatabase;
 import io.nextval.server.cli.connect.Target;
 import io.nextval.server.cli.importing.DumpLoader;
+import io.nextval.server.cli.importing.DumpScript;
 import io.nextval.server.cli.importing.ImportFile;
 import io.nextval.server.cli.importing.ImportOptions;
 import io.nextval.server.cli.importing.Importer;
@@ -280,7 +281,7 @@ final class ImportCommand implements Callable<Integer> {
     private int load(Path dump, @Nullable Charset charset, String name)
             throws IOException, SQLException {
         Target target = target();
-        DumpSource file = DumpSource.file(dump, charset);
+        DumpSource file = new DumpScript(dump, charset);
         String clusterId = DumpMarks.clusterId(dump, charset);
         List<Outcome> outcomes =
                 DumpLoader.load(

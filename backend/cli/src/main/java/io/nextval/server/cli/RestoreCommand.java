@@ -3,10 +3,10 @@ package io.nextval.server.cli;
 import io.nextval.server.cli.backup.DumpMarks;
 import io.nextval.server.cli.backup.DumpPages;
 import io.nextval.server.cli.backup.DumpPositions;
-import io.nextval.server.cli.backup.DumpSource;
 import io.nextval.server.cli.backup.RecordSpool;
 import io.nextval.server.cli.documents.DocumentSources;
 import io.nextval.server.cli.importing.DumpLoader;
+import io.nextval.server.cli.importing.DumpScript;
 import io.nextval.server.cli.importing.ImportOptions;
 import io.nextval.server.cli.importing.Importer;
 import io.nextval.server.cli.importing.NameFilter;
@@ -126,7 +126,7 @@ final class RestoreCommand implements Callable<Integer> {
                 RecordSpool statements = new RecordSpool();
                 RestorePlan plan = new RestorePlan(positions, sources, margin, Instant.now())) {
             requireSuperuser(first);
-            plan.write(DumpSource.file(dump, null), statements);
+            plan.write(new DumpScript(dump, null), statements);
             plan.requireReachable(first);
             plan.report().forEach(streams.out()::println);
             streams.out().println();

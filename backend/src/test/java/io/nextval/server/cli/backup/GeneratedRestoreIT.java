@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nextval.server.cli.importing.DumpLoader;
+import io.nextval.server.cli.importing.DumpScript;
 import io.nextval.server.cli.importing.ImportOptions;
 import io.nextval.server.cli.importing.Importer;
 import io.nextval.server.cli.importing.Outcome;
@@ -154,7 +155,7 @@ final class GeneratedRestoreIT {
             for (int i = 0; interrupted && i < INTERRUPTIONS; i++) {
                 assertInterrupted(
                         DumpLoader.load(
-                                DumpSource.file(dump, null),
+                                new DumpScript(dump, null),
                                 DumpMarks.clusterId(dump, null),
                                 List.of(),
                                 ALL,

@@ -3,6 +3,7 @@ package io.nextval.server.cli.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.cli.importing.DumpLoader;
+import io.nextval.server.cli.importing.DumpScript;
 import io.nextval.server.cli.importing.ImportOptions;
 import io.nextval.server.cli.importing.Outcome;
 import io.nextval.server.cli.importing.ReadOptions;
@@ -96,7 +97,7 @@ final class UnfinishedLoadIT {
 
         List<Outcome> outcomes =
                 DumpLoader.load(
-                        DumpSource.file(dump, null),
+                        new DumpScript(dump, null),
                         DumpMarks.clusterId(dump, null),
                         List.of(),
                         new ReadOptions(name -> true, ReadOptions.COLUMN_NAMES, true),

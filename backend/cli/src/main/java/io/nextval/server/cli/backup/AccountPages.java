@@ -1,9 +1,8 @@
 package io.nextval.server.cli.backup;
 
 import io.nextval.server.command.AccountEntry;
-import io.nextval.server.state.value.Grid;
 import io.nextval.server.command.CounterChoice;
-import io.nextval.server.state.Grid;
+import io.nextval.server.state.value.Grid;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SqlState;
 

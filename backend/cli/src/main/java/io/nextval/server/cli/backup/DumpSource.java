@@ -1,16 +1,6 @@
 package io.nextval.server.cli.backup;
 
-import io.nextval.server.cli.console.StatementReader;
-import io.nextval.server.text.TextFile;
-import io.nextval.sql.Parser;
-import io.nextval.sql.SqlException;
-
-import org.jspecify.annotations.Nullable;
-
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.nio.charset.Charset;
-import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.function.Predicate;
 
@@ -26,27 +16,5 @@ public interface DumpSource {
 
     default void read(RecordSink to) throws SQLException, IOException {
         read(sql -> true, to);
-    }
-
-    static DumpSource file(Path dump, @Nullable Charset encoding) {
-        return (needed, to) -> {
-            try (BufferedReader text = TextFile.open(dump, encoding)) {
-                StatementReader statements = new StatementReader(text);
-                try {
-                    for (String sql = statements.next(); sql != null; sql = statements.next()) {
-                        if (needed.test(sql)) {
-                            to.take(Parser.parseStored(sql));
-                        }
-                    }
-                } catch (SqlException e) {
-                    throw new IOException(
-                            "the statement that ends in line "
-                                    + statements.lines()
-                                    + " cannot be read: "
-                                    + e.getMessage(),
-                            e);
-                }
-            }
-        };
     }
 }

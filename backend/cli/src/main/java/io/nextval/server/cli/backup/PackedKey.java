@@ -3,9 +3,6 @@ package io.nextval.server.cli.backup;
 import io.nextval.server.command.PackedKeys;
 import io.nextval.server.state.value.CounterKeys;
 import io.nextval.server.state.value.KeyId;
-import io.nextval.sql.Days;
-import io.nextval.server.state.CounterKeys;
-import io.nextval.server.state.KeyId;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

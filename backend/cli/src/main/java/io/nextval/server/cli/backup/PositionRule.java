@@ -1,6 +1,6 @@
 package io.nextval.server.cli.backup;
 
-import io.nextval.server.state.Grid;
+import io.nextval.server.state.value.Grid;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.statement.AdvanceCounters;
 

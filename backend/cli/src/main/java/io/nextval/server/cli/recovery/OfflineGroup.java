@@ -6,9 +6,7 @@ import io.nextval.server.command.Command;
 import io.nextval.server.command.RegisterClientCommand;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.value.Answer;
-import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.value.StateLimits;
-import io.nextval.server.state.StateLimits;
 import io.nextval.wire.Ticket;
 
 import java.util.List;

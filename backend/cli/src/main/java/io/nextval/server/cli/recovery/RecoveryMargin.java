@@ -2,8 +2,6 @@ package io.nextval.server.cli.recovery;
 
 import io.nextval.server.cli.backup.Position;
 import io.nextval.server.state.value.SequenceName;
-import io.nextval.server.cli.backup.PositionRule;
-import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.SequenceDefinition;
 

@@ -1,0 +1,41 @@
+package io.nextval.server.cli.importing;
+
+import io.nextval.server.cli.backup.DumpSource;
+import io.nextval.server.cli.backup.RecordSink;
+import io.nextval.server.cli.console.StatementReader;
+import io.nextval.server.text.TextFile;
+import io.nextval.sql.Parser;
+import io.nextval.sql.SqlException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.function.Predicate;
+
+/** The statements of a dump in a file. */
+public record DumpScript(Path file, @Nullable Charset encoding) implements DumpSource {
+    @Override
+    public void read(Predicate<String> needed, RecordSink to) throws SQLException, IOException {
+        try (BufferedReader text = TextFile.open(file, encoding)) {
+            StatementReader statements = new StatementReader(text);
+            try {
+                for (String sql = statements.next(); sql != null; sql = statements.next()) {
+                    if (needed.test(sql)) {
+                        to.take(Parser.parseStored(sql));
+                    }
+                }
+            } catch (SqlException e) {
+                throw new IOException(
+                        "the statement that ends in line "
+                                + statements.lines()
+                                + " cannot be read: "
+                                + e.getMessage(),
+                        e);
+            }
+        }
+    }
+}
