@@ -139,7 +139,9 @@ final class CliDoc {
     }
 
     private static String markdown(String text) {
-        return CODE.matcher(text).replaceAll("`$0`").replaceAll("docs/([\\w-]+\\.md)", "[$1]($1)");
+        return CODE.matcher(text)
+                .replaceAll("`$0`")
+                .replaceAll("docs/([\\w/-]+\\.md)", "[$1](../$1)");
     }
 
     private static String code(String text) {

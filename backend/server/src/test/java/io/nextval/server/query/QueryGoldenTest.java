@@ -50,6 +50,16 @@ final class QueryGoldenTest {
     }
 
     @Test
+    void refusesASeparatorThatIsNoText() throws Exception {
+        assertThat(
+                        QueryTranscript.of(
+                                QUERIES,
+                                "SELECT array_to_string('{a,b}', 1) FROM pg_namespace",
+                                List.of()))
+                .startsWith("ERROR 42883");
+    }
+
+    @Test
     void hasManyExamples() {
         assertThat(examples()).hasSizeGreaterThan(80);
     }
