@@ -49,7 +49,7 @@ final class RecoveredGroups {
      * @param older see {@link SlotOwners}
      * @param history what all replays have recorded
      * @param survivor the only node of the new cluster
-     * @throws StartupException if no survivor has the state of some slot
+     * @throws io.nextval.server.config.StartupException if no survivor has the state of some slot
      */
     RecoveredGroups(
             List<Replay> newest,

@@ -436,7 +436,7 @@ class Lexer {
         }
     }
 
-    /** Reads strings and names with a prefix: N'…', E'…', Q'[…]', U&"…". */
+    /** Reads strings and names with a prefix: N'…', E'…', Q'[…]', {@code U&"…"}. */
     private boolean prefixed(String prefix) throws IOException {
         int c = in.peek();
         if (c == '&' && prefix.equals("U") && (in.peek(1) == '\'' || in.peek(1) == '"')) {
