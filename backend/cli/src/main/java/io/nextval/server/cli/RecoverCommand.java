@@ -215,7 +215,8 @@ final class RecoverCommand implements Callable<Integer> {
                                 + start(node)
                                 + " # with your other options, but without --peers\n"
                                 + DumpMarks.LOST_KEYS.formatted("the last entry in this log")
-                                + "\nThen restart the applications, and let other nodes join.");
+                                + "\nThen restart the applications, and let other nodes join."
+                                + "\nTake a new backup: the older ones lack the margin of this recovery, and could issue numbers twice.");
     }
 
     private String start(StoppedNode node) {

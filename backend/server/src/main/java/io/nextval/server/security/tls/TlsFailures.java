@@ -110,7 +110,8 @@ public final class TlsFailures {
                             + " certificate is signed by a CA that the peer trusts, names this"
                             + " host and has not expired";
             case "handshake_failure", "protocol_version" ->
-                    alert + ", no TLS version or cipher suite in common";
+                    alert
+                            + "; if this persists, the nodes have no TLS version or cipher suite in common";
             default -> alert;
         };
     }
