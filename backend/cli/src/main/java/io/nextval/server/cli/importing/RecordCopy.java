@@ -2,8 +2,6 @@ package io.nextval.server.cli.importing;
 
 import io.nextval.server.cli.backup.ClusterWriter;
 import io.nextval.server.cli.backup.RecordSink;
-import io.nextval.server.command.AccountBatch;
-import io.nextval.server.state.value.Answer;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AddKeys;

@@ -4,7 +4,6 @@ import io.nextval.server.cli.backup.CounterPositions;
 import io.nextval.server.cli.backup.CounterSettings;
 import io.nextval.server.cli.backup.PositionRule;
 import io.nextval.server.command.CounterChoice;
-import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.view.CounterInfo;
 import io.nextval.server.state.view.CounterList;
 import io.nextval.sql.Numbering;

@@ -21,7 +21,6 @@ import io.nextval.server.cli.documents.Purpose;
 import io.nextval.server.cli.documents.Verdict;
 import io.nextval.server.command.AccountBatch;
 import io.nextval.server.command.AccountEntry;
-import io.nextval.server.state.value.Grid;
 import io.nextval.sql.Days;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;
