@@ -23,8 +23,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Measures how large a tree becomes for whoever walks it or plans it, and refuses what is too
- * large. One thread, one tree.
+ * Measures how large a tree becomes when it is traversed or planned, and refuses what is too large.
+ * One thread, one tree.
  *
  * <p>A short text can mean a large tree. The generated parser makes {@code x = 1, x = 2} of {@code
  * CASE x WHEN 1 … WHEN 2}, with one node for each x, and a planner does the same to {@code

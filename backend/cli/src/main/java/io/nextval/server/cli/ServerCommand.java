@@ -102,7 +102,7 @@ public final class ServerCommand implements Callable<Integer> {
                 new Thread(
                         () -> {
                             daemon(ServerCommand::haltWhenOverdue, "stop-overdue");
-                            List.of("TERM", "INT") // whoever says so again means it
+                            List.of("TERM", "INT") // a second signal forces the exit
                                     .forEach(name -> Signals.register(name, ServerCommand::halt));
                             node.close();
                             // A node that was told to stop and did has not failed: 0, not 143.

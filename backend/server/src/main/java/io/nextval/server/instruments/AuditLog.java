@@ -5,7 +5,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The audit log: one line for each login, DDL statement, change of users and grants, and for the
- * settings at the start; written to the logger {@value #LOGGER} at level INFO. Any thread. No line
+ * settings at the start; written to the logger {@value #LOGGER} at level INFO. Thread-safe. No line
  * holds a password, a verifier or an idempotency key.
  */
 public final class AuditLog {

@@ -2,7 +2,7 @@ package io.nextval.server.instruments;
 
 import java.util.concurrent.atomic.LongAdder;
 
-/** What a node counts and times of one group, since it started. Any thread. */
+/** What a node counts and times of one group, since it started. Thread-safe. */
 public final class GroupMeters {
     private final int group;
     private final LongAdder numbers = new LongAdder();

@@ -22,7 +22,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Keeps a repeating error from flooding the log. Any thread.
+ * Keeps a repeating error from flooding the log. Thread-safe.
  *
  * <p>Warnings, errors and messages with a stack trace are limited twice in each minute: for each
  * message, and for each logger, because Ratis builds many messages by concatenation so that no two
@@ -89,7 +89,7 @@ public final class LogThrottle extends TurboFilter {
             Object @Nullable [] arguments,
             @Nullable Throwable cause) {
         if (format == null
-                || !level.isGreaterOrEqual(Level.INFO) // whoever asks for DEBUG wants all of it
+                || !level.isGreaterOrEqual(Level.INFO) // debug output is never throttled
                 || !level.isGreaterOrEqual(logger.getEffectiveLevel())) {
             return FilterReply.NEUTRAL;
         }

@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Lets a few lines about refused logins into the audit log for each network in a second, and then
- * one that says how many more there were: whoever reaches the port can be refused as often as he
- * likes, and must not fill the log. One for each node; any thread.
+ * one that says how many more there were. Any client can cause refusals without limit, and must not
+ * fill the log. One for each node; thread-safe.
  */
 public final class RefusedLogins {
     private static final int LINES_MAX = ServerLimits.REFUSED_LOGIN_LINES.asInt();

@@ -30,7 +30,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
 
-/** The plans made last, by the session's schema and the query's text. Any thread. */
+/** The plans made last, by the session's schema and the query's text. Thread-safe. */
 final class PlanCache {
     private static final Logger LOG = LoggerFactory.getLogger(PlanCache.class);
 

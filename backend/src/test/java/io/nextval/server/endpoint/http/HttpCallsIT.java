@@ -24,7 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Calls at the HTTP port on real sockets, whoever sends them and whatever is in them. */
+/** Calls at the HTTP port on real sockets, from any client and with any content. */
 @Timeout(60)
 final class HttpCallsIT {
     private static final int PATIENCE_MILLIS = 40_000;

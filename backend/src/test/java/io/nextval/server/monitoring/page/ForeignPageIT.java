@@ -29,7 +29,7 @@ import java.util.Map;
 
 /**
  * A page of another site, in a headless Chromium whose user has logged in at the node: what it
- * sends there goes with his password.
+ * sends there goes with the user's password.
  */
 @Tag("thorough")
 @Timeout(300)

@@ -37,12 +37,6 @@ public record AdvanceCountersCommand(
         return CommandTag.ADVANCE_COUNTERS;
     }
 
-    /** It may create a counter within the values that a draw would have skipped. */
-    @Override
-    public boolean mayRewind() {
-        return true;
-    }
-
     @Override
     public void writeBody(ByteWriter out) {
         CommandFields.writeTicket(out, ticket);

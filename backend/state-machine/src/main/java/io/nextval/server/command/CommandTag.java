@@ -56,7 +56,8 @@ public enum CommandTag {
     ON_COUNTER(24, OnCounterCommand::read, STAMPS, ANY),
     COUNTER_KEY(25, CounterKeyCommand::read, STAMPS, ANY),
     ALTER_COUNTERS(26, AlterCountersCommand::read, STAMPS, SLOT_OWNER),
-    ADVANCE_COUNTERS(27, AdvanceCountersCommand::read, STAMPS, SLOT_OWNER, LARGE),
+    // Rewinds if it creates a counter within the values that a draw would have skipped.
+    ADVANCE_COUNTERS(27, AdvanceCountersCommand::read, STAMPS, SLOT_OWNER, LARGE, REWINDS),
     END_DOCUMENTS(28, EndDocumentsCommand::read, INVARIANTS, SLOT_OWNER),
     ADOPT_SLOTS(32, AdoptSlotsCommand::read, BASE, SEQUENCER),
     BARRIER(33, BarrierCommand::read, BASE, ANY),

@@ -3,7 +3,7 @@ package io.nextval.examples.springboot;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Numbers that no other instance of the service gets. Any thread. */
+/** Numbers that no other instance of the service gets. Thread-safe. */
 @Component
 class OrderNumbers {
     private final JdbcClient client;

@@ -82,7 +82,7 @@ public record SourceDatabase(
                 "no driver for " + shown() + "; specify its jar with --driver-jar");
     }
 
-    /** Those in the jars come first: whoever names one wants it. */
+    /** Drivers in the given jars take precedence. */
     private List<Driver> drivers() throws IOException {
         List<Driver> drivers = new ArrayList<>();
         if (!jars.isEmpty()) {

@@ -21,7 +21,7 @@ final class Foreground {
         this.session = session;
     }
 
-    /** Ctrl-C. Any thread. */
+    /** Ctrl-C. Thread-safe. */
     void interrupt() {
         interrupted.complete(null);
     }

@@ -21,8 +21,8 @@ import java.util.concurrent.TimeoutException;
 
 /**
  * The names of the sequences and of the nodes, for completion. They are asked for when they are
- * wanted, over a connection of their own, and kept for a few seconds. Whoever wants them waits a
- * moment at most; what comes later is there the next time.
+ * wanted, over a connection of their own, and kept for a few seconds. A caller waits a moment at
+ * most; what comes later is there the next time.
  */
 final class KnownNames implements AutoCloseable {
     /** The time for which typing may stand still. */
@@ -123,7 +123,7 @@ final class KnownNames implements AutoCloseable {
                 nodes = nodes(statement);
             }
         } catch (SQLException | IllegalArgumentException e) {
-            // Whoever types is not told: the statement will say what is wrong.
+            // Completion stays silent; the statement will report the error.
         }
         knownAt = System.nanoTime();
     }

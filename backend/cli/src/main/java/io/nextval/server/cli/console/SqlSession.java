@@ -308,7 +308,7 @@ public final class SqlSession implements AutoCloseable {
         current = new Run();
     }
 
-    /** Ends what is running, as far as the driver can. Any thread; returns at once. */
+    /** Ends what is running, as far as the driver can. Thread-safe; returns at once. */
     void cancel() {
         Run run = current;
         run.cancelled.countDown();

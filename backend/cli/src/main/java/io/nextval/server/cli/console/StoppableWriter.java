@@ -9,7 +9,7 @@ import java.util.function.BooleanSupplier;
  * then writes fail. Closing only flushes.
  */
 final class StoppableWriter extends Writer {
-    /** To look whether somebody reads has the target flushed. */
+    /** Checking for a closed reader flushes the target. */
     private static final int WRITES_A_LOOK = 1_000;
 
     private final PrintWriter target;

@@ -21,7 +21,7 @@ final class FreePorts {
 
     private FreePorts() {}
 
-    /** So many different ports that are free now; somebody else may take one before it is used. */
+    /** Distinct ports that are free now; another process may take one before it is used. */
     static Set<Integer> find(int count) {
         Random random = new Random();
         Set<Integer> ports = new LinkedHashSet<>();

@@ -167,7 +167,7 @@ public final class RestorePlan implements Closeable {
                 positions.rates().getOrDefault(name, DumpPositions.Rate.NONE), age);
     }
 
-    /** Whoever took the dump with a large margin had a reason, so that is a minimum too. */
+    /** The dump's own margin is a minimum too, because the operator chose it. */
     private long margin(QualifiedName name) {
         return chosenMargin != null
                 ? chosenMargin

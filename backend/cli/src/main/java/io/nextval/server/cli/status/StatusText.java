@@ -34,7 +34,7 @@ public final class StatusText {
 
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cntrl}\\x80-\\x9f]");
 
-    /** How many are shown to whoever looks once. */
+    /** How many are shown without --watch. */
     private static final int EVENTS = 5;
 
     private static final DateTimeFormatter TIME =
@@ -51,7 +51,7 @@ public final class StatusText {
         this.width = width;
     }
 
-    /** All of it, one part after the other, for whoever reads it once. */
+    /** All parts in order, for output without --watch. */
     public static List<String> of(ClusterStatus status) {
         StatusText text = new StatusText(status, Integer.MAX_VALUE);
         List<String> lines = new ArrayList<>(text.head());

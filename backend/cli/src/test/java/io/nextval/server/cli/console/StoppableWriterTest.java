@@ -11,7 +11,7 @@ import java.io.PipedOutputStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 
-/** Results that somebody reads the beginning of. */
+/** Results whose reader closes the output early. */
 class StoppableWriterTest {
     @Test
     void endsSoonAfterNobodyReadsAnyMore() throws IOException {

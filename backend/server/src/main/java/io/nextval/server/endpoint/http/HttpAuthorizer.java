@@ -120,7 +120,7 @@ final class HttpAuthorizer implements AutoCloseable {
         return logIn(channel, request, user -> handler.apply(new GatewayUser(user, password)));
     }
 
-    /** Returns the rejection that applies whoever the user is, or null if there is none. */
+    /** Returns the rejection that applies to every user, or null if there is none. */
     private @Nullable HttpReply refusal(Channel channel, HttpRequest request) {
         if (loopback) {
             return HostHeader.isAddressOrLocalhost(request.headers().get(HttpHeaderNames.HOST))

@@ -172,7 +172,7 @@ final class HttpExchanges extends SimpleChannelInboundHandler<HttpObject> {
         send(context, answer, false);
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     private void send(ChannelHandlerContext context, HttpReply answer, boolean keepAlive) {
         boolean stays = keepAlive && !"close".equals(answer.headers().get("Connection"));
         if (context.executor().isShuttingDown()) {

@@ -327,7 +327,7 @@ final class Conversation {
         resume(next);
     }
 
-    /** The turn comes back to the event loop. Any thread. */
+    /** The turn comes back to the event loop. Thread-safe. */
     private void resume(Step next) {
         onEventLoop(
                 () -> {
@@ -405,7 +405,7 @@ final class Conversation {
         due = true;
     }
 
-    /** Stops the statement that runs, if one does. Any thread. */
+    /** Stops the statement that runs, if one does. Thread-safe. */
     void cancel() {
         PendingDraw draw = drawing;
         if (draw != null) {

@@ -12,8 +12,8 @@ import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What a client is sent. It is written by whoever has the turn: the event loop, or the thread that
- * runs the client's statement, which waits here while the client does not read.
+ * The output to a client. One thread writes at a time: the event loop, or the thread that runs the
+ * client's statement, which waits here while the client does not read.
  */
 final class Output {
     private static final int CHUNK_BYTES = 64 << 10;

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * The port of a node for clients of PostgreSQL. Each client has a socket of his own, so there is
+ * The port of a node for clients of PostgreSQL. Each client has a socket of its own, so there is
  * more to read and to write than at the client port, and it has more event loops.
  */
 public final class PostgresPort extends ListeningPort {

@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The clients that have logged in, by the numbers and keys by which others may cancel what they
- * run. Any thread.
+ * run. Thread-safe.
  */
 final class RunningConversations {
     private final SecureRandom random = new SecureRandom();

@@ -7,7 +7,7 @@ import java.sql.SQLException;
 
 /**
  * The memory that one connection keeps: waiting messages, prepared statements, portals and rows. A
- * small amount is free, and the rest comes from pools that all connections share. Any thread.
+ * small amount is free, and the rest comes from pools that all connections share. Thread-safe.
  */
 final class SessionMemory {
     static final String SQL_STATE = SqlState.OUT_OF_MEMORY;

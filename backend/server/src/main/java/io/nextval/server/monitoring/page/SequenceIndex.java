@@ -22,7 +22,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * All sequences of the cluster as this node knows them, a few seconds old. Any thread.
+ * All sequences of the cluster as this node knows them, a few seconds old. Thread-safe.
  *
  * <p>To look at all of them for each request would cost too much with a hundred thousand. So one
  * look serves everybody who asks within some seconds; who asks later gets it as well, while the

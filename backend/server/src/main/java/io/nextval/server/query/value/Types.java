@@ -124,7 +124,7 @@ public final class Types {
         return TypeNames.NUMBERS.contains(nameOf(type));
     }
 
-    /** True if this is a numeric with a precision that somebody gave. */
+    /** True if this is a numeric with an explicit precision. */
     static boolean isConstrained(RelDataType type) {
         return type.getSqlTypeName() == SqlTypeName.DECIMAL && type.getPrecision() < UNCONSTRAINED;
     }

@@ -69,7 +69,7 @@ final class ApiErrors {
                         : withDots(hint, parts.sqlState(), request));
     }
 
-    /** Whoever names a sequence after a version does not think of a schema. */
+    /** Users do not expect the dots of a version number to select a schema. */
     private static String withDots(String hint, String sqlState, AuthorizedRequest request) {
         String name = request.path().size() > 1 ? request.path().get(1) : "";
         if (!name.contains(".")
