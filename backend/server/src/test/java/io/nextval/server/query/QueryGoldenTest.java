@@ -6,6 +6,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import java.io.IOException;
@@ -49,14 +50,15 @@ final class QueryGoldenTest {
                 .isEqualTo(example.expected);
     }
 
-    @Test
-    void refusesASeparatorThatIsNoText() throws Exception {
-        assertThat(
-                        QueryTranscript.of(
-                                QUERIES,
-                                "SELECT array_to_string('{a,b}', 1) FROM pg_namespace",
-                                List.of()))
-                .startsWith("ERROR 42883");
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {"'{a,b}', 1 | ERROR 42883", "1, ',' | ERROR 22P02", "array_agg(1), ';' | 1;1"})
+    void checksTheArgumentsOfArrayToString(String arguments, String expected) throws Exception {
+        String sql = "SELECT array_to_string(" + arguments + ") FROM pg_namespace";
+
+        assertThat(QueryTranscript.of(QUERIES, sql, List.of())).contains(expected);
     }
 
     @Test

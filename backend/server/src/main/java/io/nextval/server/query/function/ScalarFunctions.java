@@ -47,7 +47,7 @@ public final class ScalarFunctions {
         add(Functions.ARRAY_OF_QUERY, "nullable", "text", a -> a[0] == null ? "{}" : a[0]);
         add(Functions.ELEMENT, "text int4", "text", ScalarFunctions::element);
         add("array_length array_upper", "text int4", "int4", ScalarFunctions::arrayLength);
-        add("array_to_string", "text text text?", "text", ScalarFunctions::arrayText);
+        add("array_to_string", "any text text?", "text", ScalarFunctions::arrayText);
         add("string_to_array", "text text", "text", a -> arrayOf(text(a, 0), text(a, 1)));
 
         // Sequences have no files, and all tablespaces, types and functions are built in.
@@ -121,7 +121,7 @@ public final class ScalarFunctions {
     }
 
     private static String arrayText(@Nullable Object[] a) {
-        List<@Nullable String> elements = ArrayTexts.elements(text(a, 0));
+        List<@Nullable String> elements = ArrayTexts.elements(ValueCasts.text(argument(a, 0)));
         if (a.length > 2) {
             elements.replaceAll(element -> element == null ? text(a, 2) : element);
         }
