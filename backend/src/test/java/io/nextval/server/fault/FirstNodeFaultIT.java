@@ -3,6 +3,7 @@ package io.nextval.server.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.nextval.testkit.Alone;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.NodeAddress;
 import io.nextval.testkit.NodeProcess;
@@ -36,6 +37,7 @@ class FirstNodeFaultIT {
     @RegisterExtension final Clusters clusters = new Clusters();
 
     @Test
+    @Alone // the notices must arrive within the seconds in which the node listens
     void neverServesBesideTheClusterFromAnEmptyDirectoryOrAnOldCopy() throws Exception {
         TestCluster cluster = clusters.start(1, Clusters.SHIPPED_TIMING);
         NodeProcess n1 = cluster.node("n1");

@@ -45,8 +45,8 @@ public final class SoleVoterGuard {
     private static final long BOUND_MILLIS =
             TimingProfile.shortened(NoticeSender.ANSWER_MILLIS + 2 * NoticeSender.PERIOD_MILLIS);
 
-    /** The wait after the groups are opened, before which no connection is read. */
-    private static final long OPEN_MILLIS = TimingProfile.shortened(2 * NoticeSender.PERIOD_MILLIS);
+    private static final long OPEN_MILLIS_MIN = 2 * NoticeSender.PERIOD_MILLIS;
+    private static final long OPEN_MILLIS_MAX = 3_000;
 
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final int SENDERS_MAX = 64;
@@ -95,9 +95,12 @@ public final class SoleVoterGuard {
      */
     public @Nullable MemberNotice listen(
             NodeIdentity identity, GroupReplica catalog, BooleanSupplier stopped) {
+        long openMillis =
+                TimingProfile.shortened(
+                        waitAfterOpening(TimeUnit.NANOSECONDS.toMillis(openNanos - boundNanos)));
         while (isSoleVoter(identity, catalog) && !stopped.getAsBoolean()) {
             boolean over =
-                    hasElapsed(boundNanos, BOUND_MILLIS) && hasElapsed(openNanos, OPEN_MILLIS);
+                    hasElapsed(boundNanos, BOUND_MILLIS) && hasElapsed(openNanos, openMillis);
             MemberNotice objection = objection(identity, catalog);
             if (objection != null || (over && pending.isEmpty())) {
                 return objection;
@@ -105,6 +108,15 @@ public final class SoleVoterGuard {
             LockSupport.parkNanos(POLL_NANOS);
         }
         return null;
+    }
+
+    /**
+     * The wait in milliseconds after the groups are opened, before which no connection is read. A
+     * node that was slow to open them, as on an overloaded machine, is also slow to read its first
+     * connection.
+     */
+    static long waitAfterOpening(long openingMillis) {
+        return Math.max(OPEN_MILLIS_MIN, Math.min(OPEN_MILLIS_MAX, openingMillis));
     }
 
     private static boolean hasElapsed(long sinceNanos, long millis) {
