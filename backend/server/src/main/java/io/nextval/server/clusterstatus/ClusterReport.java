@@ -12,13 +12,13 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * How a cluster is, as one of its nodes sees it.
+ * The status of a cluster, as one of its nodes sees it.
  *
- * @param by the node that looked
- * @param nodes all that the catalog knows, by id
- * @param groups the catalog first
- * @param seconds what all nodes did together, from the last full second back
- * @param problems what is not well; empty if all is
+ * @param by the id of the node that collected it
+ * @param nodes all nodes in the catalog, sorted by id
+ * @param groups all groups, the catalog first
+ * @param seconds the activity of all nodes, from the last complete second backward
+ * @param problems empty if the cluster is healthy
  * @param moves the slot map and its changes
  */
 public record ClusterReport(
@@ -29,7 +29,7 @@ public record ClusterReport(
         List<Problem> problems,
         MoveProgress moves) {
 
-    /** Before anybody looked. */
+    /** The report before any status has been collected. */
     public static final ClusterReport EMPTY =
             new ClusterReport("", List.of(), List.of(), List.of(), List.of(), MoveProgress.NONE);
 
@@ -40,7 +40,7 @@ public record ClusterReport(
         problems = List.copyOf(problems);
     }
 
-    /** What all nodes do together at the moment. */
+    /** Returns the cluster's current throughput and latency. */
     public Rates now() {
         return Rates.of(seconds);
     }
@@ -97,13 +97,14 @@ public record ClusterReport(
     }
 
     /**
-     * A node.
+     * The status of a node.
      *
-     * @param known its addresses, its zone, whether it leaves
-     * @param up whether it answered, or was heard of lately
+     * @param known its addresses, its zone, and whether it is leaving
+     * @param up whether it responded, or another node heard from it recently
      * @param learner whether it votes in no group yet
-     * @param behind how many entries it lacks of the group in which it lacks most, -1 if not known
-     * @param nodeStatus what it says of itself; null if it is down, too busy or of an older version
+     * @param behind its greatest lag in any group, in entries; -1 if unknown
+     * @param nodeStatus its self-reported status; null if it is down, too busy or of an older
+     *     version
      */
     public record NodeReport(
             KnownNode known,
@@ -122,16 +123,16 @@ public record ClusterReport(
     }
 
     /**
-     * A group.
+     * The status of a group.
      *
      * @param group its number, 0 for the catalog
-     * @param leader the node that leads it, empty if none does
-     * @param term 0 if not known
-     * @param members ids of the nodes that vote
-     * @param learners ids of those that get its log and do not vote
-     * @param slots how many it owns
-     * @param numbersPerSecond that it hands out
-     * @param followers how its leader sees the others; empty if the leader does not say
+     * @param leader the leader's id; empty if there is none
+     * @param term 0 if unknown
+     * @param members the ids of the voters
+     * @param learners the ids of the learners
+     * @param slots how many slots it owns
+     * @param numbersPerSecond the rate at which it issues numbers
+     * @param followers the leader's view of the other replicas; empty if it did not report
      */
     public record GroupReport(
             int group,
@@ -156,7 +157,7 @@ public record ClusterReport(
             return group != 0 && slots == 0 && all.stream().anyMatch(other -> other.slots > 0);
         }
 
-        /** As people call it. */
+        /** Returns the name to display. */
         public String name() {
             return group == 0 ? "the catalog" : "group " + group;
         }

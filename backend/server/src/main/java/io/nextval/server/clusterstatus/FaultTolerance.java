@@ -7,8 +7,8 @@ import java.util.function.Predicate;
 /**
  * How many more nodes may fail, whichever they are, before some group loses its quorum.
  *
- * @param failures live voters beyond the quorum in the weakest group; negative if that group lacks
- *     so many for a quorum
+ * @param failures live voters beyond the quorum in the weakest group; negative if that group is
+ *     this many short of a quorum
  */
 public record FaultTolerance(int failures) {
 

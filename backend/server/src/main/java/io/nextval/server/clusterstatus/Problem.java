@@ -12,11 +12,11 @@ import java.util.Locale;
 import java.util.function.Predicate;
 
 /**
- * Something that is not well, and that an operator should look at.
+ * A problem that needs an operator's attention.
  *
- * @param subject the node, or the group, that it is about, as in {@code node n2}
- * @param text what is the matter, in a few words
- * @param advice what to do
+ * @param subject the affected node or group, such as {@code node n2}
+ * @param text a short description
+ * @param advice the recommended action
  * @param largest the sequences that cause a problem with memory; see {@link #textFor}
  * @param damaged the sequence of a {@link Kind#SEQUENCE_DAMAGED}; otherwise null
  */
@@ -42,12 +42,12 @@ public record Problem(
                 damaged);
     }
 
-    /** The advice, which names a damaged sequence if its reader may know of that. */
+    /** Returns the advice, which names a damaged sequence if the user may see it. */
     public String adviceFor(Predicate<SequenceInfo> visible) {
         return damaged != null && visible.test(damaged.sequence()) ? damaged.remedy() : advice;
     }
 
-    /** The text with the names of the sequences that its reader may know of. */
+    /** Returns the text with the names of the sequences that the user may see. */
     public String textFor(Predicate<SequenceInfo> visible) {
         if (damaged != null && visible.test(damaged.sequence())) {
             return "sequence "
@@ -58,13 +58,13 @@ public record Problem(
         return MemoryReport.naming(text, largest, visible);
     }
 
-    /** What programs tell problems apart by; the names do not change. */
+    /** The machine-readable kind of a problem. The names are stable. */
     public enum Kind {
         /** A node does not answer. */
         NODE_DOWN,
-        /** A group hands out no numbers. */
+        /** A group has no leader, and so issues no numbers. */
         NO_LEADER,
-        /** A node does not hear of a group's leader, which others do. */
+        /** A node does not hear from a group's leader, although other nodes do. */
         LEADER_UNHEARD,
         /** The cluster is new, and has not assigned its slots yet. */
         NO_SLOTS,
@@ -76,7 +76,7 @@ public record Problem(
         DISK_FULL,
         /** An fsync on a node's disk is overdue. */
         DISK_OVERDUE,
-        /** A node's certificate ends soon, or has ended. */
+        /** A node's certificate expires soon, or has expired. */
         CERTIFICATE_ENDS,
         /** Two replicas of a group have different states or committed entries. */
         REPLICAS_DIFFER,
@@ -89,7 +89,7 @@ public record Problem(
         /** A sequence breaks an invariant, and refuses draws until it is repaired. */
         SEQUENCE_DAMAGED;
 
-        /** As programs see it. */
+        /** Returns the machine-readable name. */
         public String label() {
             return name().toLowerCase(Locale.ROOT);
         }

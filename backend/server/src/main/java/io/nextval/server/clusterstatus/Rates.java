@@ -3,16 +3,16 @@ package io.nextval.server.clusterstatus;
 import java.util.List;
 
 /**
- * What a node, or all of them, do for callers at the moment.
+ * The current throughput and latency of a node or of the cluster.
  *
- * @param numbers handed out in a second
- * @param calls for numbers that are answered in a second
- * @param medianNanos what half of these calls do not exceed, -1 if there are none
- * @param p99Nanos what 99 of 100 do not exceed, -1 if there are none
+ * @param numbers the numbers issued per second
+ * @param calls the calls for numbers answered per second
+ * @param medianNanos the median latency, or -1 if there are no calls
+ * @param p99Nanos the 99th percentile latency, or -1 if there are no calls
  */
 public record Rates(double numbers, double calls, long medianNanos, long p99Nanos) {
 
-    /** Of the newest of these seconds. */
+    /** Computes the rates over the most recent of these seconds. */
     static Rates of(List<ActivitySecond> seconds) {
         int over = Math.min(ActivityRecorder.NOW_SECONDS, seconds.size());
         ActivitySecond all = ActivitySecond.IDLE;

@@ -1,16 +1,16 @@
 package io.nextval.server.config;
 
 /**
- * Where clients are told to connect, if that is not where the node listens.
+ * The address advertised to clients, if it differs from the listen address.
  *
  * @param host a host name or an address, without brackets
  * @param port 1 to 65535; 0 for the port that the node listens on
  */
 public record Advertised(String host, int port) {
     /**
-     * Reads {@code HOST}, which may be an IPv6 address as it is, or {@code HOST:PORT}.
+     * Reads {@code HOST}, which may be an IPv6 address without brackets, or {@code HOST:PORT}.
      *
-     * @throws IllegalArgumentException with what is wrong, in words for the operator
+     * @throws IllegalArgumentException with a message for the operator
      */
     static Advertised parse(String text) {
         int colon = text.indexOf(':');
@@ -26,7 +26,7 @@ public record Advertised(String host, int port) {
         return new Advertised(address.host(), address.port());
     }
 
-    /** As {@link #parse} reads it. */
+    /** Returns the form that {@link #parse} reads. */
     @Override
     public String toString() {
         return port == 0 ? host : new HostPort(host, port).toString();

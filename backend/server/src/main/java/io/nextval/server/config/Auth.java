@@ -2,7 +2,7 @@ package io.nextval.server.config;
 
 /** How a client authenticates. */
 public enum Auth {
-    /** It does not: the name it gives is taken as it is. */
+    /** No authentication: the server trusts the name that the client gives. */
     TRUST,
     /** By a password, with SCRAM-SHA-256. */
     SCRAM,

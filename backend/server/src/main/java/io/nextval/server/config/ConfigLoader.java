@@ -15,12 +15,12 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * Makes a {@link NodeConfig} of what the operator gave. A setting is taken from the command line,
- * else from the environment, else from the properties file, else it has its default. Whatever is
- * unknown or bad is refused with a {@link StartupException} of exit code 2.
+ * Builds a {@link NodeConfig} from the operator's settings. The command line takes precedence over
+ * the environment, then the properties file, then the default. An unknown or invalid setting causes
+ * a {@link StartupException} with exit code 2.
  */
 public final class ConfigLoader {
-    /** Variables that the launcher and other commands read; they are no settings of a node. */
+    /** Variables that the launcher and other commands read; they are not node settings. */
     private static final List<String> LAUNCHER_VARIABLES =
             List.of(
                     "NEXTVAL_HOME",
@@ -47,9 +47,9 @@ public final class ConfigLoader {
     private record Given(String text, String where) {}
 
     /**
-     * Reads and checks everything.
+     * Reads and validates all settings.
      *
-     * @param options what stood on the command line
+     * @param options the command-line options
      * @param environment all variables of the process
      */
     public static NodeConfig load(Map<Setting, String> options, Map<String, String> environment) {
@@ -176,7 +176,7 @@ public final class ConfigLoader {
         }
     }
 
-    /** The value, or null where nothing is given or the empty text. */
+    /** Returns the value, or null if it is empty or is unset and has no default. */
     private @Nullable Object value(Setting setting) {
         Given value = given.get(setting);
         String text = value == null ? setting.defaultValue() : value.text();

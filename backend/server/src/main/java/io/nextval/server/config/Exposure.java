@@ -13,9 +13,9 @@ final class Exposure {
     private Exposure() {}
 
     /**
-     * Looks where the node listens.
+     * Checks the node's listen addresses.
      *
-     * @throws StartupException with exit code 2, and what to do
+     * @throws StartupException with exit code 2, and the remedy
      */
     static void check(NodeConfig config) {
         SecurityConfig security = config.security();
@@ -24,8 +24,7 @@ final class Exposure {
         }
         checkClients("listen", config.listen(), security.auth());
         checkClients("postgres", config.postgres(), security.auth());
-        // A node without peers serves its Raft port all the same, and believes what a node says
-        // there.
+        // A node without peers also serves its Raft port, and trusts the messages it gets there.
         if (!security.tls().mutualBetweenNodes() && !loopback(config.raft())) {
             throw refused(
                     "anyone who can reach "
@@ -54,7 +53,7 @@ final class Exposure {
         }
     }
 
-    /** A name that cannot be resolved is not taken for this machine. */
+    /** A name that cannot be resolved does not count as loopback. */
     private static boolean loopback(HostPort address) {
         try {
             for (InetAddress resolved : InetAddress.getAllByName(address.host())) {

@@ -35,7 +35,7 @@ public record HeapPlan(long heapBytes) {
     /** Enough for a few of the longest statements. */
     private static final long STATEMENT_BYTES_MIN = 8 << 20;
 
-    /** The heap that a node counts on; an embedded one leaves half to its application. */
+    /** Returns a node's plan; an embedded node leaves half of the heap to its application. */
     public static HeapPlan ofNode(boolean embedded) {
         return embedded ? new HeapPlan(OF_JVM.heapBytes / 2) : OF_JVM;
     }

@@ -3,7 +3,7 @@ package io.nextval.server.config;
 import java.net.InetSocketAddress;
 
 /**
- * A host and a TCP port, written {@code HOST:PORT}; an IPv6 address stands in brackets: {@code
+ * A host and a TCP port, written {@code HOST:PORT}; an IPv6 address is in brackets: {@code
  * [::1]:7650}. The host is kept as it was given, without the brackets, and is not resolved.
  *
  * @param host a host name or address, never empty
@@ -25,7 +25,7 @@ public record HostPort(String host, int port) {
     /**
      * Reads {@code HOST:PORT}.
      *
-     * @throws IllegalArgumentException with what is wrong, in words for the operator
+     * @throws IllegalArgumentException with a message for the operator
      */
     public static HostPort parse(String text) {
         String trimmed = text.trim();
@@ -55,7 +55,7 @@ public record HostPort(String host, int port) {
         return new HostPort(checkedHost(host), parsePort(trimmed.substring(colon + 1)));
     }
 
-    /** Returns {@code host} if it has only letters that may stand in a name or an address. */
+    /** Returns {@code host} if all its characters are valid in a name or an address. */
     static String checkedHost(String host) {
         if (host.isEmpty()) {
             throw new IllegalArgumentException("the host is missing");
@@ -87,7 +87,7 @@ public record HostPort(String host, int port) {
         return new HostPort("port", port).port();
     }
 
-    /** The same host with another port: what a bound port 0 became. */
+    /** Returns the same host with another port, such as the one that was bound for port 0. */
     public HostPort withPort(int newPort) {
         return new HostPort(host, newPort);
     }

@@ -2,7 +2,7 @@ package io.nextval.server.config;
 
 import java.util.regex.Pattern;
 
-/** Names of nodes: what may stand in {@code --id} and left of {@code =} in {@code --peers}. */
+/** Validates node ids, as given in {@code --id} and before {@code =} in {@code --peers}. */
 final class NodeIds {
     static final String ALLOWED = "1 to 32 characters from a-z, 0-9, _ and -";
     private static final Pattern PATTERN = Pattern.compile("[a-z0-9_-]{1,32}");

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 
 /** Reads and checks the list of a cluster's nodes: {@code n1=HOST:PORT,n2=HOST:PORT,…}. */
 final class Peers {
-    /** More nodes than that is a mistake of the operator, not a cluster. */
+    /** A longer list is taken to be an operator's mistake. */
     static final int PEERS_MAX = 64;
 
     private Peers() {}
@@ -17,7 +17,7 @@ final class Peers {
     /**
      * Reads {@code n1=HOST:PORT,n2=HOST:PORT,…}; blank is no peers.
      *
-     * @throws IllegalArgumentException with what is wrong, in words for the operator
+     * @throws IllegalArgumentException with a message for the operator
      */
     static Map<String, HostPort> parse(String text) {
         Map<String, HostPort> peers = new TreeMap<>();
@@ -47,7 +47,7 @@ final class Peers {
     /**
      * Reads {@code HOST:PORT,…}; blank is none.
      *
-     * @throws IllegalArgumentException with what is wrong, in words for the operator
+     * @throws IllegalArgumentException with a message for the operator
      */
     static List<HostPort> addresses(String text) {
         if (text.isBlank()) {
@@ -73,7 +73,7 @@ final class Peers {
         return List.copyOf(addresses);
     }
 
-    /** The peers as an ordered immutable map, after a check that they fit to the node. */
+    /** Checks that the peers are consistent with the node, and returns an ordered immutable map. */
     static Map<String, HostPort> checked(String id, HostPort raft, Map<String, HostPort> peers) {
         if (peers.isEmpty()) {
             return Map.of();

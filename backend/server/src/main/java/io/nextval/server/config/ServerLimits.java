@@ -3,45 +3,42 @@ package io.nextval.server.config;
 import io.nextval.sql.SqlState;
 
 /**
- * What one client, or all of them, may take of a node, one row each; {@code
- * docs/reference/limits.md} lists them. They hold back clients that mean harm or are broken, so
- * each is far above what a good one needs. The limits of what the log holds are part of its format,
- * and those of the wire protocol of the protocol; they are rows here as well, so that all can be
- * read in one place. {@link HeapPlan} lowers some of them for a small heap.
+ * The limits on the resources that one client, or all clients, may use on a node; {@code
+ * docs/reference/limits.md} lists them. They guard against malicious or broken clients, so each is
+ * far above normal use. The limits of the log format and of the wire protocol are defined there,
+ * and repeated here so that all are in one place. {@link HeapPlan} lowers some limits for a small
+ * heap.
  */
 public enum ServerLimits {
-    /**
-     * A client that sends a byte now and then holds its place no longer than one that sends
-     * nothing.
-     */
+    /** A client that trickles bytes keeps its connection no longer than one that sends nothing. */
     HANDSHAKE_MILLIS(
             10_000, "milliseconds to complete the login after connecting", "Goodbye 08P01"),
 
     /** A client that has not logged in gets no memory. */
     HANDSHAKE_FRAME_BYTES(1_024, "bytes per frame before login", "Goodbye 08P01"),
 
-    /** The length is checked before anything is kept for the frame. */
+    /** The length is checked before memory is allocated for the frame. */
     FRAME_BYTES(16 << 20, "bytes per frame after login", "Goodbye 08P01"),
 
     CONNECTIONS(10_000, "connections; the driver opens one per process", "Goodbye 53300"),
 
     /**
-     * Enough for a machine that starts many programs at once, and one hostile machine keeps no
-     * other out.
+     * Enough for a machine that starts many programs at once, yet one hostile machine cannot lock
+     * out the others.
      */
     LOGINS_PER_ADDRESS(100, "unauthenticated connections per address", "Goodbye 53300"),
 
     /** Unauthenticated connections must leave capacity for authenticated clients. */
     LOGINS(1_000, "unauthenticated connections in total", "Goodbye 53300"),
 
-    /** Closing a connection without a word costs less than telling why. */
+    /** Closing a connection silently costs less than sending an error. */
     REFUSALS(256, "connections over the three limits above that are being sent an error", "closed"),
 
     /** Handshakes of nodes do not wait for those of clients. */
     TLS_HANDSHAKES_WAITING(
             2_000, "queued TLS handshakes of clients, and separately of nodes", "closed"),
 
-    /** Shorter than drivers wait for an answer. The right password never waits. */
+    /** Shorter than a driver's timeout. A correct password is never delayed. */
     LOGIN_DELAY_MILLIS(
             1_500, "milliseconds of delay before a wrong password is rejected", "answered"),
 
@@ -55,11 +52,11 @@ public enum ServerLimits {
             "audit log lines per second for refused logins from one address",
             "summarized in one line"),
 
-    /** As many as PostgreSQL has: fewer make stolen verifiers easier to crack. */
+    /** PostgreSQL's default; fewer iterations make stolen verifiers easier to crack. */
     SCRAM_ITERATIONS_MIN(
             4_096, "iterations of a SCRAM verifier (minimum)", SqlState.INVALID_PARAMETER_VALUE),
 
-    /** The client computes them at each login, and no driver takes more. */
+    /** The client computes them at each login, and no driver accepts more. */
     SCRAM_ITERATIONS_MAX(
             600_000, "iterations of a SCRAM verifier", SqlState.INVALID_PARAMETER_VALUE),
 
@@ -88,12 +85,12 @@ public enum ServerLimits {
     /** The slowest client has left the most unread for the longest. */
     UNREAD_REPLIES_BYTES(96 << 20, "bytes of unread replies in total", "the slowest is closed"),
 
-    /** Requests are answered soon, so the one that was silent for longest makes none. */
+    /** Requests are answered quickly, so the longest idle connection has none in progress. */
     HTTP_CONNECTIONS(256, "HTTP connections", "the longest idle is closed"),
 
     HTTP_MILLIS(5_000, "milliseconds for an HTTP request to arrive", "closed"),
 
-    /** Longer than clients keep a connection: else the next request may meet its end. */
+    /** Longer than clients keep an idle connection, so that no request races with the close. */
     HTTP_IDLE_MILLIS(120_000, "milliseconds of idle time between HTTP requests", "closed"),
 
     HTTP_ANSWER_MILLIS(
@@ -102,10 +99,10 @@ public enum ServerLimits {
 
     HTTP_BODY_BYTES(8_192, "bytes of an HTTP request body", "413"),
 
-    /** They wait while a leader is elected; health and the page do not wait for them. */
+    /** Calls wait during an election, but do not delay health checks or the page. */
     HTTP_CALLS(256, "HTTP API calls in progress", "503"),
 
-    /** Longer than an election, and over before the connection ends: the caller hears of it. */
+    /** Longer than an election, but short enough that the client still gets the error. */
     HTTP_CALL_MILLIS(15_000, "milliseconds for the statement of an HTTP API call", "503, 504"),
 
     HTTP_COUNT(10_000, "values per HTTP API call", "400"),
@@ -128,7 +125,7 @@ public enum ServerLimits {
             "characters of prepared statements per PostgreSQL connection",
             SqlState.PROGRAM_LIMIT),
 
-    /** Each keeps a thread of the node; numbers that are drawn together keep one for all. */
+    /** Each occupies a thread; draws that are batched share one. */
     GATEWAY_CALLS(128, "running statements from the HTTP and PostgreSQL ports", "queued"),
 
     GATEWAY_CALLS_WAITING(
@@ -161,7 +158,7 @@ public enum ServerLimits {
     QUERY_BYTES(64 << 20, "bytes of rows that a query sorts or joins", SqlState.PROGRAM_LIMIT),
     PLAN_MILLIS(5_000, "milliseconds of processor time to plan a query", SqlState.TOO_COMPLEX),
 
-    /** Queries about the catalog never keep numbers waiting. */
+    /** Catalog queries never delay draws. */
     QUERIES_RUNNING(64, "running or queued queries", SqlState.INSUFFICIENT_RESOURCES),
 
     QUERIES_WAITING(256, "queries queued for planning", SqlState.INSUFFICIENT_RESOURCES),
@@ -171,10 +168,10 @@ public enum ServerLimits {
 
     KEY_BYTES(1_024, "bytes of an idempotency key in UTF-8", SqlState.INVALID_PARAMETER_VALUE),
 
-    /** They take 400 MB of its heap. */
+    /** This many keys take 400 MB of heap. */
     KEYS(10_000_000, "idempotency keys per group", SqlState.PROGRAM_LIMIT),
 
-    /** Memory, and the length of a snapshot. */
+    /** Bounds memory use and the size of a snapshot. */
     ACCOUNT_BYTES_PER_GROUP(256 << 20, "bytes of accounts per group", SqlState.PROGRAM_LIMIT),
 
     /** A node keeps them in memory. */
@@ -191,7 +188,7 @@ public enum ServerLimits {
      */
     CLIENTS_PER_GROUP(100_000, "client sessions per group", SqlState.TOO_MANY_CONNECTIONS),
 
-    /** Answers are kept until the program says that it has them; a driver lacks 256 at most. */
+    /** Responses are kept until the client acknowledges them; a driver awaits at most 256. */
     ANSWER_BYTES_PER_CLIENT(
             512 << 10,
             "bytes of responses that a group records per client session",
@@ -211,7 +208,7 @@ public enum ServerLimits {
         this.beyond = beyond;
     }
 
-    /** The limit; the largest, or with MIN the smallest, value that is still taken. */
+    /** The largest accepted value, or the smallest for a limit named MIN. */
     public long value() {
         return value;
     }
@@ -226,7 +223,7 @@ public enum ServerLimits {
         return meaning;
     }
 
-    /** What happens beyond it: an SQLSTATE, how the connection ends. */
+    /** What happens when the limit is exceeded, such as a SQLSTATE or a closed connection. */
     public String beyond() {
         return beyond;
     }

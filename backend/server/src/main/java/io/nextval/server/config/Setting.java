@@ -168,7 +168,7 @@ public enum Setting {
         return doc;
     }
 
-    /** True if the setting may stand in a properties file. */
+    /** True if the setting may appear in a properties file. */
     public boolean allowedInFile() {
         return this != CONFIG;
     }

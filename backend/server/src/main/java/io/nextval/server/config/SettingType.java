@@ -141,7 +141,7 @@ public enum SettingType {
     /**
      * Reads a value.
      *
-     * @throws IllegalArgumentException with what is wrong, in words for the operator
+     * @throws IllegalArgumentException with a message for the operator
      */
     abstract Object parse(String text);
 

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.function.ToIntFunction;
 
 /**
- * What was made of the SQL texts used last, limited in number and by {@link
+ * An LRU cache of values derived from SQL texts, limited in number and by {@link
  * HeapPlan#cachedSqlChars}. Thread-safe.
  */
 public final class SqlCache<K, V> {

@@ -1,18 +1,18 @@
 package io.nextval.server.config;
 
 /**
- * A reason why a command or a node cannot start that its operator can put right. The message is one
- * line: what, where, what to do. The launcher prints it without a stack trace and ends the process
- * with {@link #exitCode()}.
+ * Thrown if a command or a node cannot start, for a reason that the operator can fix. The message
+ * is one line: what, where, what to do. The launcher prints it without a stack trace and ends the
+ * process with {@link #exitCode()}.
  */
 public final class StartupException extends RuntimeException {
-    /** Something else went wrong. */
+    /** Any other failure. */
     public static final int EXIT_FAILURE = 1;
 
-    /** Nothing is wrong: the node has nothing more to do. */
+    /** A normal exit: the node has nothing more to do. */
     public static final int EXIT_OK = 0;
 
-    /** An unknown option, a bad value, peers that do not fit together. */
+    /** An unknown option, an invalid value, or inconsistent peers. */
     public static final int EXIT_USAGE = 2;
 
     /**

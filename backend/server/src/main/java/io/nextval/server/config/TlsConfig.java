@@ -5,14 +5,12 @@ import org.jspecify.annotations.Nullable;
 import java.nio.file.Path;
 
 /**
- * What a node is told about TLS.
+ * A node's TLS settings.
  *
  * @param mode whether clients may, or must, use it
- * @param cert PEM file with this node's certificate and those between it and the root; null for
- *     none
+ * @param cert PEM file with this node's certificate and its intermediates; null for none
  * @param key PEM file with the private key of {@code cert}; null for none
- * @param ca PEM file with the certificates that sign those of clients and of other nodes; null for
- *     none
+ * @param ca PEM file with the CA certificates for clients and other nodes; null for none
  */
 public record TlsConfig(Mode mode, @Nullable Path cert, @Nullable Path key, @Nullable Path ca) {
     /** No TLS. */
@@ -20,7 +18,7 @@ public record TlsConfig(Mode mode, @Nullable Path cert, @Nullable Path key, @Nul
 
     /** Whether clients use TLS. */
     public enum Mode {
-        /** They cannot. */
+        /** TLS is not offered. */
         OFF,
         /** The first bytes of a connection decide. */
         OPTIONAL,

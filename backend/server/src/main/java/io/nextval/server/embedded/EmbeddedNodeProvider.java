@@ -25,7 +25,7 @@ import java.util.concurrent.FutureTask;
  *
  * <p>A node on a directory stops when its last user closes, so that another process may open the
  * directory. A named one in memory lives as long as the JVM: stopping it earlier would forget which
- * numbers it has handed out. Neither keeps the JVM alive.
+ * numbers it has issued. Neither keeps the JVM alive.
  */
 public final class EmbeddedNodeProvider implements EmbeddedNodes {
     private static final Map<String, SharedNode> OPEN = new HashMap<>();
@@ -88,9 +88,9 @@ public final class EmbeddedNodeProvider implements EmbeddedNodes {
     }
 
     /**
-     * Starts a node from a daemon thread. Those that the node starts by way of its libraries are
-     * then daemons too, as threads inherit that, and none of them keeps the JVM alive. They look
-     * for their classes where this one is, whatever class loader the caller's thread has.
+     * Starts a node from a daemon thread. The threads that its libraries start inherit the daemon
+     * status, so none keeps the JVM alive. They also inherit this class's loader as their context
+     * class loader, instead of the caller's.
      */
     private static Node start(Path data) {
         FutureTask<Node> starting = new FutureTask<>(() -> startHere(data));

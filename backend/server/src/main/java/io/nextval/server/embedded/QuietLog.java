@@ -9,9 +9,9 @@ import org.slf4j.LoggerFactory;
 import java.util.Map;
 
 /**
- * Keeps what an embedded node says of itself out of the application's log: warnings are left, and
- * of Ratis, which warns of every election, errors. A logger that the application has given a level
- * keeps it. SLF4J has no word for levels, so each of its usual implementations is told in its own.
+ * Keeps an embedded node's messages out of the application's log, except for warnings. Ratis warns
+ * of every election, so only its errors remain. A level that the application has set is kept. SLF4J
+ * cannot set levels, so each common backend is configured through its own API.
  */
 final class QuietLog {
     private static final Map<String, String> LEVELS =

@@ -60,8 +60,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Sends each request where it is answered: numbers straight to the proposer of their group, from
- * the event loop; texts to a few threads that parse.
+ * Routes each request: draws go from the event loop straight to their group's proposer, and SQL
+ * text goes to a few parser threads.
  */
 public final class Dispatcher implements RequestHandler, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Dispatcher.class);
@@ -111,7 +111,7 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
 
     private void warmUp() {
         try {
-            // A group waits while its snapshot begins, for long if the classes are still to come.
+            // A group pauses while a snapshot begins, so load the snapshot classes in advance.
             parsers.execute(() -> GroupState.empty(GroupState.CATALOG_GROUP).snapshot());
             if (TimingProfile.WARMS_UP) {
                 parsers.execute(Parser::warmUp);
@@ -189,7 +189,7 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
         draw(r.group(), r.count(), command, requestId, replies);
     }
 
-    /** Draws values, not too many at once: a user could take all there are, and leave none. */
+    /** Limits the count, so that one user cannot exhaust a sequence in one request. */
     private void draw(
             int group, long count, Command.Ticketed command, int requestId, Replies replies) {
         if (count > VALUES_MAX && !mayTakeAll(replies.client().sessionUser())) {

@@ -11,18 +11,17 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Answers that their clients get when log time has passed a moment, by the clock of this node; see
- * {@code docs/internals/blocks.md}. No thread waits: the JVM's own timer looks after all of them.
- * Thread-safe.
+ * Delays answers until log time, by this node's clock, reaches a given instant; see {@code
+ * docs/internals/blocks.md}. It uses the JVM's timer and blocks no thread. Thread-safe.
  *
- * <p>It does not matter whether the node still leads by then. What is held was committed, and its
- * clock, which went on counting, was never ahead of real time.
+ * <p>The node need not still be the leader by then: a held answer is committed, and the node's
+ * clock, which keeps counting, is never ahead of real time.
  */
 final class HeldAnswers {
-    /** Beyond it a client is told to try its ticket again soon. */
+    /** Beyond this limit, a client is told to retry soon with the same request id. */
     static final int WAITING_MAX = ServerLimits.HELD_ANSWERS.asInt();
 
-    /** A clock that was started anew meanwhile is behind: then it is looked at again. */
+    /** The clock is checked at least this often, because a restarted clock may be behind. */
     private static final long SLEEP_MAX_MILLIS = 60_000;
 
     private final AtomicInteger waiting = new AtomicInteger();
@@ -49,7 +48,7 @@ final class HeldAnswers {
         return true;
     }
 
-    /** How many wait. */
+    /** Returns the count of held answers. */
     int waiting() {
         return waiting.get();
     }

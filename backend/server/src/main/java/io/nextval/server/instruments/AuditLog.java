@@ -9,20 +9,20 @@ import org.slf4j.LoggerFactory;
  * holds a password, a verifier or an idempotency key.
  */
 public final class AuditLog {
-    /** The name of its logger, for the configuration of the log. */
+    /** The name of the audit logger, for the logging configuration. */
     public static final String LOGGER = "io.nextval.audit";
 
-    /** The outcome of what was done. */
+    /** The outcome of a successful operation. */
     public static final String OK = "ok";
 
     private static final int VALUE_CHARS_MAX = 512;
     private static final Logger LOG = LoggerFactory.getLogger(LOGGER);
 
-    /** What happened. */
+    /** The kind of an audit event. */
     public enum Event {
         /** A node started; the object holds its settings. */
         START,
-        /** A client logged in, or was refused; the object is the way it tried. */
+        /** A client logged in or was refused; the object is the authentication method. */
         LOGIN,
         /** A sequence or a schema was created, altered, commented on or dropped. */
         DDL,
@@ -35,13 +35,13 @@ public final class AuditLog {
     private AuditLog() {}
 
     /**
-     * Writes one line, once the outcome is known and before the client is told.
+     * Writes one line, after the outcome is known and before the client gets its reply.
      *
-     * @param user who asked, empty if nobody logged in
-     * @param address where from, {@code HOST:PORT}, empty for the node itself
-     * @param object what it was about, for example {@code CREATE SEQUENCE public.orders}
-     * @param outcome {@link #OK}, or the SQLSTATE of the refusal or of the warning that it was not
-     *     done, with a word if there is one
+     * @param user the requesting user; empty without a login
+     * @param address the client's {@code HOST:PORT}; empty for the node itself
+     * @param object the action and its object, such as {@code CREATE SEQUENCE public.orders}
+     * @param outcome {@link #OK}, or the SQLSTATE of the error or of the warning that the statement
+     *     was skipped, optionally followed by a word
      */
     public static void write(
             Event event, String user, String address, String object, String outcome) {
@@ -51,12 +51,11 @@ public final class AuditLog {
     }
 
     /**
-     * Writes the line of a login, as {@link #write}. Of those that were refused, only where {@link
-     * RefusedLogins} says so.
+     * Writes the line of a login, as {@link #write}. For a refused login, call it only if {@link
+     * RefusedLogins} admits the line.
      *
-     * @param application what the client calls its program, which nobody checks; empty if it does
-     *     not
-     * @param way how it tried
+     * @param application the unverified application name from the client; may be empty
+     * @param way the authentication method
      */
     public static void login(
             String user, String address, String application, String way, String outcome) {

@@ -2,20 +2,20 @@ package io.nextval.server.instruments;
 
 import java.util.Locale;
 
-/** What a client's call asks for. */
+/** The kind of a client's call. */
 public enum CallKind {
-    /** Numbers, for callers that wait for them. */
+    /** A draw that the caller waits for. */
     NEXT,
-    /** A block of a sequence with CACHE. */
+    /** A reservation of a block of a CACHE sequence. */
     RESERVE,
     SETVAL,
-    /** A text: to be compiled, prepared or executed. */
+    /** A SQL statement to compile, prepare or execute. */
     SQL,
-    /** A program's first call at a group. */
+    /** The registration of a client session with a group. */
     REGISTER,
     OTHER;
 
-    /** As it is called in figures. */
+    /** Returns the label value in metrics. */
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -5,18 +5,18 @@ import java.util.Locale;
 /** How a client's call ended. */
 public enum CallOutcome {
     OK,
-    /** An error that the same call would get again. */
+    /** An error that a retry would get again. */
     REFUSED,
-    /** Another node or group is to be asked, or the same one again soon. */
+    /** The client should try another node or group, or retry here soon. */
     REDIRECTED,
-    /** This node cannot tell whether it was done; the ticket does. */
+    /** This node does not know the outcome; a retry with the same request id returns it. */
     UNKNOWN,
-    /** Nothing was done, as too much waits already. */
+    /** The call was not executed, because a queue is full. */
     OVERLOADED,
-    /** Nothing was done, as the group has no leader that answers. */
+    /** The call was not executed, because the group has no reachable leader. */
     UNAVAILABLE;
 
-    /** As it is called in figures. */
+    /** Returns the label value in metrics. */
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }

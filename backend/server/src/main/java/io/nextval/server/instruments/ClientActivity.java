@@ -19,7 +19,7 @@ public final class ClientActivity {
     /** Further clients are not listed. */
     private static final int CLIENTS_MAX = 2_000;
 
-    /** Further clients of one user are counted together, so that they leave room for the others. */
+    /** Further clients of one user are counted together, so that one user cannot fill the list. */
     private static final int CLIENTS_PER_USER_MAX = 500;
 
     /** A node reports only its busiest clients. */
@@ -28,7 +28,7 @@ public final class ClientActivity {
     private static final int NAME_CHARS_MAX = 63;
     private static final int WINDOW_SECONDS = 5;
 
-    /** A client without a connection stays listed for so long after its last call. */
+    /** A client without a connection stays listed this long after its last call. */
     private static final int IDLE_SECONDS = 60;
 
     private final Map<Client, Counts> clients = new HashMap<>();
@@ -37,11 +37,11 @@ public final class ClientActivity {
      * The clients that are counted together.
      *
      * @param protocol {@code jdbc}, {@code postgres}, {@code http} or {@link #GATEWAY}
-     * @param application as the client names it; nobody checks that
+     * @param application the unverified application name from the client
      */
     public record Client(String protocol, String user, String application, String host) {}
 
-    /** What a client is doing now. */
+    /** A client's current connections and call rate. */
     public record Rate(Client client, long connections, double callsPerSecond) {}
 
     /** The counters of one client. */

@@ -1,9 +1,9 @@
 package io.nextval.server.instruments;
 
 /**
- * When one entry of a log passed its stations, by {@link System#nanoTime}: what all calls in it
- * have in common. The thread that applies the entry sets the later times, before any of its calls
- * is answered.
+ * The {@link System#nanoTime} at which a log entry reached each stage, shared by all calls in the
+ * entry. The thread that applies the entry sets the later times before any of its calls is
+ * answered.
  */
 public final class EntryTimes {
     private final long handedOver;
@@ -11,12 +11,12 @@ public final class EntryTimes {
     private long committed;
     private long applied;
 
-    /** The entry is handed to the log now. */
+    /** Records when the entry is submitted to the log. */
     public EntryTimes(long handedOver) {
         this.handedOver = handedOver;
     }
 
-    /** The entry is in the state now, and passed the stations before at these times. */
+    /** Records that the entry is applied now, and when it was fsynced and committed. */
     public void applied(long wasOnDisk, long wasCommitted, long now) {
         applied = now;
         committed = within(handedOver, wasCommitted, now);
@@ -24,8 +24,8 @@ public final class EntryTimes {
     }
 
     /**
-     * This node does not lead any more, and will not learn what becomes of the entry: it waited for
-     * the followers until now.
+     * Records that this node lost leadership and will not learn the entry's outcome. The time until
+     * now counts as waiting for the followers.
      */
     public void left(long wasOnDisk, long now) {
         applied(wasOnDisk, now, now);
@@ -35,27 +35,27 @@ public final class EntryTimes {
         return time - earliest < 0 ? earliest : latest - time < 0 ? latest : time;
     }
 
-    /** When the entry was handed to the log. */
+    /** Returns when the entry was submitted to the log. */
     public long handedOver() {
         return handedOver;
     }
 
-    /** How long it took until the entry was on this node's disk. */
+    /** Returns the time from submission until the entry was on this node's disk. */
     public long logNanos() {
         return onDisk - handedOver;
     }
 
-    /** How long it took from there until a majority of the group had it on their disks. */
+    /** Returns the time from the local fsync until a quorum had fsynced the entry. */
     public long followersNanos() {
         return committed - onDisk;
     }
 
-    /** How long it took from there until it was in the state. */
+    /** Returns the time from the commit until the entry was applied. */
     public long applyNanos() {
         return applied - committed;
     }
 
-    /** When the entry was in the state. */
+    /** Returns when the entry was applied. */
     public long applied() {
         return applied;
     }

@@ -6,12 +6,12 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * What happened lately, as this node saw it, for people who look at the cluster. One for each node;
- * any thread. Statements have a place of their own, and many that are alike share one, so that a
- * migration with thousands of them leaves room for the rest.
+ * The recent events that this node observed, for operators. One per node; thread-safe. Statements
+ * are kept separately and similar ones are merged, so that a migration with thousands of statements
+ * does not evict the cluster events.
  */
 public final class Events {
-    /** How many of the cluster are kept, and as many statements. */
+    /** The limit on cluster events, and separately on statements. */
     public static final int MAX = 50;
 
     private static final long ALIKE_MILLIS = 60_000;
@@ -20,13 +20,13 @@ public final class Events {
     private final Deque<Event> statements = new ArrayDeque<>();
 
     /**
-     * Something that happened.
+     * One event.
      *
-     * @param millis when, by the clock of the node that saw it, since 1970
-     * @param text in words for people, with names as users chose them
-     * @param user whose statement it was; empty if nobody's, or if nobody logged in
-     * @param more how many statements like this one came right before it
-     * @param seenByAll whether the other nodes note the same
+     * @param millis the Unix time in milliseconds, by the observing node's clock
+     * @param text a description for operators; may contain user-supplied names
+     * @param user the user who ran the statement; empty for a cluster event or without a login
+     * @param more the count of similar statements that directly preceded this one
+     * @param seenByAll whether the other nodes record the same event
      */
     public record Event(long millis, String text, String user, int more, boolean seenByAll) {
         /**
@@ -42,24 +42,24 @@ public final class Events {
                     && !verb(text).equals("ALTER CLUSTER");
         }
 
-        /** Both as one. */
+        /** Merges this event with an earlier one. */
         public Event with(Event before) {
             return new Event(millis, text, user, more + 1 + before.more, seenByAll);
         }
 
-        /** Its first two words, as in CREATE SEQUENCE. */
+        /** Returns the first two words, such as CREATE SEQUENCE. */
         private static String verb(String text) {
             int second = text.indexOf(' ', text.indexOf(' ') + 1);
             return second < 0 ? text : text.substring(0, second);
         }
     }
 
-    /** Notes what happened to the cluster. */
+    /** Records a cluster event. */
     public synchronized void cluster(String text, boolean seenByAll) {
         add(ofCluster, new Event(System.currentTimeMillis(), text, "", 0, seenByAll));
     }
 
-    /** Notes a statement that changed sequences or schemas, as the audit log has it. */
+    /** Records a statement that changed sequences or schemas, in the audit log's wording. */
     public synchronized void statement(String text, String user) {
         Event event = new Event(System.currentTimeMillis(), text, user, 0, false);
         Event last = statements.peekLast();
@@ -77,7 +77,7 @@ public final class Events {
         }
     }
 
-    /** All that are kept, in no order. */
+    /** Returns all retained events, unordered. */
     public synchronized List<Event> list() {
         List<Event> all = new ArrayList<>(ofCluster);
         all.addAll(statements);

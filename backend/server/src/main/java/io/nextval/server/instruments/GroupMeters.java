@@ -2,7 +2,7 @@ package io.nextval.server.instruments;
 
 import java.util.concurrent.atomic.LongAdder;
 
-/** What a node counts and times of one group, since it started. Thread-safe. */
+/** A node's metrics for one group, since the node started. Thread-safe. */
 public final class GroupMeters {
     private final int group;
     private final LongAdder numbers = new LongAdder();
@@ -16,10 +16,10 @@ public final class GroupMeters {
     /**
      * The snapshots that this node has saved.
      *
-     * @param count how many
-     * @param bytes size of the last one
-     * @param pauseNanos how long it kept the log waiting
-     * @param nanos how long it took until it was on the disk, the pause included
+     * @param count the number of snapshots
+     * @param bytes the size of the last one
+     * @param pauseNanos how long the last one blocked the log
+     * @param nanos how long the last one took to reach the disk, including the pause
      */
     public record Snapshots(long count, long bytes, long pauseNanos, long nanos) {}
 
@@ -32,17 +32,17 @@ public final class GroupMeters {
         return group;
     }
 
-    /** This node, as the group's leader, handed out so many more numbers. */
+    /** Counts numbers that this node issued as the group's leader. */
     public void handedOut(long count) {
         numbers.add(count);
     }
 
-    /** How many numbers this node handed out as the group's leader. */
+    /** How many numbers this node issued as the group's leader. */
     public long numbers() {
         return numbers.sum();
     }
 
-    /** This node, in any role, applied an entry with so many commands. */
+    /** Counts the commands of an entry that this node applied, in any role. */
     public void applied(int count) {
         commands.add(count);
     }
@@ -52,7 +52,7 @@ public final class GroupMeters {
         return commands.sum();
     }
 
-    /** The group has a leader again, or another one. */
+    /** Counts a leader change, including the recovery from having no leader. */
     public void leaderChanged() {
         leaderChanges.increment();
     }
@@ -61,22 +61,22 @@ public final class GroupMeters {
         return leaderChanges.sum();
     }
 
-    /** How many calls this node, as the leader, put into one entry of the log. */
+    /** The calls per log entry that this node proposed as leader. */
     public SizeHistogram batches() {
         return batches;
     }
 
-    /** How long entries took from this node, as the leader, until they were in its state. */
+    /** The latency from proposing an entry as leader to applying it. */
     public DurationHistogram commits() {
         return commits;
     }
 
-    /** How long it took to force the log to this node's disk. */
+    /** The fsync latency of this node's log. */
     public DurationHistogram syncs() {
         return syncs;
     }
 
-    /** One more snapshot is on the disk. Told by one thread at a time. */
+    /** Records a saved snapshot. Called by one thread at a time. */
     public void saved(long bytes, long pauseNanos, long nanos) {
         snapshots = new Snapshots(snapshots.count() + 1, bytes, pauseNanos, nanos);
     }

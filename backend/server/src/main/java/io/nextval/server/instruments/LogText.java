@@ -2,7 +2,7 @@ package io.nextval.server.instruments;
 
 import java.util.HexFormat;
 
-/** Texts of users in lines of a log: none can end the line, or look like another part of it. */
+/** Escapes user-supplied text for the log, so that it cannot end a line or forge a field. */
 public final class LogText {
     private static final HexFormat HEX = HexFormat.of();
 
@@ -15,7 +15,7 @@ public final class LogText {
         return line.toString();
     }
 
-    /** In quotes, with what could end the line or the quotes escaped, and cut if it is long. */
+    /** Appends the value in quotes, with line breaks and quotes escaped; truncates a long one. */
     public static void append(StringBuilder line, String value, int charsMax) {
         line.append('"');
         int end = line.length() + charsMax;

@@ -8,8 +8,8 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 
 /**
- * What one node counts and times, from its start on. The threads that serve clients add to it, so
- * that costs them a few nanoseconds; {@link #sample} is cheap enough for once a second.
+ * A node's counters and histograms, since its start. Threads that serve clients update them, so an
+ * update takes only a few nanoseconds; {@link #sample} is cheap enough to call once a second.
  */
 public final class Meters {
     private final Map<CallKind, Calls> calls = new EnumMap<>(CallKind.class);
@@ -35,13 +35,13 @@ public final class Meters {
         }
     }
 
-    /** Without lines for slow calls. */
+    /** Creates meters that do not log slow calls. */
     public Meters() {
         this(new SlowCalls(0));
     }
 
     /**
-     * @param slowCalls told of those that are
+     * @param slowCalls receives the slow calls
      */
     public Meters(SlowCalls slowCalls) {
         this.slowCalls = slowCalls;
@@ -54,24 +54,24 @@ public final class Meters {
         return Objects.requireNonNull(calls.get(kind));
     }
 
-    /** The node has joined its groups: these are what it counts of them. */
+    /** Sets the source of the group metrics, once the node has joined its groups. */
     public void join(Supplier<List<GroupMeters>> joined) {
         groups = joined;
     }
 
-    /** What is counted for each group, the catalog first; empty until the node has joined them. */
+    /** Returns each group's metrics, the catalog first; empty until the node has joined them. */
     public List<GroupMeters> groups() {
         return groups.get();
     }
 
-    /** A client's call was answered, so long after it was read. */
+    /** Records an answered call and its latency since the request was read. */
     public void answered(CallKind kind, CallOutcome outcome, long nanos) {
         Calls alike = of(kind);
         alike.ended(outcome).increment();
         alike.durationHistogram.add(nanos);
     }
 
-    /** A client logged in with a name, or was refused. */
+    /** Counts a successful or refused login of a named user. */
     public void login(boolean ok) {
         (ok ? logins : refusedLogins).increment();
     }
@@ -97,12 +97,12 @@ public final class Meters {
         return of(kind).ended(outcome).sum();
     }
 
-    /** How long calls of this kind took: from the frame that was read to the reply, written. */
+    /** Returns the latency of these calls, from reading the request to writing the reply. */
     public DurationHistogram durationHistogram(CallKind kind) {
         return of(kind).durationHistogram;
     }
 
-    /** The totals as they are now. */
+    /** Returns the current totals. */
     public Sample sample() {
         long numbers = 0;
         for (GroupMeters group : groups()) {

@@ -8,21 +8,20 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Lets a few lines about refused logins into the audit log for each network in a second, and then
- * one that says how many more there were. Any client can cause refusals without limit, and must not
- * fill the log. One for each node; thread-safe.
+ * Rate-limits the audit lines for refused logins: a few per network and second, then one with the
+ * count of the rest. Otherwise any client could flood the log. One per node; thread-safe.
  */
 public final class RefusedLogins {
     private static final int LINES_MAX = ServerLimits.REFUSED_LOGIN_LINES.asInt();
 
-    /** More networks than these in a second count as one. */
+    /** Further networks within one second are counted together. */
     private static final int NETWORKS_MAX = 100;
 
     private static final String OTHERS = "others";
 
     private Map<String, Integer> refused = new TreeMap<>();
 
-    /** One more was refused; true if it may have a line. */
+    /** Counts a refused login; returns true if it may be logged. */
     public synchronized boolean admit(String network) {
         if (refused.isEmpty()) {
             var unused =

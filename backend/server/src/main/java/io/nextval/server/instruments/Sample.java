@@ -3,18 +3,17 @@ package io.nextval.server.instruments;
 import java.util.Arrays;
 
 /**
- * What a node had done for callers that want numbers at one moment. Two of them tell what it did in
- * between. Immutable, though its array is not copied.
+ * A node's draw totals at one instant; the difference of two samples gives rates. Immutable,
+ * although the array is not copied.
  *
- * @param nanoTime when, by {@link System#nanoTime}
- * @param numbers how many it had handed out
- * @param calls how many calls for numbers had taken how long, by the buckets of {@link
- *     DurationHistogram}
+ * @param nanoTime the {@link System#nanoTime} of the sample
+ * @param numbers the numbers issued so far
+ * @param calls the calls for numbers in each bucket of {@link DurationHistogram}
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record Sample(long nanoTime, long numbers, long[] calls) {
 
-    /** What was done since an earlier sample. */
+    /** Returns the throughput and latency since an earlier sample. */
     public Rates since(Sample earlier) {
         long[] between = new long[calls.length];
         Arrays.setAll(between, i -> calls[i] - earlier.calls[i]);
@@ -27,12 +26,12 @@ public record Sample(long nanoTime, long numbers, long[] calls) {
     }
 
     /**
-     * What was done between two samples.
+     * The throughput and latency between two samples.
      *
-     * @param numbers handed out in a second
-     * @param calls for numbers that were answered in a second
-     * @param medianNanos what half of these calls did not exceed, -1 if there were none
-     * @param p99Nanos what 99 of 100 did not exceed, -1 if there were none
+     * @param numbers the numbers issued per second
+     * @param calls the calls for numbers answered per second
+     * @param medianNanos the median latency, or -1 if there were no calls
+     * @param p99Nanos the 99th percentile latency, or -1 if there were no calls
      */
     public record Rates(double numbers, double calls, long medianNanos, long p99Nanos) {}
 }

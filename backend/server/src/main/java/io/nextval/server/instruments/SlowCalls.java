@@ -11,16 +11,16 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 
 /**
- * Has a line in the log for calls that took longer than a limit: for a few in a second, and then
- * one that says how many more there were. One for each node; any thread.
+ * Logs calls that exceed a latency threshold: a few per second, then one line with the count of the
+ * rest. One per node; thread-safe.
  */
 public final class SlowCalls {
     private static final int LINES_MAX = 5;
     private static final Logger LOG = LoggerFactory.getLogger(SlowCalls.class);
 
-    /** What sequences are called. */
+    /** Resolves sequence ids to names. */
     public interface Names {
-        /** Name of the group's sequence with this id, or the id if there is none any more. */
+        /** Returns the name of the group's sequence with this id, or the id if it is gone. */
         String of(int group, long sequenceId);
     }
 
@@ -30,24 +30,24 @@ public final class SlowCalls {
     private volatile Names names = (group, sequenceId) -> Long.toString(sequenceId);
 
     /**
-     * @param limitMillis 0 for no lines at all
+     * @param limitMillis the threshold; 0 disables the logging
      */
     public SlowCalls(long limitMillis) {
         this.limitNanos =
                 limitMillis == 0 ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toNanos(limitMillis);
     }
 
-    /** The node has joined its groups, and knows the names from here on. */
+    /** Sets the name resolver, once the node has joined its groups. */
     public void nameBy(Names known) {
         names = known;
     }
 
-    /** Whether a call that took so long is to be told of. */
+    /** Returns true if a call of this duration should be logged. */
     public boolean isSlow(long nanos) {
         return nanos >= limitNanos;
     }
 
-    /** There was one; its line is made and written later, on a thread that serves nobody. */
+    /** Counts a slow call. Its line is built and logged later, on a background thread. */
     public void tell(Function<Names, String> line) {
         count.increment();
         int before = inThisSecond.getAndIncrement();
@@ -68,7 +68,7 @@ public final class SlowCalls {
         }
     }
 
-    /** How many there were. */
+    /** Returns the count of slow calls. */
     public long count() {
         return count.sum();
     }

@@ -55,9 +55,8 @@ final class FirstSuperuser implements AutoCloseable {
     private @Nullable String verifier;
 
     /**
-     * @param announcement is given the one text that holds a password that was made up
-     * @param fatal is told if the file with the password is not as it should be, or the catalog
-     *     does not take the name
+     * @param announcement receives the only text that contains a generated password
+     * @param fatal is called if the password file is invalid, or the catalog rejects the name
      */
     FirstSuperuser(
             SecurityConfig security,
@@ -84,7 +83,7 @@ final class FirstSuperuser implements AutoCloseable {
         }
     }
 
-    /** One try; true once there are users. */
+    /** Makes one attempt; returns true once users exist. */
     private boolean there() throws InterruptedException {
         if (!catalog.leading() && verifier == null) {
             return !catalog.state().users().isEmpty();

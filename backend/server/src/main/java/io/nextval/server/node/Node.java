@@ -49,7 +49,7 @@ import java.util.function.Function;
 
 /**
  * One running node. {@link #start} returns once it listens and takes part in its groups; {@link
- * #awaitReady} tells when there are leaders to answer. All methods may be called from any thread.
+ * #awaitReady} waits until the groups have leaders. Thread-safe.
  */
 public final class Node implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Node.class);
@@ -216,28 +216,28 @@ public final class Node implements AutoCloseable {
         return part;
     }
 
-    /** Where clients connect, with the real port. */
+    /** Returns the bound address of the client port. */
     public HostPort clientAddress() {
         return known(clientAddress);
     }
 
-    /** Where health is asked, with the real port. */
+    /** Returns the bound address of the HTTP port. */
     public HostPort httpAddress() {
         return known(httpAddress);
     }
 
-    /** Where clients of PostgreSQL connect, with the real port; null if they cannot. */
+    /** Returns the bound address of the PostgreSQL port, or null if it is disabled. */
     public @Nullable HostPort postgresAddress() {
         PostgresPort port = postgresPort;
         return port == null ? null : port.address();
     }
 
-    /** Where other nodes connect, with the real port. */
+    /** Returns the bound address of the Raft port. */
     public HostPort raftAddress() {
         return known(raftAddress);
     }
 
-    /** What this node counts and times. */
+    /** Returns this node's metrics. */
     public Meters meters() {
         return meters;
     }

@@ -50,7 +50,7 @@ public final class CatalogQueries implements AutoCloseable {
     private final QueryEngine engine;
     private final Clock clock;
 
-    /** The queries of a node over the cluster that it is part of. */
+    /** Creates the query runner of a node. */
     public CatalogQueries(ClusterView view, ClusterStatusCollector clusterStatus) {
         this(new ClusterSource(view, clusterStatus), Clock.systemUTC());
     }
@@ -85,7 +85,7 @@ public final class CatalogQueries implements AutoCloseable {
 
     /**
      * Runs a statement. The future fails, with the cause as it is or in a {@link
-     * CompletionException}, with a {@link SqlException}; with what the source fails with if a group
+     * CompletionException}, with a {@link SqlException}; with the source's exception if a group
      * does not answer; or with a {@link java.util.concurrent.RejectedExecutionException} if too
      * many queries wait.
      *
@@ -229,8 +229,8 @@ public final class CatalogQueries implements AutoCloseable {
 
     /**
      * Returns the columns and parameters of a statement, without running it. It waits for one of
-     * the engine's threads if the statement is new, and for a second more to find out why one is
-     * wrong.
+     * the engine's threads if the statement is new, and for a second more to diagnose an invalid
+     * one.
      *
      * @throws SqlException as {@link #run}, for what can be known without rows
      */

@@ -54,7 +54,7 @@ final class ConstantSelect {
         return new Result(columns, Collections.nCopies((int) rows, row), -1, List.of());
     }
 
-    /** The shape: a parameter as a column is a text, as nothing says what else. */
+    /** Describes the statement. A parameter that is a column has no other type, so it is text. */
     static Description describe(Select select) {
         List<ResultColumn> columns = new ArrayList<>();
         for (SelectItem item : select.items()) {

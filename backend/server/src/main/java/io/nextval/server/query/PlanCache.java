@@ -30,7 +30,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
 
-/** The plans made last, by the session's schema and the query's text. Thread-safe. */
+/** Caches recent plans by the session's schema and the query's text. Thread-safe. */
 final class PlanCache {
     private static final Logger LOG = LoggerFactory.getLogger(PlanCache.class);
 
@@ -69,9 +69,9 @@ final class PlanCache {
     /**
      * Returns the plan of a query.
      *
-     * @throws SqlException what is wrong with the text
-     * @throws QueryException what is wrong with its names and types, 54001 too complex, XX000 any
-     *     failure of planning
+     * @throws SqlException if the text is invalid
+     * @throws QueryException for invalid names or types, 54001 too complex, XX000 any failure of
+     *     planning
      */
     PlannedQuery plan(Query query, String schema) throws SqlException {
         PlannedQuery known = known(query, schema);
@@ -98,7 +98,7 @@ final class PlanCache {
         }
     }
 
-    /** Whatever goes wrong is an error of this query, so that its client gets an answer. */
+    /** Turns every failure into an error of this query, so that its client gets a reply. */
     private PlannedQuery make(Query query, String schema) throws SqlException {
         try {
             return maker.make(query, schema);
@@ -148,7 +148,7 @@ final class PlanCache {
                 SqlState.TOO_COMPLEX, "the statement is too deeply nested to be planned");
     }
 
-    /** Returns a place as a 1-based offset, 0 for none. */
+    /** Returns a position as a 1-based offset, 0 for none. */
     static int offset(Query query, @Nullable SqlParserPos place) {
         return place == null || place.getLineNum() == 0
                 ? 0

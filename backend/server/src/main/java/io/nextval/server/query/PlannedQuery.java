@@ -47,7 +47,7 @@ record PlannedQuery(
         return reads(CatalogView.Fill::ofCatalog);
     }
 
-    /** True if all nodes must be asked how they are. */
+    /** True if the status of all nodes is needed. */
     boolean readsReport() {
         return reads(fill -> fill == CatalogView.Fill.FIGURES);
     }
@@ -77,9 +77,8 @@ record PlannedQuery(
     }
 
     /**
-     * True if it only lists sequences or moves for people. Of all other views, and of sequences
-     * that are read as tables, programs make statements and numbers, so an old answer would be
-     * wrong.
+     * True if the query only lists sequences or moves for people. Programs derive statements and
+     * numbers from all other views, and from sequences read as tables, so those must not be stale.
      */
     boolean lists() {
         return scans.stream()

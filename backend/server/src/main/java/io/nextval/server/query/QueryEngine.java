@@ -56,7 +56,7 @@ import java.util.function.Supplier;
  * thread.
  */
 final class QueryEngine {
-    /** Nearly every name is near to a shorter one. */
+    /** Almost any name is close to one that is shorter than this. */
     private static final int HINTED_CHARS_MIN = 3;
 
     private final QuerySource source;
@@ -171,7 +171,7 @@ final class QueryEngine {
                         ? source.report().thenCombine(source.events(), Observed::new)
                         : CompletableFuture.completedFuture(
                                 new Observed(ClusterReport.EMPTY, List.of()));
-        // The rows are made last, by the thread that runs the query: those that wait hold none.
+        // Rows are built last, on the thread that runs the query, so waiting queries hold none.
         return CompletableFuture.allOf(sequences, catalog, numbers, observed)
                 .thenApplyAsync(
                         all ->
@@ -264,7 +264,7 @@ final class QueryEngine {
                 "use WHERE or LIMIT and OFFSET to read it in parts");
     }
 
-    /** A name after FROM that does not exist comes before anything else that is wrong. */
+    /** An unknown name in FROM is reported before any other error. */
     CompletableFuture<SqlException> missingFirst(
             Query query, SessionInfo session, QueryException problem) {
         SqlException otherwise = problem.toSqlException(query.text());
@@ -316,7 +316,7 @@ final class QueryEngine {
                 .thenApply(rows -> missing(name, session, rows, position));
     }
 
-    /** Rows with what this node believes beside them. */
+    /** Combines the rows with this node's local view of the cluster. */
     QueryData hints(List<SequenceRow> rows) {
         return data(source, rows, CatalogState.EMPTY);
     }

@@ -4,7 +4,7 @@ import io.nextval.sql.QualifiedName;
 
 import java.util.Locale;
 
-/** The hint at a sequence that was probably meant by a name that does not exist. Stateless. */
+/** Builds the hint that suggests a sequence for an unknown name. Stateless. */
 public final class SimilarName {
     private SimilarName() {}
 

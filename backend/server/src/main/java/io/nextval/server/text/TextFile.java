@@ -13,15 +13,14 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 
 /**
- * Text that people wrote or saved, in whatever way their system does: UTF-8 and UTF-16, with a
- * byte-order mark or without one. All files of users are read by this class. Text in another
- * encoding is an {@link UnreadableTextException} that names it, unless the caller was told which it
- * is.
+ * Reads text files in UTF-8 or UTF-16, with or without a byte-order mark. All user-supplied files
+ * are read through this class. Any other encoding causes an {@link UnreadableTextException} that
+ * names it, unless the caller specifies the encoding.
  */
 public final class TextFile {
     private TextFile() {}
 
-    /** Opens a file whose encoding is found out. */
+    /** Opens a file and detects its encoding. */
     public static BufferedReader open(Path file) throws IOException {
         return buffered(bytes(file), file.toString());
     }
@@ -29,7 +28,7 @@ public final class TextFile {
     /**
      * Opens a file of a command that has an option {@code --encoding}.
      *
-     * @param encoding what the option says; a byte-order mark says it better. Null to find out
+     * @param encoding the option's value, which a byte-order mark overrides; null to detect it
      */
     public static BufferedReader open(Path file, @Nullable Charset encoding) throws IOException {
         TextReader.Mode mode = TextReader.Mode.STRICT_WITH_OPTION;
@@ -37,8 +36,8 @@ public final class TextFile {
     }
 
     /**
-     * Reads text with foreign bytes in it, such as pictures in a dump. A byte that is no text in
-     * the file's encoding becomes the character U+DC00 + byte, which no text has.
+     * Reads text that contains binary data, such as images in a dump. A byte that is invalid in the
+     * encoding becomes U+DC00 + byte, an unpaired surrogate that no valid text contains.
      */
     public static Reader withBytes(InputStream in, String name, @Nullable Charset encoding) {
         return new TextReader(in, name, encoding, TextReader.Mode.KEEP_BYTES);
@@ -51,12 +50,12 @@ public final class TextFile {
                 : Files.newInputStream(file);
     }
 
-    /** A stream of text. It gives what has come, and does not wait for more. */
+    /** Opens a text stream that returns the available input without waiting for more. */
     public static BufferedReader buffered(InputStream in, String name) {
         return new BufferedReader(new TextReader(in, name, null, TextReader.Mode.STRICT));
     }
 
-    /** The first line of a file with a secret; empty if there is none. */
+    /** Returns the first line of a file that holds a secret; empty if there is none. */
     public static String firstLine(Path file) throws IOException {
         try (BufferedReader reader = open(file)) {
             String line = reader.readLine();

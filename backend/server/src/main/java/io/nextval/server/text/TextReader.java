@@ -14,16 +14,16 @@ import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
-/** Decodes a stream whose first bytes say what it is. One thread. */
+/** Decodes a stream, detecting its encoding from the first bytes. Not thread-safe. */
 final class TextReader extends Reader {
     private static final int BLOCK_BYTES = 1 << 16;
 
-    /** What becomes of bytes that are no text. */
+    /** How invalid bytes are handled. */
     enum Mode {
         STRICT,
         /** The message names the option {@code --encoding}. */
         STRICT_WITH_OPTION,
-        /** Each becomes a character that no text has. */
+        /** Each invalid byte becomes an unpaired surrogate. */
         KEEP_BYTES
     }
 
@@ -55,7 +55,7 @@ final class TextReader extends Reader {
             return 1;
         }
         if (length == 1) {
-            // A character outside of the basic plane needs two.
+            // A supplementary character needs two chars.
             held.clear();
             int count = decode(held);
             held.flip();

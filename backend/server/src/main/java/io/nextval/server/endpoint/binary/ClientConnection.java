@@ -38,8 +38,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One client's connection: the handshake, then requests to the {@link RequestHandler}. Whatever is
- * not the protocol ends this connection with a reason, and only this one. On its event loop.
+ * One client's connection: the handshake, then requests to the {@link RequestHandler}. A protocol
+ * violation closes only this connection, with an error. Confined to its event loop.
  */
 final class ClientConnection extends SimpleChannelInboundHandler<Envelope>
         implements Handshake.Exit {
@@ -95,7 +95,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Envelope>
         context = added;
     }
 
-    /** The time for the handshake runs from here, whatever the client sends meanwhile. */
+    /** The handshake's deadline starts here, whatever the client sends meanwhile. */
     @Override
     public void channelActive(ChannelHandlerContext active) {
         String refusal = place.refusal();
@@ -167,7 +167,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Envelope>
         }
     }
 
-    /** True if the request has taken over what is held for its frame. */
+    /** Returns true if the request now owns the memory reserved for its frame. */
     private boolean request(Outbox open, Envelope envelope, int held) {
         Frame frame = envelope.frame();
         int version = open.client().version();
@@ -240,8 +240,8 @@ final class ClientConnection extends SimpleChannelInboundHandler<Envelope>
     }
 
     /**
-     * Says why, then closes. What the client still sends is thrown away for a moment first: closing
-     * on top of unread bytes would reset the connection and take the reason with it.
+     * Sends the error, then closes. Further input is discarded briefly first, because closing with
+     * unread bytes would reset the connection and lose the error.
      */
     @Override
     public void goodbye(String sqlState, String reason) {

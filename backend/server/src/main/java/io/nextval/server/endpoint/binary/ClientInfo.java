@@ -7,13 +7,13 @@ import io.nextval.server.security.auth.SessionUser;
  *
  * @param version the protocol version that both sides speak on it
  * @param sessionUser the connection's user
- * @param applicationName what the client calls its program, empty if it does not; unchecked
+ * @param applicationName the unverified application name from the client; may be empty
  * @param address the client's address, {@code HOST:PORT}
  */
 public record ClientInfo(
         int version, SessionUser sessionUser, String applicationName, String address) {
 
-    /** The user's name, or what a client that did not log in calls itself; may be empty. */
+    /** The user's name, or the unverified name of an anonymous client; may be empty. */
     public String user() {
         return sessionUser.userName();
     }

@@ -14,10 +14,7 @@ import io.nextval.server.instruments.RefusedLogins;
 import io.nextval.server.security.auth.Authenticator;
 import io.nextval.server.security.tls.ServerTls;
 
-/**
- * The client port of a node. What costs time at a login, the TLS handshake, is computed on other
- * threads than its event loops.
- */
+/** A node's client port. TLS handshakes are expensive, so they do not run on its event loops. */
 public final class ClientListener extends ListeningPort {
     private static final Kind KIND =
             new Kind(

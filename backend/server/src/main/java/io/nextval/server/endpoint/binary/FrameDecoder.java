@@ -16,19 +16,19 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Cuts the byte stream into frames and decodes them. A length is checked before anything is
- * buffered for it: small until the handshake is done, see {@link WireLimits}; and a large frame
- * needs a share of the node's memory for such, and must be complete in time.
+ * Splits the byte stream into frames and decodes them. A length is checked before anything is
+ * buffered, and the limit is small until the handshake completes; see {@link WireLimits}. A large
+ * frame must reserve memory from the node's pool, and must arrive before a deadline.
  */
 final class FrameDecoder extends ByteToMessageDecoder {
     private final LargeFrames large;
     private int frameBytesMax = WireLimits.HANDSHAKE_FRAME_BYTES_MAX;
     private boolean discarding;
 
-    /** Bytes taken for a large frame that is not complete yet, 0 for none. */
+    /** The bytes reserved for an incomplete large frame; 0 if there is none. */
     private int coming;
 
-    /** Bytes taken for the frame that was handed on last, 0 if it was small. */
+    /** The bytes reserved for the last decoded frame; 0 if it was small. */
     private int held;
 
     private int frameBytes;
@@ -39,7 +39,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
         this.large = large;
     }
 
-    /** From here on whatever comes is thrown away: the connection is about to be closed. */
+    /** Discards all further input, because the connection is about to close. */
     void discard() {
         discarding = true;
         giveUp();
@@ -50,19 +50,19 @@ final class FrameDecoder extends ByteToMessageDecoder {
         frameBytesMax = WireLimits.FRAME_BYTES_MAX;
     }
 
-    /** The bytes taken for the frame that was handed on last; the caller gives them back. */
+    /** Returns the bytes reserved for the last decoded frame; the caller must release them. */
     int takeHeld() {
         int bytes = held;
         held = 0;
         return bytes;
     }
 
-    /** The length of the frame that was handed on last. */
+    /** Returns the length of the last decoded frame. */
     int frameBytes() {
         return frameBytes;
     }
 
-    /** {@link System#nanoTime} when the end of the frame had come that was handed on last. */
+    /** Returns the {@link System#nanoTime} at which the last decoded frame was fully read. */
     long readNanos() {
         return readNanos;
     }

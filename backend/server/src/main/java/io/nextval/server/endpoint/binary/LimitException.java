@@ -1,6 +1,6 @@
 package io.nextval.server.endpoint.binary;
 
-/** A client takes more than it may: its connection ends with this SQLSTATE and these words. */
+/** Thrown if a client exceeds a limit; its connection closes with this SQLSTATE and message. */
 final class LimitException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -58,7 +58,7 @@ final class Outbox {
     /**
      * Counts a call until it is answered. On the event loop.
      *
-     * @return false if there are too many without an answer; it is to be told so, not handled
+     * @return false if too many calls are outstanding; the caller must then reject this one
      */
     boolean begin() {
         return unanswered.incrementAndGet() <= REQUESTS_MAX;

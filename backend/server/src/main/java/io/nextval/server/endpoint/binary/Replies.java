@@ -12,7 +12,7 @@ public interface Replies {
     /** Sends the answer to the request with this id. Answers leave in the order of these calls. */
     void reply(int requestId, Frame frame);
 
-    /** Called before the answer, if the request was in an entry of a log: when that passed what. */
+    /** Reports the times of the log entry that carried the request, if any, before the reply. */
     default void inEntry(EntryTimes entry) {}
 
     /** The client that the answers go to. */

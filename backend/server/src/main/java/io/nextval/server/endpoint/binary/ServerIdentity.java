@@ -6,7 +6,7 @@ import java.util.UUID;
 import java.util.function.Supplier;
 
 /**
- * What a node says of itself in the handshake.
+ * The identity that a node reports in the handshake.
  *
  * @param clusterId gives null while the node belongs to none
  * @param incarnation drawn at random for each start

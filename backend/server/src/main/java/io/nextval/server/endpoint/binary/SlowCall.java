@@ -22,12 +22,11 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A call that took long, and where its time went. Immutable; the times are those of {@link
- * System#nanoTime}.
+ * A slow call and its phases. Immutable; the times are from {@link System#nanoTime}.
  *
- * @param entry the entry of the log that it was in, null if it was in none
- * @param answered when there was an answer
- * @param written when that was on its way to the client
+ * @param entry the log entry that carried it, or null
+ * @param answered when the reply was ready
+ * @param written when the reply was written to the client
  */
 record SlowCall(
         Frame request,
@@ -42,8 +41,8 @@ record SlowCall(
     private static final int NAME_CHARS = 255;
 
     /**
-     * How long it took, without what such a call waits for on purpose: setval and others answer
-     * only when drivers have used up their blocks.
+     * Returns the duration without deliberate waits: setval and others are answered only after
+     * drivers have used up their blocks.
      */
     long nanos() {
         return written - read - waited();
@@ -119,7 +118,7 @@ record SlowCall(
         LogText.append(line, sequence, 2 * NAME_CHARS);
     }
 
-    /** Up to a password or a secret, since what follows is none of the log's business. */
+    /** Appends the statement only up to a password or secret, which must not be logged. */
     private static void appendStatement(StringBuilder line, String sql) {
         int password = sql.toLowerCase(Locale.ROOT).indexOf("password");
         String shown = password < 0 ? sql : sql.substring(0, password);

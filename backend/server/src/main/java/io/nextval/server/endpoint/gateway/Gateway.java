@@ -161,9 +161,9 @@ public final class Gateway implements AutoCloseable {
     }
 
     /**
-     * Runs work that may block, on a thread that is taken for just as long. The future fails with
-     * what the work throws; or with a SQLException of state 53000 if no thread had time for it
-     * within {@code waitMillis}, and then it is not run.
+     * Runs blocking work on a pool thread. The future fails with the work's exception. If no thread
+     * is free within {@code waitMillis}, the work is not run and the future fails with a
+     * SQLException of state 53000.
      */
     public <T> CompletableFuture<T> run(long waitMillis, Callable<T> work) {
         CompletableFuture<T> result = new CompletableFuture<>();

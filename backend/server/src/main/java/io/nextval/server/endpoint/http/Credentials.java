@@ -9,7 +9,7 @@ import java.util.Base64;
 record Credentials(String user, String password) {
     private static final String BASIC = "Basic ";
 
-    /** Takes a header apart; null if it is none of this kind. */
+    /** Parses an Authorization header; returns null unless it has valid Basic credentials. */
     static @Nullable Credentials read(@Nullable String header) {
         if (header == null || !header.regionMatches(true, 0, BASIC, 0, BASIC.length())) {
             return null;
@@ -26,7 +26,7 @@ record Credentials(String user, String password) {
         }
     }
 
-    /** Without the password. */
+    /** Omits the password. */
     @Override
     public String toString() {
         return "Credentials[" + user + "]";

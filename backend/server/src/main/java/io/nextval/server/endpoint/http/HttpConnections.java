@@ -10,11 +10,11 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The connections of the HTTP port. Each has some time for its next request, and then some for the
- * answer; of too many, the one that has been silent for longest is ended, since one that asks is
- * answered soon. A call may take longer, while a leader is elected, and its caller could not know
- * what came of it; so those with a call are not among them. There are no more of these than calls
- * and passwords that may wait. On the port's event loop.
+ * Tracks the connections of the HTTP port. Each has a deadline for its next request, and then one
+ * for the reply. At the connection limit, the longest idle one is closed, since active ones are
+ * answered quickly. Connections with an API call in progress are exempt: a call may wait for an
+ * election, and its client would not learn the outcome. The limits on waiting calls and password
+ * checks bound their number. Confined to the port's event loop.
  */
 final class HttpConnections {
     private static final int CONNECTIONS_MAX = ServerLimits.HTTP_CONNECTIONS.asInt();
@@ -23,10 +23,10 @@ final class HttpConnections {
     private static final AttributeKey<ScheduledFuture<?>> DEADLINE =
             AttributeKey.valueOf(HttpConnections.class, "deadline");
 
-    /** From the most silent to the one that was heard last. */
+    /** Ordered by last activity, the longest idle first. */
     private final Set<Channel> connections = new LinkedHashSet<>();
 
-    /** Takes a new connection. */
+    /** Admits a new connection, closing the longest idle one at the limit. */
     void admit(Channel channel) {
         if (connections.size() >= CONNECTIONS_MAX) {
             end(connections.iterator().next());
@@ -41,22 +41,22 @@ final class HttpConnections {
         awaitRequest(channel);
     }
 
-    /** A request is to come now. */
+    /** Starts the deadline for a request to arrive. */
     void awaitRequest(Channel channel) {
         heard(channel, ServerLimits.HTTP_MILLIS);
     }
 
-    /** One was answered, and another may come; clients end what they no longer need earlier. */
+    /** Starts the keep-alive timeout after a reply; clients usually close the connection sooner. */
     void awaitNextRequest(Channel channel) {
         heard(channel, ServerLimits.HTTP_IDLE_MILLIS);
     }
 
-    /** One has come, and its answer is to be made and read. */
+    /** Starts the deadline for the reply to be produced and read. */
     void awaitAnswer(Channel channel) {
         heard(channel, ServerLimits.HTTP_ANSWER_MILLIS);
     }
 
-    /** A call has come, and nobody who comes later ends it. */
+    /** Starts the deadline for an API call, and exempts the connection from eviction. */
     void awaitCall(Channel channel) {
         connections.remove(channel);
         setDeadline(channel, ServerLimits.HTTP_ANSWER_MILLIS);
@@ -70,7 +70,7 @@ final class HttpConnections {
         }
     }
 
-    /** If the loop was late, it first reads what came in time. */
+    /** Closes after a grace period, so that a late event loop first reads what arrived in time. */
     private static void setDeadline(Channel channel, ServerLimits limit) {
         in(limit.value(), channel, () -> in(LATE_MILLIS, channel, () -> end(channel)));
     }

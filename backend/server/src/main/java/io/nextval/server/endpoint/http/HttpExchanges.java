@@ -29,8 +29,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * The requests of one connection, one after the other: the next is read when the one before is
- * answered. On the connection's event loop; answers may be made elsewhere.
+ * Handles the requests of one connection in order, reading the next after the previous one is
+ * answered. Runs on the connection's event loop; replies may be built on other threads.
  */
 final class HttpExchanges extends SimpleChannelInboundHandler<HttpObject> {
     private static final Logger LOG = LoggerFactory.getLogger(HttpExchanges.class);
@@ -44,7 +44,7 @@ final class HttpExchanges extends SimpleChannelInboundHandler<HttpObject> {
                     + " connect-src 'self'; base-uri 'none'; form-action 'none';"
                     + " frame-ancestors 'none'";
 
-    /** Answers what has come as a whole. */
+    /** Handles complete requests. */
     @FunctionalInterface
     interface Answers {
         /** Answers one request, whose body is empty unless it is a call. */

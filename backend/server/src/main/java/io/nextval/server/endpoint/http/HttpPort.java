@@ -132,7 +132,7 @@ public final class HttpPort implements AutoCloseable {
                 .addLast(new HttpExchanges(connections, this::answer));
     }
 
-    /** Registers the handler of a path. Any thread may call this at any time. */
+    /** Registers the handler of a path. Thread-safe. */
     public void addPage(String path, HttpHandler handler) {
         pages.put(path, handler);
     }
@@ -153,7 +153,7 @@ public final class HttpPort implements AutoCloseable {
 
     /**
      * Registers the handler of all paths under {@code /v1}, which reports errors as {@link
-     * ProblemDetails}. Any thread may call this at any time.
+     * ProblemDetails}. Thread-safe.
      */
     public void setApi(HttpHandler api) {
         apiDispatcher.setApi(api);
@@ -203,7 +203,7 @@ public final class HttpPort implements AutoCloseable {
                 request.headers());
     }
 
-    /** The address that is listened on, with the real port. */
+    /** Returns the bound address, with the actual port. */
     public HostPort address() {
         return address;
     }

@@ -6,7 +6,7 @@ import io.netty.buffer.ByteBufUtil;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** The body of a request while it comes, up to a limit. On the connection's event loop. */
+/** Buffers a request body, up to a limit. Confined to the connection's event loop. */
 final class RequestBody {
     private final long bytesMax;
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream(0);
@@ -15,7 +15,7 @@ final class RequestBody {
         this.bytesMax = bytesMax;
     }
 
-    /** Whether so many more bytes may come. */
+    /** Whether this many more bytes fit within the limit. */
     boolean hasRoomFor(long more) {
         return more <= bytesMax - bytes.size();
     }

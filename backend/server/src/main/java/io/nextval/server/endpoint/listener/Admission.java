@@ -18,17 +18,17 @@ public final class Admission {
     private int logins;
     private int refusals;
 
-    /** What became of a connection that came. */
+    /** The decision about a new connection. */
     public enum Verdict {
         /** It may log in. */
         ADMITTED,
         /** The client gets an error that names the limit. */
         REFUSED,
-        /** It is closed without a word. */
+        /** The connection is closed without an error message. */
         CLOSED
     }
 
-    /** A connection's place; left exactly once. */
+    /** A connection's entry in the counts; it must be released exactly once. */
     public final class Place {
         private final String host;
         private final Verdict verdict;
@@ -51,7 +51,7 @@ public final class Admission {
             return refusal;
         }
 
-        /** The connection is no longer one of those that have not logged in. */
+        /** Removes the connection from the count of pending logins. */
         public void loggedIn() {
             synchronized (Admission.this) {
                 if (!loggedIn && !left && verdict == Verdict.ADMITTED) {
@@ -61,7 +61,7 @@ public final class Admission {
             }
         }
 
-        /** The connection has ended. */
+        /** Removes the closed connection from the counts. */
         public void leave() {
             synchronized (Admission.this) {
                 if (left) {
@@ -80,7 +80,7 @@ public final class Admission {
         }
     }
 
-    /** A connection came from this address. */
+    /** Counts a new connection from this address. */
     public synchronized Place enter(String host) {
         String refusal = refusal(host);
         if (refusal == null) {

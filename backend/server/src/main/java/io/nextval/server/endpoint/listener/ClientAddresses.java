@@ -9,7 +9,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 
-/** Finds out where the client of a channel comes from. Stateless. */
+/** Determines the address of a channel's client. Stateless. */
 public final class ClientAddresses {
     private static final int NETWORK_BYTES = 8;
 
@@ -25,8 +25,8 @@ public final class ClientAddresses {
     }
 
     /**
-     * What logins are counted under: the client's address without the port, but of an IPv6 address
-     * its first 64 bits, since one machine can have all addresses that begin with them.
+     * Returns the key under which logins are counted: the client's address without the port, or the
+     * first 64 bits of an IPv6 address, because one machine can own that whole prefix.
      */
     public static String network(SocketAddress client) {
         if (client instanceof InetSocketAddress remote
@@ -52,7 +52,7 @@ public final class ClientAddresses {
         return host;
     }
 
-    /** All of it, once a TLS handshake is over. */
+    /** Describes the connection. Call it after any TLS handshake. */
     public static LoginConnection connection(Channel channel) {
         return new LoginConnection(
                 network(channel.remoteAddress()),

@@ -6,8 +6,8 @@ import io.nextval.server.config.ServerLimits;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The memory of a port for large frames: taken when the length of one is read, before anything is
- * kept for it, and given back when it was answered or its connection has ended. Thread-safe.
+ * A port's memory pool for large frames. Memory is reserved when a frame's length is read, before
+ * anything is buffered, and released after the reply or when the connection closes. Thread-safe.
  */
 public final class LargeFrames {
     public static final int LARGE_BYTES = ServerLimits.LARGE_FRAME_BYTES.asInt();
@@ -16,7 +16,7 @@ public final class LargeFrames {
 
     private final AtomicLong taken = new AtomicLong();
 
-    /** False if there is not so much left. */
+    /** Reserves memory; returns false if too little is left. */
     public boolean take(int bytes) {
         if (taken.addAndGet(bytes) <= BYTES_MAX) {
             return true;

@@ -24,8 +24,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
 /**
- * A port that clients connect to: lets them in, and has event loops of its own, so that no port
- * slows another. Opened and closed by the node.
+ * A port that admits client connections. It has its own event loops, so that no port slows another.
+ * The node opens and closes it.
  */
 public class ListeningPort implements AutoCloseable {
     private static final int BACKLOG = 1024;
@@ -36,12 +36,12 @@ public class ListeningPort implements AutoCloseable {
     private final HostPort address;
 
     /**
-     * What tells one port from the others.
+     * The properties that distinguish a port.
      *
-     * @param name of its address, in messages
-     * @param option of the command line that gives it another address
-     * @param threads name of its event loops
-     * @param unreadReplies how much a client may leave unread before it is read from no more
+     * @param name the name of its address in messages
+     * @param option the command-line option that sets its address
+     * @param threads the name of its event loops
+     * @param unreadReplies the unread output at which reading from a client pauses
      */
     public record Kind(
             String name,
@@ -53,7 +53,7 @@ public class ListeningPort implements AutoCloseable {
     /**
      * Binds the port and starts to serve.
      *
-     * @param handlers adds those of a connection that was let in
+     * @param handlers adds the handlers of an admitted connection
      * @throws StartupException with exit code 4 if the address cannot be bound
      */
     protected ListeningPort(
@@ -106,7 +106,7 @@ public class ListeningPort implements AutoCloseable {
         handlers.accept(channel.pipeline(), place);
     }
 
-    /** The address that is listened on, with the real port. */
+    /** Returns the bound address, with the actual port. */
     public final HostPort address() {
         return address;
     }

@@ -4,7 +4,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** A number of bytes that the connections of a port share. Thread-safe. */
 public final class MemoryPool {
-    /** Larger takers leave a quarter of the pool, so that they cannot keep usual requests out. */
+    /** Larger reservations leave a quarter of the pool free, so that small ones still succeed. */
     private static final long SMALL_BYTES = 16 << 10;
 
     private final long bytesMax;
@@ -14,12 +14,12 @@ public final class MemoryPool {
         this.bytesMax = bytesMax;
     }
 
-    /** False, with nothing taken, if there is not so much left. */
+    /** Reserves memory; returns false, and reserves nothing, if too little is left. */
     public boolean take(long bytes) {
         return takeWithin(bytes, bytes <= SMALL_BYTES ? bytesMax : bytesMax / 4 * 3);
     }
 
-    /** The same for something that may be larger than the pool: true unless the pool is empty. */
+    /** Reserves an amount that may exceed the pool; succeeds unless the pool is empty. */
     public boolean takeIfAnyLeft(long bytes) {
         return takeWithin(bytes, bytesMax + bytes - 1);
     }

@@ -75,7 +75,7 @@ public final class UnreadReplies {
             this.channel = channel;
         }
 
-        /** Looks at what is left. On the event loop, after a flush. */
+        /** Samples the pending bytes. Called on the event loop, after a flush. */
         public void flushed() {
             if (unread == 0 && held() == 0) {
                 return;
@@ -135,7 +135,7 @@ public final class UnreadReplies {
             weight = (double) unread * Math.max(1, nowNanos - readNanos);
         }
 
-        /** Past the handler of TLS, which would first wait until its farewell was read. */
+        /** Bypasses the TLS handler, which would wait for the client to read its close_notify. */
         private void close(String why) {
             if (closed) {
                 return;

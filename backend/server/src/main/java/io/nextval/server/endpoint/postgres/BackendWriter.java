@@ -18,7 +18,7 @@ final class BackendWriter {
 
     private BackendWriter() {}
 
-    /** The place of a message's length, which {@link #end} fills in. */
+    /** Starts a message, and returns the index of the length field that {@link #end} fills in. */
     private static int begin(ByteBuf out, char type) {
         out.writeByte(type);
         int start = out.writerIndex();
@@ -30,13 +30,13 @@ final class BackendWriter {
         out.setInt(start, out.writerIndex() - start);
     }
 
-    /** A message of nothing but its type. */
+    /** Writes a message without a body. */
     static void plain(ByteBuf out, char type) {
         out.writeByte(type);
         out.writeInt(Integer.BYTES);
     }
 
-    /** What the login wants next: 0 nothing, 10 a mechanism, 11 and 12 steps of it. */
+    /** Writes an authentication message: 0 Ok, 10 SASL, 11 SASLContinue or 12 SASLFinal. */
     static void authentication(ByteBuf out, int code, byte[] data) {
         int start = begin(out, 'R');
         out.writeInt(code);
@@ -79,7 +79,7 @@ final class BackendWriter {
         end(out, start);
     }
 
-    /** Of a statement that gave one row. */
+    /** Writes the CommandComplete of a statement that returned one row. */
     static void selectedOne(ByteBuf out) {
         out.writeByte('C');
         out.writeInt(Integer.BYTES + SELECT_ONE.length + 1);
@@ -103,7 +103,7 @@ final class BackendWriter {
             ResultColumn column = columns.get(i);
             ValueType type = ValueType.of(column.typeName());
             text(out, column.label());
-            out.writeInt(0); // of no table
+            out.writeInt(0); // no table OID
             out.writeShort(0);
             out.writeInt(type.oid());
             out.writeShort(type.length());
@@ -113,9 +113,7 @@ final class BackendWriter {
         end(out, start);
     }
 
-    /**
-     * The format of a column or parameter, counted from 0: none are given, one for all, or each.
-     */
+    /** Returns the format at a 0-based index. The array has no entry, one for all, or one each. */
     static short format(short[] formats, int index) {
         int at = formats.length == 1 ? 0 : index;
         return at < formats.length ? formats[at] : 0;
@@ -194,7 +192,7 @@ final class BackendWriter {
         }
     }
 
-    /** What comes from elsewhere may have the character that ends a text here. */
+    /** Writes a NUL-terminated string, replacing any NUL in it with a space. */
     private static void text(ByteBuf out, String text) {
         out.writeCharSequence(text.replace('\0', ' '), StandardCharsets.UTF_8);
         out.writeByte(0);

@@ -12,15 +12,15 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * PostgreSQL's binary form of {@code numeric}: digits to the base of 10,000, how many of them are
- * before the point, the sign, and how many decimal places are shown. Stateless.
+ * PostgreSQL's binary form of {@code numeric}: digits in base 10,000, how many of them are before
+ * the point, the sign, and how many decimal places are shown. Stateless.
  */
 final class BinaryNumeric {
     private static final int NEGATIVE = 0x4000;
     private static final int BASE_DIGITS = 4;
     private static final BigInteger BASE = BigInteger.valueOf(10_000);
 
-    /** Far above what a number here can have; a parameter of more is a mistake or worse. */
+    /** Far more than any number here needs; a longer parameter is a mistake or an attack. */
     private static final int GROUPS_MAX = 512;
 
     private BinaryNumeric() {}
@@ -43,9 +43,9 @@ final class BinaryNumeric {
     }
 
     /**
-     * Reads one.
+     * Decodes a value.
      *
-     * @throws SQLException 22P03 if it is malformed, or no number
+     * @throws SQLException 22P03 if it is malformed, or not a finite number
      */
     static BigDecimal read(ByteBuffer in) throws SQLException {
         try {

@@ -30,21 +30,22 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * Answers a client that has logged in, one message after the other. On its event loop. {@link
- * QueryFlow} knows what the messages about statements mean; this class orders them, and reports
- * errors and the transaction status.
+ * Answers the messages of a logged-in client in order, on its event loop. {@link QueryFlow}
+ * implements the messages about statements; this class orders them, and reports errors and the
+ * transaction status.
  *
- * <p>A message that may have to wait takes the turn: {@code busy} is true, messages gather, and
- * nothing here is touched but by the work that has it. When that is done, the event loop gets the
- * turn back and goes on. So there is no lock, and answers leave in the order of the questions.
+ * <p>A message that may have to wait takes the <em>turn</em>: {@code busy} is true, later messages
+ * are queued, and only the work that holds the turn touches this state. When that work completes,
+ * the turn returns to the event loop. So no lock is needed, and replies are sent in the order of
+ * the requests.
  */
 final class Conversation {
     private static final Logger LOG = LoggerFactory.getLogger(Conversation.class);
 
-    /** Beyond so many that wait nothing more is read from the client. */
+    /** Reading from the client pauses when more messages than this are queued. */
     private static final int WAITING_MAX = 256;
 
-    /** What follows on the event loop. An exception is the error of the current message. */
+    /** A continuation on the event loop. An exception becomes the current message's error. */
     interface Step {
         void run() throws SQLException;
     }
@@ -66,7 +67,7 @@ final class Conversation {
     private final SessionObjects kept;
     private final QueryFlow flow;
 
-    /** What the message takes that is being answered. */
+    /** The memory charged for the current message. */
     private long answeredBytes;
 
     private boolean busy;
@@ -77,10 +78,10 @@ final class Conversation {
     /** Where the current statement begins in the client's text, for the position of an error. */
     private int offset;
 
-    /** After an error everything up to the next Sync is left out. */
+    /** After an error, all messages up to the next Sync are skipped. */
     private boolean skipping;
 
-    /** Whether the client waits for what was written: each flush is a system call, and wakes it. */
+    /** Whether the client is waiting for the output. Each flush is a system call and a wake-up. */
     private boolean due;
 
     private boolean failedTransaction;
@@ -118,7 +119,7 @@ final class Conversation {
         this.flow = new QueryFlow(this, connection, output, run, kept);
     }
 
-    /** Tells the client what it is connected to, and that it may begin. */
+    /** Sends the session's parameters and cancel key, then ReadyForQuery. */
     void begin(int processId, byte[] secret) {
         reportedParameters.all(output.buffer());
         BackendWriter.backendKeyData(output.buffer(), processId, secret);
@@ -139,7 +140,7 @@ final class Conversation {
         }
     }
 
-    /** Goes on if nothing runs and the client reads its answers. */
+    /** Handles queued messages while no work is running and the channel is writable. */
     private void proceed() {
         while (!busy && !ended && channel.isWritable() && !(idle && whenIdle != null)) {
             if (output.isLarge()) {
@@ -231,7 +232,7 @@ final class Conversation {
         return failedTransaction;
     }
 
-    /** Gives the turn to work that may block, and goes on with what comes of it. */
+    /** Gives the turn to work that may block, then continues with its result. */
     <T> void work(Callable<T> blocking, Next<T> next) {
         busy = true;
         var unused =
@@ -290,7 +291,7 @@ final class Conversation {
 
                     @Override
                     public void fail(ClientException failure) {
-                        // A quota that refuses all may still have room for the first.
+                        // A quota that refuses the batch may still allow one number.
                         resume(
                                 count > 1 && failure.retry() == Retry.NEVER
                                         ? () -> draw(program, parameters, 1, next)
@@ -321,13 +322,13 @@ final class Conversation {
         }
     }
 
-    /** Goes on in a later task of the event loop, so that a long text does not fill the stack. */
+    /** Continues in a later event loop task, so that a long query does not overflow the stack. */
     void later(Step next) {
         busy = true;
         resume(next);
     }
 
-    /** The turn comes back to the event loop. Thread-safe. */
+    /** Returns the turn to the event loop. Thread-safe. */
     private void resume(Step next) {
         onEventLoop(
                 () -> {
@@ -342,7 +343,7 @@ final class Conversation {
                 });
     }
 
-    /** A failure is always answered, also a bug: the client waits. */
+    /** Runs a step and reports any failure, even a bug, because the client is waiting. */
     private void attempt(Step step) {
         try {
             step.run();
@@ -351,7 +352,7 @@ final class Conversation {
         }
     }
 
-    /** Applies what a statement did to the session to what is kept here. */
+    /** Applies a statement's session actions to this connection's state. */
     void follow(PreparedProgram program) {
         for (SessionAction action : program.program().actions()) {
             failedTransaction = false;
@@ -405,7 +406,7 @@ final class Conversation {
         due = true;
     }
 
-    /** Stops the statement that runs, if one does. Thread-safe. */
+    /** Cancels the running statement, if any. Thread-safe. */
     void cancel() {
         PendingDraw draw = drawing;
         if (draw != null) {
@@ -438,13 +439,13 @@ final class Conversation {
         }
     }
 
-    /** The client has read what was sent. */
+    /** Resumes after the client has read the pending output. */
     void read() {
         output.read();
         proceed();
     }
 
-    /** The client is gone. */
+    /** Cleans up after the client has disconnected. */
     void end() {
         ended = true;
         cancel();

@@ -14,9 +14,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Cuts the bytes of a connection into messages. A length is checked before anything is buffered for
- * it: small until the login is over; and a large message needs a share of the port's memory for
- * such, and must be complete in time.
+ * Splits a connection's bytes into messages. A length is checked before anything is buffered, and
+ * the limit is small until the login completes. A large message must reserve memory from the port's
+ * pool, and must arrive before a deadline.
  */
 final class FrontendDecoder extends ByteToMessageDecoder {
     private static final int LENGTH_BYTES = Integer.BYTES;
@@ -28,7 +28,7 @@ final class FrontendDecoder extends ByteToMessageDecoder {
     private boolean discarding;
     private int bytesMax = LOGIN_BYTES_MAX;
 
-    /** Bytes taken for a large message that is not complete yet, 0 for none. */
+    /** The bytes reserved for an incomplete large message; 0 if there is none. */
     private int coming;
 
     private @Nullable Future<?> deadline;
@@ -37,23 +37,23 @@ final class FrontendDecoder extends ByteToMessageDecoder {
         this.large = large;
     }
 
-    /** The StartupMessage has come: from here on each message has a type. */
+    /** Called after the StartupMessage; every later message has a type byte. */
     void started() {
         started = true;
     }
 
-    /** Messages may be long. */
+    /** Raises the limit on the message length. */
     void loggedIn() {
         bytesMax = BYTES_MAX;
     }
 
-    /** From here on whatever comes is thrown away. */
+    /** Discards all further input. */
     void discard() {
         discarding = true;
         giveUp();
     }
 
-    /** Whether more has come already than was handed on. */
+    /** Whether undecoded bytes are buffered. */
     boolean hasMore() {
         return actualReadableBytes() > 0;
     }
@@ -110,7 +110,7 @@ final class FrontendDecoder extends ByteToMessageDecoder {
                                 TimeUnit.MILLISECONDS);
     }
 
-    /** Nothing is awaited any more. */
+    /** Releases the memory and the deadline of an incomplete message. */
     private void giveUp() {
         if (coming > 0) {
             large.give(coming);

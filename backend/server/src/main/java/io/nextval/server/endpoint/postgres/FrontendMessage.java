@@ -5,30 +5,30 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Map;
 
-/** What a client sends; names and parts as in PostgreSQL's documentation. */
+/** A message from a client. Names and fields follow PostgreSQL's documentation. */
 sealed interface FrontendMessage {
 
-    /** Asks for TLS, before anything else is said. */
+    /** Requests TLS, before any other message. */
     record SslRequest() implements FrontendMessage {}
 
-    /** Asks for encryption by Kerberos. */
+    /** Requests GSSAPI (Kerberos) encryption. */
     record GssencRequest() implements FrontendMessage {}
 
-    /** Ends the statement that another connection runs. */
-    @SuppressWarnings("ArrayRecordComponent") // nobody compares messages
+    /** Cancels the statement that another connection is running. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
     record CancelRequest(int processId, byte[] secret) implements FrontendMessage {}
 
-    /** Who wants to log in; the version is {@code major << 16 | minor}. */
+    /** Begins a login; the version is {@code major << 16 | minor}. */
     record StartupMessage(int version, Map<String, String> parameters) implements FrontendMessage {}
 
-    /** A step of the login: its bytes mean what the server has just asked for. */
+    /** A step of the login; its format depends on the server's last authentication request. */
     @SuppressWarnings("ArrayRecordComponent")
     record PasswordMessage(byte[] data) implements FrontendMessage {}
 
-    /** Statements as one text, which are answered at once. */
+    /** A simple query: one or more statements that are executed immediately. */
     record Query(String text) implements FrontendMessage {}
 
-    /** Names a statement; a type is an oid, 0 for unknown. */
+    /** Prepares a statement; a type is an oid, 0 for unknown. */
     @SuppressWarnings("ArrayRecordComponent")
     record Parse(String name, String text, int[] types) implements FrontendMessage {}
 
@@ -45,32 +45,32 @@ sealed interface FrontendMessage {
             short[] resultFormats)
             implements FrontendMessage {}
 
-    /** Asks what comes of a statement ({@code S}) or portal ({@code P}). */
+    /** Requests the description of a statement ({@code S}) or portal ({@code P}). */
     record Describe(char kind, String name) implements FrontendMessage {}
 
     /** Runs a portal; 0 for all rows. */
     record Execute(String portal, int rowsMax) implements FrontendMessage {}
 
-    /** Forgets a statement ({@code S}) or portal ({@code P}). */
+    /** Closes a statement ({@code S}) or portal ({@code P}). */
     record Close(char kind, String name) implements FrontendMessage {}
 
-    /** Wants the answers so far. */
+    /** Requests the pending output. */
     record Flush() implements FrontendMessage {}
 
-    /** Ends a group of messages, and what an error has had skipped. */
+    /** Ends a group of messages, and the skipping that follows an error. */
     record Sync() implements FrontendMessage {}
 
-    /** The client leaves. */
+    /** Ends the session. */
     record Terminate() implements FrontendMessage {}
 
-    /** Rows for COPY, of which there is none: thrown away, as PostgreSQL does. */
+    /** COPY is not supported, so its data is discarded, as PostgreSQL does outside a COPY. */
     record CopyData() implements FrontendMessage {}
 
     /** Calls a function by its oid. */
     record FunctionCall() implements FrontendMessage {}
 
     /**
-     * A message with a known type and length, whose body cannot be read. The connection goes on.
+     * A message with a known type and length, whose body cannot be read. The connection stays open.
      */
     record Invalid(char type, String sqlState, String reason) implements FrontendMessage {}
 }

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Makes messages of bytes. Whatever is not exactly one well-formed message is a {@link
- * FrontendMessage.Invalid} or a {@link MalformedException}, and no count is believed before as many
- * bytes are there. Stateless.
+ * Decodes messages. Anything but exactly one well-formed message yields a {@link
+ * FrontendMessage.Invalid} or a {@link MalformedException}. Every count is checked against the
+ * available bytes before it is used. Stateless.
  */
 final class FrontendReader {
     static final int PROTOCOL_MAJOR = 3;
@@ -24,7 +24,7 @@ final class FrontendReader {
     private static final int SSL = 5679;
     private static final int GSSENC = 5680;
 
-    /** As long as PostgreSQL's own may be. */
+    /** The maximum length of a cancel key in PostgreSQL. */
     private static final int SECRET_BYTES_MAX = 256;
 
     private FrontendReader() {}
@@ -64,7 +64,7 @@ final class FrontendReader {
         };
     }
 
-    /** All others. The length is known, so only an unknown type ends the connection. */
+    /** Decodes a later message. Its length is known, so only an unknown type is fatal. */
     static FrontendMessage read(char type, ByteBuf body) {
         try {
             return wellFormed(type, body);
@@ -152,7 +152,7 @@ final class FrontendReader {
         return kind;
     }
 
-    /** How many follow, of so many bytes each at least. */
+    /** Reads a count, and checks that the body has at least {@code bytesEach} per element. */
     private static int count(ByteBuf body, int bytesEach) {
         need(body, Short.BYTES);
         int count = body.readUnsignedShort();
@@ -180,7 +180,7 @@ final class FrontendReader {
         return utf8(bytes);
     }
 
-    /** The text, which must be one. */
+    /** Decodes UTF-8, rejecting invalid text. */
     static String utf8(byte[] bytes) {
         for (byte b : bytes) {
             if (b <= 0) {

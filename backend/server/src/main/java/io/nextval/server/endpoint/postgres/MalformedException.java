@@ -2,11 +2,11 @@ package io.nextval.server.endpoint.postgres;
 
 import io.nextval.sql.SqlState;
 
-/** A client does not speak the protocol, or takes more than it may: its connection ends. */
+/** Thrown if a client violates the protocol or exceeds a limit; its connection is closed. */
 final class MalformedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** Bytes that are no text: as a parameter's value an error of one statement only. */
+    /** Invalid text. In a parameter value, this fails only the statement. */
     static final String BAD_TEXT = SqlState.INVALID_CHARACTER;
 
     private final String sqlState;

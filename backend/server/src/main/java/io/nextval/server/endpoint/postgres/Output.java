@@ -27,7 +27,7 @@ final class Output {
         this.reader = unread.new Reader(channel);
     }
 
-    /** To be written to; it is sent by {@link #flush}. */
+    /** Returns the buffer to write to; {@link #flush} sends it. */
     ByteBuf buffer() {
         ByteBuf buffer = gathered;
         if (buffer == null) {
@@ -37,7 +37,7 @@ final class Output {
         return buffer;
     }
 
-    /** Whether so much was written that it should not wait for more. */
+    /** Whether the buffer is large enough to be flushed. */
     boolean isLarge() {
         return gathered != null && gathered.readableBytes() >= CHUNK_BYTES;
     }
@@ -56,8 +56,8 @@ final class Output {
     }
 
     /**
-     * Called by a statement's thread between two rows: sends what is much, and waits until the
-     * client has read of it.
+     * Called by a statement's thread between two rows: flushes a large buffer, and waits until the
+     * channel is writable again.
      *
      * @throws SQLException if the client is gone, or reads nothing for too long
      */
@@ -81,7 +81,7 @@ final class Output {
         }
     }
 
-    /** Returns when the client has read or after a moment; the caller looks again. */
+    /** Waits until the client has read, or for a short time; the caller must check again. */
     @SuppressWarnings("WaitNotInLoop")
     private synchronized void awaitReading() throws SQLException {
         try {
@@ -94,12 +94,12 @@ final class Output {
         }
     }
 
-    /** The client has read, or is gone. On the event loop. */
+    /** Wakes the writer after the client has read or disconnected. Called on the event loop. */
     synchronized void read() {
         notifyAll();
     }
 
-    /** Nobody writes any more. */
+    /** Releases the buffer, after the last write. */
     void release() {
         if (gathered != null) {
             gathered.release();

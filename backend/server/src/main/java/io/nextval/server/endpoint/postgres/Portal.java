@@ -22,10 +22,10 @@ final class Portal {
     /** For each {@code ?} of the text. */
     final List<@Nullable Object> values;
 
-    /** Rows that are left; null before the start, and behind the end. */
+    /** The remaining rows; null before the start and after the end. */
     @Nullable NextvalResultSet rows;
 
-    /** What runs it, until its last row was fetched. */
+    /** The statement that runs this portal, until its last row is fetched. */
     @Nullable NextvalPreparedStatement open;
 
     /** The rows of a query, which are all in memory; null for numbers, which are made on demand. */
@@ -51,7 +51,7 @@ final class Portal {
                 PreparedQuery.uncompiled(text, new int[0], command), List.of(), new short[0]);
     }
 
-    /** Makes one from the values of {@code $1}, {@code $2} and so on. */
+    /** Creates a portal from the values of {@code $1}, {@code $2} and so on. */
     static Portal of(PreparedQuery statement, List<@Nullable Object> parameters, short[] formats) {
         List<@Nullable Object> values = new ArrayList<>();
         SqlText text = statement.text();
@@ -144,7 +144,7 @@ final class Portal {
         heldBytes = bytes;
     }
 
-    /** The next of the rows; null behind the last. */
+    /** Returns the next row, or null after the last. */
     @Nullable List<@Nullable Object> next(NextvalResultSet result) throws SQLException {
         if (held != null) {
             return held.poll();
@@ -152,7 +152,7 @@ final class Portal {
         return result.next() ? result.cells() : null;
     }
 
-    /** Lets go of the rows, and of the statement that the connection would otherwise keep. */
+    /** Releases the rows, and of the statement that the connection would otherwise keep. */
     void end(SessionMemory memory) {
         memory.giveRows(heldBytes);
         heldBytes = 0;

@@ -29,8 +29,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One client's connection: the {@link StartupHandshake}, then the {@link Conversation}. Whatever is
- * not the protocol ends this connection with a reason, and only this one. On its event loop.
+ * One client's connection: the {@link StartupHandshake}, then the {@link Conversation}. A protocol
+ * violation closes only this connection, with an error. Confined to its event loop.
  */
 final class PostgresConnection extends SimpleChannelInboundHandler<FrontendMessage>
         implements StartupHandshake.Exit {
@@ -214,8 +214,8 @@ final class PostgresConnection extends SimpleChannelInboundHandler<FrontendMessa
     }
 
     /**
-     * Says why, then closes. What the client still sends is thrown away for a moment first: closing
-     * on top of unread bytes would reset the connection and take the reason with it.
+     * Sends the error, then closes. Further input is discarded briefly first, because closing with
+     * unread bytes would reset the connection and lose the error.
      */
     private void refuse(SqlErrorDetail reason) {
         ChannelHandlerContext on = context();

@@ -19,8 +19,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * The port of a node for clients of PostgreSQL. Each client has a socket of its own, so there is
- * more to read and to write than at the client port, and it has more event loops.
+ * A node's port for PostgreSQL clients. Each client has its own socket, so this port does more I/O
+ * than the client port and has more event loops.
  */
 public final class PostgresPort extends ListeningPort {
     private static final Kind KIND =

@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Reads a {@link PreparedCommand}. One thread, one text. */
+/** Parses one {@link PreparedCommand}. Not thread-safe. */
 final class PreparedCommandReader {
     private static final Pattern FIRST_WORD =
             Pattern.compile("(prepare|execute|deallocate)\\b", Pattern.CASE_INSENSITIVE);

@@ -22,7 +22,7 @@ import java.util.List;
  * loop, with the {@link Conversation}'s turn.
  */
 final class QueryFlow {
-    /** A longer simple query is not remembered. */
+    /** A longer simple query is not cached. */
     private static final int LAST_TEXT_CHARS_MAX = 1_024;
 
     private static final short[] TEXT = {};
@@ -111,7 +111,7 @@ final class QueryFlow {
         }
     }
 
-    /** Runs the statements of a text in turn; the first that fails is the last. */
+    /** Runs a query's statements in order, and stops at the first that fails. */
     private void query(List<SqlText> all, int index) throws SQLException {
         if (index == all.size()) {
             kept.closePortal("");
@@ -264,9 +264,9 @@ final class QueryFlow {
     }
 
     /**
-     * Runs a portal, or goes on with it.
+     * Runs a portal, or resumes it.
      *
-     * @param name null in a simple query, which describes its rows unasked
+     * @param name null in a simple query, which always describes its rows
      */
     private void start(@Nullable String name, Portal portal, int rowsMax, Conversation.Step next)
             throws SQLException {
@@ -439,7 +439,7 @@ final class QueryFlow {
         }
     }
 
-    /** What the text means here and now, if that is known without asking a server. */
+    /** Returns the cached plan for the text in this session, or null. Never blocks. */
     private @Nullable PreparedProgram known(SqlText text, List<NameArgument> names)
             throws SQLException {
         return session.searches()

@@ -5,10 +5,7 @@ import java.security.SecureRandom;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * The clients that have logged in, by the numbers and keys by which others may cancel what they
- * run. Thread-safe.
- */
+/** The logged-in clients by process id and secret key, for cancel requests. Thread-safe. */
 final class RunningConversations {
     private final SecureRandom random = new SecureRandom();
     private final Map<Integer, Entry> entries = new ConcurrentHashMap<>();
@@ -16,14 +13,14 @@ final class RunningConversations {
     @SuppressWarnings("ArrayRecordComponent") // compared in constant time
     private record Entry(Conversation conversation, byte[] secret) {}
 
-    /** A key of so many bytes. */
+    /** Generates a secret key of this length. */
     byte[] secret(int bytes) {
         byte[] secret = new byte[bytes];
         random.nextBytes(secret);
         return secret;
     }
 
-    /** Returns the number that the conversation gets. */
+    /** Registers the conversation, and returns its process id. */
     int add(Conversation conversation, byte[] secret) {
         Entry entry = new Entry(conversation, secret);
         int number = random.nextInt(Integer.MAX_VALUE);
@@ -37,7 +34,7 @@ final class RunningConversations {
         entries.remove(number);
     }
 
-    /** Does nothing if the key is wrong, and tells nobody. */
+    /** Cancels the running statement; silently ignores a wrong key. */
     void cancel(int number, byte[] secret) {
         Entry entry = entries.get(number);
         if (entry != null && MessageDigest.isEqual(entry.secret(), secret)) {

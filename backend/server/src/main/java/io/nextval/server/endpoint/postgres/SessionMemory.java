@@ -26,7 +26,7 @@ final class SessionMemory {
     private final MemoryPool results;
     private long largeRowsBytes;
 
-    /** What the connection has of one pool. */
+    /** The connection's share of one pool. */
     static final class Share {
         private final MemoryPool pool;
         private long bytes;
@@ -35,7 +35,7 @@ final class SessionMemory {
             this.pool = pool;
         }
 
-        /** False, with nothing taken, if there is no room. */
+        /** Reserves memory; returns false, and reserves nothing, if the pool has too little. */
         synchronized boolean take(long more) {
             long pooled = pooled(bytes + more) - pooled(bytes);
             if (pooled > 0 && !pool.take(pooled)) {
@@ -68,7 +68,7 @@ final class SessionMemory {
         this.results = results;
     }
 
-    /** For messages until they are answered. Apart from the rest, so that Close always gets in. */
+    /** For unanswered messages. Separate from the rest, so that Close is always accepted. */
     Share messages() {
         return messages;
     }
@@ -78,7 +78,7 @@ final class SessionMemory {
         return kept;
     }
 
-    /** What a message takes while it waits, roughly. */
+    /** Estimates the memory of a queued message. */
     static long bytesOf(FrontendMessage message) {
         long bytes = OBJECT_BYTES;
         if (message instanceof FrontendMessage.Query query) {
@@ -103,7 +103,7 @@ final class SessionMemory {
         return bytes;
     }
 
-    /** What a list of values takes, roughly. */
+    /** Estimates the memory of a list of values. */
     static long bytesOf(Iterable<?> values) {
         long bytes = OBJECT_BYTES;
         for (Object value : values) {
@@ -133,7 +133,7 @@ final class SessionMemory {
         }
     }
 
-    /** Gives everything back; the connection has ended, and nothing of it runs. */
+    /** Releases all memory. The connection must be closed, with no work still running. */
     synchronized void close() {
         messages.giveAll();
         kept.giveAll();

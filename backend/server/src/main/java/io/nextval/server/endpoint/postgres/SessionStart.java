@@ -15,13 +15,13 @@ import java.util.Set;
 
 /** Opens the driver's session for a client, with the settings that it asks for. Stateless. */
 final class SessionStart {
-    /** Said elsewhere, or without a meaning: there is one database, and all texts are UTF-8. */
+    /** Handled elsewhere or ignored: there is one database, and all text is UTF-8. */
     private static final Set<String> NO_SETTINGS =
             Set.of("user", "database", "application_name", "client_encoding", "replication");
 
     private SessionStart() {}
 
-    /** Blocks until a node has let the client in. */
+    /** Blocks until a node has accepted the login. */
     static NextvalConnection open(
             Gateway gateway, GatewayUser gatewayUser, StartupHandshake.Startup startup)
             throws SQLException {
@@ -43,7 +43,7 @@ final class SessionStart {
         }
     }
 
-    /** Names and values as SET has them. */
+    /** Returns the settings' names and values in the syntax of SET. */
     private static Map<String, String> settings(Map<String, String> parameters)
             throws SQLException {
         Map<String, String> settings = new LinkedHashMap<>();
@@ -79,7 +79,7 @@ final class SessionStart {
         }
     }
 
-    /** Between spaces; a backslash keeps the character behind it. */
+    /** Splits at spaces; a backslash escapes the next character. */
     private static List<String> words(String text) {
         List<String> words = new ArrayList<>();
         StringBuilder word = new StringBuilder();

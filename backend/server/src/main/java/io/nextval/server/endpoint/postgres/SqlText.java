@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * One statement of a client's text, with a {@code ?} for each {@code $1} as our own SQL has it. Its
- * length is that of the client's text, so that places in errors are right. Immutable.
+ * One statement of a client's text, with each placeholder such as {@code $1} replaced by {@code ?}.
+ * Its length is that of the client's text, so that error positions are right. Immutable.
  *
  * @param sql for the driver
  * @param start where it begins in the client's text, from 0

@@ -29,8 +29,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * What may block of a client's session: each method is called on a thread of the gateway, one at a
- * time; {@link #cancel} comes from any.
+ * The blocking operations of a client's session. They are called on a gateway thread, one at a
+ * time; {@link #cancel} is thread-safe.
  */
 final class StatementRun {
 
@@ -75,7 +75,7 @@ final class StatementRun {
         }
     }
 
-    /** A program tells its columns once its sequences and its LIMIT have values, whichever. */
+    /** Returns placeholders for sequence names and LIMIT; a plan needs values to have columns. */
     static List<NameArgument> standIns(PreparedProgram program) {
         List<NameArgument> names = new ArrayList<>();
         for (int parameter : program.program().nameParameters()) {
@@ -87,7 +87,7 @@ final class StatementRun {
         return names;
     }
 
-    /** In a failed transaction, only a syntax error comes before that refusal. */
+    /** In a failed transaction, only a syntax error takes precedence over 25P02. */
     private static PreparedProgram program(NextvalPreparedStatement statement, boolean failed)
             throws SQLException {
         try {
@@ -149,12 +149,12 @@ final class StatementRun {
     }
 
     /**
-     * Runs a portal, or goes on with it, and writes what comes of it.
+     * Runs or resumes a portal, and writes its result.
      *
      * @param rowsMax 0 for all
      * @param describes whether the rows are described first
      * @param failed whether the client's transaction has failed
-     * @return what was run
+     * @return the plan that was run
      */
     PreparedProgram run(Portal portal, int rowsMax, boolean describes, boolean failed)
             throws SQLException {
@@ -229,7 +229,7 @@ final class StatementRun {
         portal.rows = rows;
     }
 
-    /** The node that executes it has a line too, in which the address is that of this node. */
+    /** Audits the client's address. The executing node's own line has this node's address. */
     private void audit(Program program, String outcome) {
         String tag = program.tag();
         if (program.kind() == ProgramKind.COMMAND && !tag.equals("SELECT")) { // that is settle()
@@ -293,7 +293,7 @@ final class StatementRun {
         return count;
     }
 
-    /** Stops what runs, if something does. */
+    /** Cancels the running statement, if any. */
     void cancel() throws SQLException {
         NextvalPreparedStatement statement = running;
         if (statement != null) {

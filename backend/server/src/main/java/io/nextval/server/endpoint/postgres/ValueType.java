@@ -40,14 +40,14 @@ enum ValueType {
     INTERVAL(1186, 16),
     TIMESTAMPTZ(1184, 8),
     NUMERIC(1700, -1),
-    // only of results
+    // only for results
     INT2_ARRAY(1005, -1),
     INT4_ARRAY(1007, -1),
     INT8_ARRAY(1016, -1),
     NUMERIC_ARRAY(1231, -1),
     TEXT_ARRAY(1009, -1),
 
-    // only of parameters
+    // only for parameters
     BYTEA(17, -1),
     NAME(19, 64),
     OID(26, 4),
@@ -102,7 +102,7 @@ enum ValueType {
         };
     }
 
-    /** The type that SQL calls so, in lower case; null if there is none here. */
+    /** Returns the type with this lower-case SQL name, or null if it is not supported. */
     static @Nullable ValueType named(String name) {
         return switch (name) {
             case "bigint" -> INT8;
@@ -153,12 +153,12 @@ enum ValueType {
         return oid;
     }
 
-    /** Bytes of a value, -1 if that depends. */
+    /** Returns the size of a value in bytes, or -1 if it varies. */
     int length() {
         return length;
     }
 
-    /** Writes the value behind its length. */
+    /** Writes the value's length, then the value. */
     void write(ByteBuf out, @Nullable Object value, boolean binary, ZoneId zone)
             throws SQLException {
         if (value == null) {
@@ -294,7 +294,7 @@ enum ValueType {
                 Math.floorMod(micros, MICROS) * 1_000);
     }
 
-    /** The driver's name for the type, by which it casts; others stay texts. */
+    /** Returns the driver's name for the type, which selects the cast. */
     String plainName() {
         return switch (this) {
             case FLOAT4 -> "float8";

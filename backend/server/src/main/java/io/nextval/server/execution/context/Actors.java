@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/** Finds out, for each request, what the user of its connection is now. Thread-safe. */
+/** Resolves the current privileges of a connection's user for each request. Thread-safe. */
 public final class Actors {
     private final ClusterView view;
 
@@ -20,7 +20,7 @@ public final class Actors {
     }
 
     /**
-     * As far as this node knows.
+     * Resolves the user from this node's local copy.
      *
      * @throws SqlException 28000 if the user was dropped since it logged in
      */
@@ -30,7 +30,7 @@ public final class Actors {
                 : Actor.ANYBODY;
     }
 
-    /** Among the users that the catalog named just now. */
+    /** Resolves the user among those just read from the catalog. */
     public static Actor of(SessionUser sessionUser, List<UserInfo> users) throws SqlException {
         if (!sessionUser.loggedIn()) {
             return Actor.ANYBODY;

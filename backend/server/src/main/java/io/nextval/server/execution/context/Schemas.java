@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The schemas that exist, as far as this node knows or as the catalog said just now. For one
+ * The existing schemas, from this node's local copy or from a fresh read of the catalog. For one
  * attempt at one statement, on one thread.
  */
 public final class Schemas {
@@ -47,11 +47,11 @@ public final class Schemas {
     }
 
     /**
-     * The schema that the name of a sequence stands in.
+     * Returns the schema of a sequence name.
      *
      * @param sessionSchema for a name without one
-     * @throws SqlException if it does not exist, as PostgreSQL says it: 3F000 or 42P01; 42501 for a
-     *     new sequence in a schema of the system
+     * @throws SqlException if it does not exist, as in PostgreSQL: 3F000 or 42P01; 42501 for a new
+     *     sequence in a schema of the system
      */
     public SchemaInfo of(QualifiedName name, String sessionSchema, Use use) throws SqlException {
         String schema = nameOf(name, sessionSchema);
@@ -69,7 +69,7 @@ public final class Schemas {
         throw unknown(schema, "schema \"" + schema + "\" does not exist");
     }
 
-    /** True if the name says no schema, or one that exists. */
+    /** True if the name is unqualified, or its schema exists. */
     public boolean has(QualifiedName name) {
         String schema = name.schema();
         if (schema == null

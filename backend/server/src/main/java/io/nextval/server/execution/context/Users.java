@@ -29,7 +29,7 @@ public final class Users {
         return actor;
     }
 
-    /** The name that a statement says if no user has it, else null. */
+    /** Returns the referenced name if no user has it; otherwise null. */
     public @Nullable String missing(UserReference reference) {
         boolean named = reference.kind() == UserReference.Kind.NAMED;
         return named && existing(List.of(reference.name())).isEmpty() ? reference.name() : null;
@@ -61,7 +61,7 @@ public final class Users {
         return ids;
     }
 
-    /** The users with these names that there are. */
+    /** Returns the existing users with these names. */
     public List<UserInfo> existing(List<String> names) {
         return all.stream().filter(user -> names.contains(user.name())).toList();
     }

@@ -17,9 +17,9 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Looks for the sequence that was probably meant by a name that does not exist. Names near each
- * other may be in any group, so all are asked; a hint is not worth much waiting, so few look at a
- * time and none for long. Thread-safe.
+ * Finds the sequence that an unknown name probably means. Similar names may be in any group, so all
+ * groups are searched. A hint is not worth a long wait, so few searches run at a time, and each is
+ * short. Thread-safe.
  */
 public final class NearestNames {
     private static final int LOOKING_MAX = 8;
@@ -66,7 +66,7 @@ public final class NearestNames {
         return Hints.with(failure, SimilarName.hint(meant, name));
     }
 
-    /** Each group prefers the name in small letters, then in capitals; so do all together. */
+    /** Prefers the name in lower case, then in upper case, as each group does. */
     private static String best(String name, SortedSet<String> found) {
         String small = name.toLowerCase(Locale.ROOT);
         String capitals = name.toUpperCase(Locale.ROOT);

@@ -57,7 +57,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Runs settle, void, forget and advance, which go through the log of the sequence's group, and
- * settled, which any node answers from its copy when that has all that was done before.
+ * settled, which any node answers from its copy once that reflects all earlier commands.
  * Thread-safe.
  */
 final class AccountStatements {
@@ -310,7 +310,10 @@ final class AccountStatements {
                     accounts == null || settled == null ? null : accounts.find(settled));
         }
 
-        /** Says so if the answer is the end of a skipped range, and not a number that was drawn. */
+        /**
+         * Adds a notice if the answer is the end of a skipped range, and not a number that was
+         * drawn.
+         */
         List<Notice> notices() {
             return last == null || last.span() == null
                     ? List.of()

@@ -50,7 +50,7 @@ final class BacktickNames {
     private final Executor parsers;
 
     /**
-     * @param parsers where to go on once it is known
+     * @param parsers continues the statement after the lookup
      */
     BacktickNames(ClusterView view, Executor parsers) {
         this.view = view;
@@ -58,7 +58,7 @@ final class BacktickNames {
         this.parsers = parsers;
     }
 
-    /** Goes on with the statement that is meant, at once if there is no choice. */
+    /** Continues with the resolved statement, immediately if no name is ambiguous. */
     StatementRouter.Outcome meant(
             Reading reading, String schema, Function<Statement, StatementRouter.Outcome> next) {
         Statement folded = reading.folded();

@@ -30,7 +30,7 @@ import java.util.List;
  */
 public record CountedAnswer(String label, Function function, int asked) {
 
-    /** The way back for the answer, which passes by here. */
+    /** Wraps the replies to convert the answer. */
     Replies on(Replies replies) {
         return new Replies() {
             @Override

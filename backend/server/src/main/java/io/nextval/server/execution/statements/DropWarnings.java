@@ -41,7 +41,7 @@ final class DropWarnings {
     private final Executor counters;
 
     /**
-     * @param counters where the sequences of a schema may be looked at, a million perhaps
+     * @param counters scans the sequences of a schema, of which there may be a million
      */
     DropWarnings(ClusterView view, Executor counters) {
         this.reads = new GroupReads(view);

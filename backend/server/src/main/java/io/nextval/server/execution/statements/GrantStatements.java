@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What becomes of GRANT and REVOKE. On one sequence it is a command of the sequence's group, on
- * several a task; schemas belong to the catalog. Stateless.
+ * Plans GRANT and REVOKE. On one sequence it is a command of the sequence's group, on several a
+ * task; schemas belong to the catalog. Stateless.
  */
 final class GrantStatements {
 
@@ -44,7 +44,7 @@ final class GrantStatements {
     private GrantStatements() {}
 
     /**
-     * @param sessionSchema where names without a schema stand
+     * @param sessionSchema the schema of unqualified names
      * @throws SqlException 42704 unknown user, 3F000 or 42P01 unknown schema, 42501 a schema of the
      *     system
      */

@@ -78,7 +78,9 @@ record KeyColumn(String label, String type, @Nullable ResultExpression around) {
         return retriable(frame);
     }
 
-    /** Tells the driver that it may repeat a call with a key, whatever became of this attempt. */
+    /**
+     * Tells the driver that it may repeat a call with a key, whatever the outcome of this attempt.
+     */
     static Frame retriable(Frame frame) {
         if (frame instanceof Failure failure && failure.retry() == Retry.UNKNOWN) {
             return new Failure(

@@ -77,7 +77,7 @@ final class ProgramPlanner {
     /**
      * The program of a statement that is not a query.
      *
-     * @param sessionSchema where names without a schema stand
+     * @param sessionSchema the schema of unqualified names
      * @param names values of parameters that name a sequence, by their 1-based index
      * @throws SqlException what is wrong with the statement, as far as that is known before it runs
      */
@@ -151,7 +151,7 @@ final class ProgramPlanner {
         throw new IllegalStateException("no program for " + statement.getClass().getSimpleName());
     }
 
-    /** The program of a query, given what the engine says of it. */
+    /** The program of a query, built from the engine's description. */
     static Program query(
             Statement statement, List<ResultColumn> columns, List<String> parameterTypes) {
         List<ProgramColumn> shown = new ArrayList<>(columns.size());

@@ -64,7 +64,7 @@ final class QueryLimiter implements AutoCloseable {
                         }
                     });
         } catch (RejectedExecutionException e) {
-            // The node closes already.
+            // The node is already closing.
         }
     }
 

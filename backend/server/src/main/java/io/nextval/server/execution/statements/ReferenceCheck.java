@@ -168,7 +168,7 @@ final class ReferenceCheck {
         return texts;
     }
 
-    /** Goes on with those of the sequences that there are, unless the slot map is not known yet. */
+    /** Continues with those sequences that exist, unless the slot map is not known yet. */
     private CompletableFuture<Frame> with(
             List<Asked> asked,
             Function<Map<SequenceName, SequenceInfo>, CompletableFuture<Frame>> next) {

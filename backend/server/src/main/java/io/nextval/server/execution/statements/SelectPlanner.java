@@ -178,7 +178,7 @@ final class SelectPlanner {
         return inner;
     }
 
-    /** What casts and functions say of parameters; nothing is said of the others. */
+    /** Infers parameter types from casts and functions; the others stay untyped. */
     private void typeParameters(Select select) {
         for (SelectItem item : select.items()) {
             Expression expression = item.expression();

@@ -45,8 +45,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What becomes of a statement about users, privileges and owners. On the parsing threads, since
- * making a verifier of a password takes milliseconds.
+ * Plans a statement about users, privileges and owners. On the parsing threads, since making a
+ * verifier of a password takes milliseconds.
  */
 final class UserStatements {
     private static final String NO_OWNER = "\" does not exist: the sequence keeps its owner";
@@ -70,10 +70,10 @@ final class UserStatements {
     }
 
     /**
-     * @param sessionSchema where names without a schema stand
+     * @param sessionSchema the schema of unqualified names
      * @param group the group that the statement was sent to, which is that of its program
      * @throws SqlException 42501 not allowed, 42704 unknown user, 3F000 or 42P01 unknown schema,
-     *     22023 a password that cannot be one, 55006 the current user cannot be dropped
+     *     22023 an invalid password, 55006 the current user cannot be dropped
      */
     StatementRouter.Outcome outcome(
             Statement statement,
@@ -141,7 +141,7 @@ final class UserStatements {
         }
     }
 
-    /** What PostgreSQL says of a password without a character. */
+    /** Returns PostgreSQL's notice for an empty password. */
     static List<Notice> notices(Statement statement) {
         Password password = null;
         if (statement instanceof CreateUser create) {
@@ -219,8 +219,8 @@ final class UserStatements {
                         Schemas.Use.ALTER);
         String missing = context.users().missing(alter.owner());
         if (missing != null) {
-            // A dump says an owner before it says how far a sequence is, so the load must go on.
-            // A change of nothing finds out whether there is such a sequence of this user.
+            // A dump sets a sequence's owner before its position, so the load must continue. An
+            // empty change checks that the sequence exists and belongs to this user.
             Notice notice = new Notice(SqlState.WARNING, "role \"" + missing + NO_OWNER);
             return planned.proposed(
                     new AlterSequenceCommand(

@@ -15,8 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The plans of protocol version 1, which says less than a program: numbers with constants beside
- * them, a command of one group, or a query. Stateless.
+ * The plans of protocol version 1, which can express less than a program: numbers with constants
+ * beside them, a command of one group, or a query. Stateless.
  */
 final class Version1Plans {
     private Version1Plans() {}
@@ -24,7 +24,7 @@ final class Version1Plans {
     /**
      * The program as a plan.
      *
-     * @throws SqlException 0AX00 if a plan cannot say it
+     * @throws SqlException 0AX00 if a plan cannot express it
      */
     static Plan of(Program program) throws SqlException {
         if (!program.nameParameters().isEmpty()) {
@@ -96,7 +96,7 @@ final class Version1Plans {
                 .toList();
     }
 
-    /** Version 1 runs what has a parameter of no type as a query, which gives it as a text. */
+    /** Version 1 runs a statement with an untyped parameter as a query, which returns text. */
     private static String known(String type) {
         return type.equals(ProgramColumn.UNTYPED) ? "text" : type;
     }

@@ -40,7 +40,7 @@ import java.util.zip.GZIPOutputStream;
  * are scrapes. The node opens and closes it.
  */
 public final class MetricsPage implements AutoCloseable {
-    /** Those of the JVM, which all nodes in it share. Made when the first is asked. */
+    /** The JVM's metrics, shared by all nodes in it. Initialized at the first scrape. */
     private static final class Jvm {
         static final PrometheusRegistry REGISTRY = new PrometheusRegistry();
 
@@ -54,7 +54,7 @@ public final class MetricsPage implements AutoCloseable {
     private final ClusterView view;
     private final MetricsCollector metricsCollector;
 
-    /** The connections of the port are few, and each waits for one answer. */
+    /** The queue is bounded by the port's connections, each of which awaits one reply. */
     private final ThreadPoolExecutor thread =
             new ThreadPoolExecutor(
                     1,
@@ -65,10 +65,10 @@ public final class MetricsPage implements AutoCloseable {
                     DaemonThreads.named("metrics"));
 
     /**
-     * @param clusterId of the node's cluster
-     * @param connections how many clients are connected
-     * @param certificateEnds when the first of the node's certificates ends, in seconds since 1970;
-     *     0 without TLS
+     * @param clusterId the id of the node's cluster
+     * @param connections returns the count of client connections
+     * @param certificateEnds returns the Unix time at which the node's first certificate expires,
+     *     or 0 without TLS
      */
     public MetricsPage(
             ClusterView view,
@@ -115,7 +115,7 @@ public final class MetricsPage implements AutoCloseable {
                 .collect(Collectors.joining(","));
     }
 
-    /** A user who was dropped a moment ago may nothing. */
+    /** A user who has just been dropped has no privileges of their own. */
     private Actor actor(SessionUser user) {
         if (!user.loggedIn()) {
             return Actor.ANYBODY;

@@ -37,13 +37,13 @@ import java.util.TreeSet;
 
 /**
  * The accounts on the web page: the search for a number, and the numbers of a counter that have no
- * document. Like {@code nextval.numbers}, both require USAGE or SELECT. Any thread that may scan
- * the accounts of a counter.
+ * document. Like {@code nextval.numbers}, both require USAGE or SELECT. Thread-safe; a call may
+ * scan the accounts of a counter.
  */
 final class AccountData {
     private static final int ROWS = 100;
 
-    /** The group applies no entry while so many keys are looked up. */
+    /** The batch size of key lookups; the group applies no entry during a batch. */
     private static final int KEYS_AT_ONCE = 1_000;
 
     private final ClusterView view;

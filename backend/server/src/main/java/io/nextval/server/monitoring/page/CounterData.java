@@ -27,8 +27,8 @@ import java.util.function.Function;
 
 /**
  * The first counters of one sequence, as JSON: the latest period first, and within a period those
- * closest to exhaustion. Like {@code nextval.series}, it requires USAGE or SELECT. Any thread that
- * may scan all counters of the sequence.
+ * closest to exhaustion. Like {@code nextval.series}, it requires USAGE or SELECT. Thread-safe; a
+ * call may scan all counters of the sequence.
  */
 final class CounterData {
     private static final int ROWS = 50;

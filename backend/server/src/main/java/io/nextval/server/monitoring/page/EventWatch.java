@@ -33,7 +33,7 @@ final class EventWatch {
         this.events = events;
     }
 
-    /** Begins to watch, until the thread ends. */
+    /** Starts polling, until the executor shuts down. */
     static void begin(ClusterView view, Events events, ScheduledExecutorService thread) {
         EventWatch watch = new EventWatch(view, events);
         events.cluster("node " + view.nodeId() + " started", false);
@@ -54,7 +54,7 @@ final class EventWatch {
 
     private void look() {
         view.replicas().forEach(this::leader);
-        if (!caughtUp) { // what a starting node reads in the log happened before
+        if (!caughtUp) { // entries that a starting node replays are not new events
             GroupReplica catalog = view.replicas().get(0);
             caughtUp = !catalog.leader().isEmpty() && catalog.keepsUp();
             return;
@@ -70,7 +70,7 @@ final class EventWatch {
         nodes = now;
     }
 
-    /** Who led when this node started is no news. */
+    /** Records a leader change. The first leader that this node sees is not an event. */
     private void leader(GroupReplica replica) {
         String leader = replica.leader();
         String before = leaders.get(replica.group());

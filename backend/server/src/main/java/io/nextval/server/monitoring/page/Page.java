@@ -24,26 +24,24 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The web page of a node, at its HTTP port. What takes longer than a moment is done on a thread of
- * its own: neither health nor numbers wait for it. Opened and closed by the node.
+ * A node's web page, served on its HTTP port. Slow work runs on a dedicated thread, so that it
+ * delays neither health checks nor draws. The node opens and closes it.
  */
 public final class Page implements AutoCloseable {
     private static final Sequences NONE = new Sequences(List.of(), List.of());
 
-    /** When a node has started, and its callers have found it. */
+    /** Delays the warm-up until the node has started and its clients have reconnected. */
     private static final long WARM_UP_SECONDS = 10;
 
     private final ClusterView view;
     private final ClusterStatusCollector clusterStatus;
     private final SequenceIndex sequences;
 
-    /**
-     * Of the port's connections, {@link ServerLimits#HTTP_CONNECTIONS}, each waits for one task.
-     */
+    /** The queue is bounded by {@link ServerLimits#HTTP_CONNECTIONS}: one task per connection. */
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("page"));
 
-    /** Shows the data; what nobody has to wait for is there since {@link #showFiles}. */
+    /** Registers the data endpoints; {@link #showFiles} has already registered the static files. */
     public Page(
             HttpPort http, ClusterView view, ClusterStatusCollector clusterStatus, Events events) {
         this.view = view;
@@ -78,13 +76,15 @@ public final class Page implements AutoCloseable {
         }
     }
 
-    /** Who looks first would wait until every bit of it was compiled. */
+    /** Runs the handlers once, so that the first visitor does not wait for cold code. */
     private void warmUp() {
         AuthorizedRequest request = AuthorizedRequest.internal(Map.of());
         var unused = cluster(request).thenCombine(sequences(request), (one, other) -> one);
     }
 
-    /** Shows the page itself, which says that the node is starting until there are data. */
+    /**
+     * Registers the static files. The page reports that the node is starting until it gets data.
+     */
     public static void showFiles(HttpPort http) {
         PageFiles.show(http);
     }
@@ -92,7 +92,7 @@ public final class Page implements AutoCloseable {
     private CompletableFuture<HttpReply> cluster(AuthorizedRequest request) {
         Actor actor = actor(request.user());
         String user = request.user().loggedIn() ? request.user().userName() : "";
-        // The first look at many sequences takes longer than anybody waits for the rest.
+        // The first scan of many sequences is slow, so the cluster status does not wait for it.
         Sequences known = sequences.look().exceptionally(problem -> NONE).getNow(NONE);
         List<SequenceInfo> nearEnds =
                 known.nearEnds().stream()
@@ -128,7 +128,7 @@ public final class Page implements AutoCloseable {
         };
     }
 
-    /** A user who was dropped a moment ago owns nothing and may nothing. */
+    /** A user who has just been dropped has no privileges of their own. */
     private Actor actor(SessionUser asking) {
         if (!asking.loggedIn()) {
             return Actor.ANYBODY;

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 
-/** The files of the page, out of the jar. They are small, and read once. */
+/** The page's static files. They are small, so they are read from the jar once. */
 final class PageFiles {
     private PageFiles() {}
 

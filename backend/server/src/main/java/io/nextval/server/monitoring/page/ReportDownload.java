@@ -28,13 +28,13 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * The auditor's report as a download. A node builds it in memory, so its size is limited. Any
- * thread that may scan all accounts of a sequence.
+ * The auditor's report as a download. A node builds it in memory, so its size is limited.
+ * Thread-safe; a call may scan all accounts of a sequence.
  */
 final class ReportDownload {
     private static final long CHARS_MAX = 4_000_000;
 
-    /** What a row takes besides its texts, counted as characters. */
+    /** The overhead of a row in addition to its texts, in characters. */
     private static final int ROW_CHARS = 200;
 
     private long chars;

@@ -25,14 +25,14 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * One page of the sequences, as JSON: those whose names have a text in them, in an order. Everybody
- * sees all names, and what a sequence does only who may read it, as in {@code nextval.sequences}.
- * Any thread that may work for some milliseconds.
+ * Writes one page of sequences as JSON, filtered by name and sorted. As in {@code
+ * nextval.sequences}, every user sees all names, but only the usage of sequences that they may
+ * read. Thread-safe; a call may take several milliseconds.
  */
 final class SequenceData {
     private static final int ROWS = 50;
 
-    /** Who wants more searches, or asks the console. */
+    /** For more rows, a user must search or use the console. */
     private static final int ROWS_MAX = 10_000;
 
     /** The page polls, so a sequence with more counters shows its accounts only by counter. */
@@ -69,7 +69,7 @@ final class SequenceData {
         return HttpReply.ok(HttpReply.JSON, body);
     }
 
-    /** What is no number is 0, as if it was not there. */
+    /** Parses a number; returns 0, as for an absent parameter, if it is malformed. */
     private static int number(String digits) {
         return digits.matches("[0-9]{1,8}") ? Integer.parseInt(digits) : 0;
     }
@@ -79,7 +79,7 @@ final class SequenceData {
         if (wanted.isEmpty()) {
             return all;
         }
-        boolean both = wanted.indexOf('.') >= 0; // which stands between schema and name
+        boolean both = wanted.indexOf('.') >= 0; // a dot separates schema and name
         List<Row> found = new ArrayList<>();
         for (Row row : all) {
             String schema = row.info().schema();
@@ -93,7 +93,7 @@ final class SequenceData {
         return found;
     }
 
-    /** In capitals or small letters. */
+    /** Searches case-insensitively. */
     static boolean contains(String name, String wanted) {
         char small = Character.toLowerCase(wanted.charAt(0));
         char large = Character.toUpperCase(small);
@@ -148,7 +148,7 @@ final class SequenceData {
         json.writeEndObject();
     }
 
-    /** Says in words what selects a counter, as in "per series and year from April". */
+    /** Describes what selects a counter, as in "per series and year from April". */
     private static String numbering(Numbering numbering) {
         List<String> parts = new ArrayList<>();
         if (numbering.series()) {

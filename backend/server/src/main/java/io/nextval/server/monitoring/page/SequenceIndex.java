@@ -22,19 +22,19 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * All sequences of the cluster as this node knows them, a few seconds old. Thread-safe.
+ * This node's view of all sequences of the cluster, a few seconds old. Thread-safe.
  *
- * <p>To look at all of them for each request would cost too much with a hundred thousand. So one
- * look serves everybody who asks within some seconds; who asks later gets it as well, while the
- * next is on its way. When nobody has asked for a minute, it is forgotten.
+ * <p>With a hundred thousand sequences, a scan for each request would cost too much. One scan
+ * therefore serves all requests for a few seconds. Later requests get it too, while the next scan
+ * runs. The result is discarded after a minute without requests.
  */
 final class SequenceIndex {
     private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    /** With a million sequences a look takes longer, and is then as much rarer. */
+    /** A slow scan, as of a million sequences, is reused for this multiple of its duration. */
     private static final int SHARE_OF_TIME = 20;
 
-    /** Who opens the page after a while gets no old numbers. */
+    /** A result that has been stale for longer is not served; the request waits for a new scan. */
     private static final long OLD_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private static final long KEPT_SECONDS = 60;
@@ -48,7 +48,7 @@ final class SequenceIndex {
     private long questions;
 
     /**
-     * A sequence and the group that it lives in.
+     * A sequence and the group that owns it.
      *
      * @param info at the position of its furthest counter, if it has counters
      * @param counters null unless it has counters or accounts
@@ -56,7 +56,7 @@ final class SequenceIndex {
     record Row(SequenceInfo info, int group, @Nullable CounterList counters) {}
 
     /**
-     * What one look found. Nobody may change the lists.
+     * The result of one scan. Callers must not modify the lists.
      *
      * @param rows in no order
      * @param nearEnds see {@link ExhaustionList}
@@ -64,14 +64,14 @@ final class SequenceIndex {
     record Sequences(List<Row> rows, List<Row> nearEnds) {}
 
     /**
-     * @param thread may work for some time
+     * @param thread runs the scans, which may be slow
      */
     SequenceIndex(ClusterView view, Executor thread) {
         this.view = view;
         this.thread = thread;
     }
 
-    /** What is known, or what is found soon. */
+    /** Returns the latest scan, or the pending one if there is none or it is too old. */
     synchronized CompletableFuture<Sequences> look() {
         long now = System.nanoTime();
         long age = now - lookedNanos;

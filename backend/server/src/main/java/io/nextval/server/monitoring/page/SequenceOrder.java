@@ -11,22 +11,22 @@ import java.util.PriorityQueue;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 
-/** What comes first in the list of sequences. Those that are equal are in the order of names. */
+/** The sort orders of the sequence list. Ties are sorted by name. */
 enum SequenceOrder {
-    /** Those that are used most; one that cycles never ends. */
+    /** By used fraction, highest first. A cycling sequence is never exhausted, so it is last. */
     FULL(info -> info.definition().cycle() ? -1 : info.usedRatio()),
-    /** Those from which most is drawn. */
+    /** By the numbers drawn in the last hour, highest first. */
     BUSY(SequenceInfo::drawnLastHour),
     NAME(info -> 0);
 
-    @SuppressWarnings("ImmutableEnumChecker") // these functions have nothing that could change
+    @SuppressWarnings("ImmutableEnumChecker") // the functions are stateless
     private final ToDoubleFunction<SequenceInfo> measure;
 
     SequenceOrder(ToDoubleFunction<SequenceInfo> measure) {
         this.measure = measure;
     }
 
-    /** A row and its measure; what comes first in the list is the least. */
+    /** A row and its sort key; the least one comes first in the list. */
     private record Found(double measure, Row row) implements Comparable<Found> {
         @Override
         public int compareTo(Found other) {
@@ -46,7 +46,7 @@ enum SequenceOrder {
                 : schemas < 0;
     }
 
-    /** The order of this name in an address; {@link #FULL} if there is none. */
+    /** Returns the order that a URL parameter names, or {@link #FULL} for an unknown name. */
     static SequenceOrder of(String name) {
         for (SequenceOrder order : values()) {
             if (order.name().equalsIgnoreCase(name)) {
@@ -57,10 +57,10 @@ enum SequenceOrder {
     }
 
     /**
-     * The first rows, without sorting the others: most are passed over at a glance.
+     * Returns the first rows without sorting the others; most need only one comparison.
      *
      * @param count at least 1
-     * @param known whether the measure of a sequence may have a say; else it comes last
+     * @param known whether the user may see a sequence's sort key; if not, it comes last
      */
     List<Row> first(List<Row> rows, int count, Predicate<SequenceInfo> known) {
         PriorityQueue<Found> first = new PriorityQueue<>(Comparator.reverseOrder());

@@ -193,7 +193,7 @@ public final class AuditReport {
     }
 
     /**
-     * Says that the accounts were compared with documents, so the report has a table of
+     * Records that the accounts were compared with documents, so the report has a table of
      * discrepancies.
      */
     public void compared(String note) {

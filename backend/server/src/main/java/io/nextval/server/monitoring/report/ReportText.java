@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a report says around its tables. CSV has none of it.
+ * The text around a report's tables. CSV omits it.
  *
  * @param verdict one or two sentences
  * @param notes the scope, and what was compared

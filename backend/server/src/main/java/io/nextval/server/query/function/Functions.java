@@ -61,7 +61,7 @@ public final class Functions implements SqlOperatorTable {
     /** What to do without the type {@code time}. */
     public static final String TIME_OF_DAY_HINT = "to_char(x, 'HH24:MI:SS') gives the time of day";
 
-    /** Pools call it; there are no locks that a session could have left. */
+    /** Connection pools call it. It does nothing, because sessions hold no locks. */
     static final String NO_LOCKS = "pg_advisory_unlock_all";
 
     /** Always false, because every node serves requests. */
@@ -262,7 +262,7 @@ public final class Functions implements SqlOperatorTable {
         };
     }
 
-    /** Arguments of whatever type, since an object is named by a text or by its oid. */
+    /** Accepts any type, because an object is identified by its name or its OID. */
     private static SqlOperandTypeChecker anyArguments(int from, int to) {
         List<SqlTypeFamily> families = Collections.nCopies(to, SqlTypeFamily.ANY);
         return OperandTypes.family(families, i -> i >= from);

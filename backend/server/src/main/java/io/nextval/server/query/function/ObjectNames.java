@@ -31,7 +31,7 @@ public final class ObjectNames {
     static final String TYPE = "regtype";
     static final String CLASS_OR_NULL = "to_regclass";
 
-    /** All of them. */
+    /** The names of all these functions. */
     public static final Set<String> FUNCTIONS = Set.of(CLASS, NAMESPACE, ROLE, TYPE, CLASS_OR_NULL);
 
     private static final String PG_CATALOG = "pg_catalog";
@@ -42,7 +42,7 @@ public final class ObjectNames {
      * Casts a name or an oid.
      *
      * @param function one of {@link #FUNCTIONS}
-     * @throws QueryException 42P01, 3F000 or 42704 for a name that nothing has
+     * @throws QueryException 42P01, 3F000 or 42704 for an unknown name
      */
     static @Nullable NamedOid of(String function, Object value, Execution run) {
         if (value instanceof NamedOid known) {

@@ -59,7 +59,7 @@ public final class PgFunctions {
 
     private static final String PARAMETERS = "pg_sequence_parameters";
 
-    /** Functions that are told the sequence by its name. */
+    /** The functions whose argument is a sequence name. */
     private static final Set<String> BY_NAME =
             Set.of(OF_SEQUENCE, LAST_VALUE, ObjectNames.CLASS, ObjectNames.CLASS_OR_NULL);
 
@@ -73,7 +73,7 @@ public final class PgFunctions {
                 || name.equals(VISIBLE);
     }
 
-    /** The argument that says which object is meant. */
+    /** Returns the argument that identifies the object. */
     public static RexNode object(String name, List<RexNode> operands) {
         return operands.get(index(name, operands.size()));
     }
@@ -83,10 +83,10 @@ public final class PgFunctions {
     }
 
     /**
-     * What must be read for a function.
+     * Returns the scan that fetches a function's data.
      *
-     * @param known whether the object is a text that is known before anything is read, so that one
-     *     sequence is enough
+     * @param known whether the object's name is known before the fetch, so that only one sequence
+     *     has to be read
      */
     public static Scan scan(String name, List<Scalar> arguments, boolean known) {
         CatalogView view =
@@ -159,8 +159,8 @@ public final class PgFunctions {
             case LAST_VALUE -> lastValue(first, run);
             case PARAMETERS -> parameters(oid(first), run);
             case VISIBLE -> visible(oid(first), run);
-            case "pg_get_viewdef" -> null; // no view is defined by a text
-            default -> first; // pg_get_expr: expressions are kept as texts
+            case "pg_get_viewdef" -> null; // views have no SQL definition
+            default -> first; // pg_get_expr: expressions are stored as text
         };
     }
 
@@ -200,7 +200,7 @@ public final class PgFunctions {
         return row == null ? null : row.info();
     }
 
-    /** The oid that an argument is; a text must have its digits. */
+    /** Converts an argument to an OID; a text must be numeric. */
     private static @Nullable Object oid(@Nullable Object argument) {
         return argument instanceof String text
                 ? (Object) ValueCasts.integer(text, "oid")
@@ -230,7 +230,7 @@ public final class PgFunctions {
                 + ')';
     }
 
-    /** True for a name that PostgreSQL's own tables take before any sequence. */
+    /** Returns true for a system table's name, which takes precedence over a sequence's. */
     private static boolean isView(String text) {
         return CatalogView.find("pg_catalog", text.replace("pg_catalog.", "")) != null;
     }

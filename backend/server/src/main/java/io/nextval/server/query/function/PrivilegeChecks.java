@@ -21,8 +21,8 @@ import java.util.Map;
 
 /**
  * {@code has_sequence_privilege} and {@code has_schema_privilege}, by PostgreSQL's rules: true if
- * the user has one of the privileges in the list, each of them {@code WITH GRANT OPTION} if that is
- * said, which owners have.
+ * the user has one of the privileges in the list, each of them {@code WITH GRANT OPTION} if
+ * specified. Owners have the grant option.
  */
 final class PrivilegeChecks {
     private static final String GRANT_OPTION = " WITH GRANT OPTION";
@@ -33,7 +33,7 @@ final class PrivilegeChecks {
                     "SELECT", Privileges.SELECT,
                     "UPDATE", Privileges.UPDATE);
 
-    /** USAGE is everybody's. */
+    /** Every user has USAGE. */
     private static final Map<String, Integer> ON_SCHEMA =
             Map.of("USAGE", Privileges.USAGE, "CREATE", Privileges.CREATE);
 
@@ -41,7 +41,7 @@ final class PrivilegeChecks {
 
     private PrivilegeChecks() {}
 
-    /** Who is asked about: a user, or everybody. */
+    /** The user whose privileges are checked, or PUBLIC. */
     private record Asked(long userId, boolean unlimited) {
         boolean owns(long owner) {
             return unlimited || (userId != Actor.NOBODY && owner == userId);

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.Iterator;
 import java.util.List;
 
-/** A function after FROM: {@code generate_series(1, 9)}, {@code unnest(array)}. */
+/** A table function in FROM: {@code generate_series(1, 9)}, {@code unnest(array)}. */
 public final class RowFunction extends SqlFunction implements SqlTableFunction {
     public static final String SERIES = "generate_series";
     public static final String UNNEST = "unnest";
@@ -49,7 +49,7 @@ public final class RowFunction extends SqlFunction implements SqlTableFunction {
                         .build();
     }
 
-    /** Makes the rows. */
+    /** Returns the operator that produces the rows. */
     public static Operator operator(String name, List<Scalar> arguments) {
         return run -> {
             @Nullable Object[] values = new @Nullable Object[arguments.size()];

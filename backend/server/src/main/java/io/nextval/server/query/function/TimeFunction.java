@@ -26,7 +26,7 @@ public final class TimeFunction extends SqlFunction {
         this.routine = routine;
     }
 
-    /** Returns what computes the call, of operands that have the routine's types. */
+    /** Returns the call's evaluator. The operands must have the routine's types. */
     public Scalar scalar(List<Scalar> operands) {
         return (run, row) -> {
             List<Object> arguments = new ArrayList<>(operands.size());

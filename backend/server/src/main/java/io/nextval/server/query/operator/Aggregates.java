@@ -134,7 +134,7 @@ final class Aggregates {
         }
     }
 
-    /** What one aggregate function has seen of one group. */
+    /** The state of one aggregate function for one group. */
     private static final class State {
         private final Call call;
         private final Set<Values.Key> seen = new HashSet<>();

@@ -26,10 +26,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * What a query says about the names of the sequences in a view, so that of a hundred thousand only
- * those are read that it needs: conditions on nothing but their schema and name, and a LIMIT of
- * rows in the order of these. The operators do all of it once more, so this only has to keep
- * enough.
+ * A query's conditions on the sequence names in a view, so that the scan reads only the needed
+ * sequences: conditions on schema and name alone, and a LIMIT in their order. The operators apply
+ * all of them again, so this filter may pass extra rows.
  */
 final class NameConditions {
     /**
@@ -73,7 +72,7 @@ final class NameConditions {
                 complete ? first : null);
     }
 
-    /** Whether it can be told of a name alone, and without looking anything up. */
+    /** Whether the expression depends only on the name, and needs no lookup. */
     static boolean isOfNames(RexNode node, int column) {
         if (node instanceof RexInputRef ref) {
             return ref.getIndex() == column || ref.getIndex() == column + 1;

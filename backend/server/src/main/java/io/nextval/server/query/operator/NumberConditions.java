@@ -25,9 +25,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What a query says about the rows of {@code nextval.numbers}, so that of millions only those are
- * made that it needs: its counters, bounds of the number, that it is open, and a LIMIT of rows by
- * number or by time. The operators do all of it once more, so this only has to keep enough.
+ * A query's conditions on {@code nextval.numbers}, so that the scan produces only the needed rows
+ * out of millions: the counters, bounds on the number, the open status, and a LIMIT by number or by
+ * time. The operators apply all of them again, so this filter may pass extra rows.
  */
 final class NumberConditions {
     private static final CatalogView VIEW = CatalogView.NUMBERS;

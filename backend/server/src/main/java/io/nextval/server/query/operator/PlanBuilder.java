@@ -50,7 +50,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 
-/** Makes operators of Calcite's algebra, and notes what they scan. One thread, one plan. */
+/** Builds one plan's operators from Calcite's algebra, and records their scans. Not thread-safe. */
 public final class PlanBuilder {
     private final RexBuilder rexBuilder;
     private final List<Scan> scans = new ArrayList<>();
@@ -68,7 +68,7 @@ public final class PlanBuilder {
         return List.copyOf(scans);
     }
 
-    /** Adds what a function looks at, which is read together with the rest. */
+    /** Adds the scan that a function needs, which is fetched with the others. */
     void add(Scan scan) {
         scans.add(scan);
     }
@@ -260,7 +260,7 @@ public final class PlanBuilder {
                     type == JoinRelType.RIGHT || type == JoinRelType.FULL);
         }
 
-        /** Takes a condition for a key if it says that the two sides are equal in something. */
+        /** Uses a condition as a join key if it equates expressions of the two sides. */
         private boolean addKeys(
                 RexNode condition, int leftWidth, List<Scalar> left, List<Scalar> right) {
             if (!(condition instanceof RexCall call) || call.getKind() != SqlKind.EQUALS) {

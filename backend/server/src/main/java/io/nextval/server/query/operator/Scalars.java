@@ -213,7 +213,7 @@ final class Scalars {
         };
     }
 
-    /** Tells whether a comparison holds, given how the first value lies to the second. */
+    /** Whether a comparison holds, given the result of comparing its two values. */
     static boolean holds(SqlKind kind, int order) {
         return switch (kind) {
             case EQUALS -> order == 0;

@@ -50,7 +50,7 @@ final class SortOperator implements Operator {
         return Operators.over(first.iterator());
     }
 
-    /** The rows that come first, and maybe some behind them. */
+    /** Returns the first rows, and possibly some after them. */
     private List<@Nullable Object[]> first(
             Execution run, long most, Comparator<@Nullable Object[]> stepping) {
         Budget budget = run.budget();

@@ -44,7 +44,7 @@ final class Subqueries {
         return plans.rexBuilder();
     }
 
-    /** Adds what a function in an expression looks at. */
+    /** Adds the scan that a function in an expression needs. */
     void scan(Scan scan) {
         plans.add(scan);
     }

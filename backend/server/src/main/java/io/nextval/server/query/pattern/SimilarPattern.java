@@ -9,7 +9,7 @@ final class SimilarPattern {
     private SimilarPattern() {}
 
     /**
-     * @param escape the character before what stands for itself, empty for none
+     * @param escape the escape character, empty for none
      */
     static String toRegex(String pattern, String escape) {
         if (Texts.length(escape) > 1) {

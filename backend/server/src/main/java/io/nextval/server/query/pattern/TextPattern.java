@@ -7,12 +7,12 @@ import org.apache.calcite.sql.SqlOperator;
 
 /** The compiled right operand of LIKE, SIMILAR TO or {@code ~}. */
 public interface TextPattern {
-    /** Makes a pattern of a text; throws {@code QueryException} if it is none. */
+    /** Compiles a pattern; throws {@code QueryException} if it is invalid. */
     interface Maker {
         /**
          * Makes a pattern.
          *
-         * @param escape the character before what stands for itself, empty for none
+         * @param escape the escape character, empty for none
          */
         TextPattern make(String pattern, String escape);
     }

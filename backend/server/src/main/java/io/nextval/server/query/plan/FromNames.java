@@ -69,7 +69,7 @@ public final class FromNames extends SqlBasicVisitor<@Nullable Void> {
         return super.visit(call);
     }
 
-    /** What is not served is refused before anything is planned of it, as it can be large. */
+    /** Rejects unsupported syntax before planning, because the tree can be large. */
     private static void refuse(SqlCall call) {
         String what =
                 switch (call.getKind()) {

@@ -116,7 +116,7 @@ final class LabelRewriter extends SqlBasicVisitor<@Nullable Void> {
             return name.startsWith(Types.INTERVAL + " ") ? Types.INTERVAL : name;
         }
         return switch (name) {
-            case "varchar" -> "text"; // the parser makes one of the other
+            case "varchar" -> "text"; // the parser turns text into varchar
             case "smallint", "tinyint" -> "int2";
             case "integer" -> "int4";
             case "bigint" -> "int8";

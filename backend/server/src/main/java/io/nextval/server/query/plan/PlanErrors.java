@@ -16,8 +16,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Calcite's errors in PostgreSQL's words. A message that is not known here becomes "not supported"
- * with a place, since Calcite's own words speak of things that a user never sees.
+ * Translates Calcite's errors into PostgreSQL's wording. An unknown message becomes "not supported"
+ * with a position, because Calcite's own messages mention internals that users never see.
  */
 final class PlanErrors {
 

@@ -31,7 +31,7 @@ import java.util.Set;
 
 /**
  * Turns the tree of a query into relational algebra: names and types are resolved, subqueries stay
- * subqueries. Callable from any thread; throws {@code QueryException}.
+ * subqueries. Thread-safe; throws {@code QueryException}.
  *
  * <p>Calcite's optimisers are not used: the plans are small, {@link FilterPushdown} does what
  * matters, and so neither rules nor metadata need classes that are compiled at run time.

@@ -138,7 +138,7 @@ final class QueryValidator extends SqlValidatorImpl {
         return TimeCalls.resolve(call, operand -> deriveType(scope.getOperandScope(call), operand));
     }
 
-    /** Streams alone need to know what is monotonic, and telling takes time that doubles. */
+    /** Only streams need monotonicity, and computing it takes exponential time. */
     @Override
     protected SelectNamespace createSelectNamespace(SqlSelect select, SqlNode enclosing) {
         return new SelectNamespace(this, select, enclosing) {
@@ -217,7 +217,7 @@ final class QueryValidator extends SqlValidatorImpl {
         super.validateOrderList(select);
     }
 
-    /** A parameter of which its use says nothing is a text, as in PostgreSQL. */
+    /** As in PostgreSQL, a parameter whose type cannot be inferred is text. */
     @Override
     protected void inferUnknownTypes(RelDataType inferred, SqlValidatorScope scope, SqlNode node) {
         TimeRoutine routine = node instanceof SqlCall call ? routine(scope, call) : null;

@@ -8,18 +8,18 @@ import io.nextval.server.state.view.UserInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whom a request acts for, and so what it may read and plan. What a command may do to a sequence is
- * decided where the command is applied. Immutable.
+ * The user that a request runs as, which determines what it may read and plan. A command's
+ * privileges on a sequence are checked when the command is applied. Immutable.
  *
- * @param userId id of the user, {@link #NOBODY} if nobody logged in, and then all is allowed
+ * @param userId the user's id; {@link #NOBODY} without a login, in which case everything is allowed
  * @param superuser whether the user may do everything
  * @param monitor whether the user is a member of pg_monitor
  */
 public record Actor(long userId, boolean superuser, boolean monitor) {
-    /** The user id of those who did not log in, and of the owner of what they made. */
+    /** The user id of anonymous clients, and the owner of the objects that they create. */
     public static final long NOBODY = 0;
 
-    /** Nobody logged in, so all is allowed. */
+    /** An anonymous client, which may do everything. */
     public static final Actor ANYBODY = new Actor(NOBODY, false);
 
     /** A user who is not a member of pg_monitor. */
@@ -27,7 +27,7 @@ public record Actor(long userId, boolean superuser, boolean monitor) {
         this(userId, superuser, false);
     }
 
-    /** Returns the actor for a user who logged in; one who was dropped since may do nothing. */
+    /** Returns the actor for an authenticated user; a dropped user has no role attributes. */
     public static Actor of(long userId, @Nullable UserInfo user) {
         return user == null
                 ? new Actor(userId, false)
@@ -47,12 +47,12 @@ public record Actor(long userId, boolean superuser, boolean monitor) {
         return monitor || unlimited();
     }
 
-    /** True if all is allowed. */
+    /** True for a superuser or an anonymous client. */
     public boolean unlimited() {
         return superuser || userId == NOBODY;
     }
 
-    /** True if this user, or a superuser, owns what has this owner. */
+    /** True if the user is this owner, or may do everything. */
     public boolean owns(long owner) {
         return unlimited() || owner == userId;
     }

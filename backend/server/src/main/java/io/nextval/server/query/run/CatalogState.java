@@ -16,14 +16,14 @@ public record CatalogState(
         List<SchemaInfo> schemas, List<UserInfo> users, MoveProgress moves, String clusterId) {
     public static final CatalogState EMPTY = new CatalogState(List.of(), List.of());
 
-    /** That of a cluster without a slot map. */
+    /** Creates the state of a cluster without a slot map. */
     public CatalogState(List<SchemaInfo> schemas, List<UserInfo> users) {
         this(schemas, users, MoveProgress.NONE, "");
     }
 
     /**
-     * The name of a user; as PostgreSQL shows it if there is none of this id. What was made without
-     * a login is owned by nobody, and shown as their own to those who did not log in.
+     * Returns a user's name, or PostgreSQL's placeholder for an unknown id. An object created
+     * without a login has no owner; anonymous clients see it as their own.
      */
     public String userName(long id, SessionInfo session) {
         if (id == Actor.NOBODY && session.actor().userId() == Actor.NOBODY) {

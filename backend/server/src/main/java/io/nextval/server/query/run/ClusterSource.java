@@ -47,7 +47,7 @@ public final class ClusterSource implements QuerySource {
     private static final Comparator<CounterList> COUNTERS_BY_NAME =
             Comparator.comparing(s -> s.sequence().fullName(), SequenceName.BY_SCHEMA);
 
-    /** Drivers ask another node when one has been silent for one and a half seconds. */
+    /** A driver tries another node after 1.5 seconds without a reply. */
     private static final long PATIENCE_MILLIS = 700;
 
     private final ClusterView view;
@@ -55,10 +55,10 @@ public final class ClusterSource implements QuerySource {
     private final LastKnownReads local;
     private final ClusterStatusCollector clusterStatus;
 
-    /** Null if only the newest will do. */
+    /** Null if stale reads are not allowed. */
     private final @Nullable LastKnown lastKnown;
 
-    /** Who is told of old answers, and where they are read. */
+    /** The listener for stale reads, and the executor that runs them. */
     private record LastKnown(IntConsumer told, Executor threads) {}
 
     public ClusterSource(ClusterView view, ClusterStatusCollector clusterStatus) {
@@ -227,7 +227,7 @@ public final class ClusterSource implements QuerySource {
         return rows;
     }
 
-    /** The value in force; null for a setting that is not shown, as one with a secret must be. */
+    /** Returns the effective value, or null for a hidden setting. Secrets must be hidden. */
     private static @Nullable String value(Setting setting, NodeConfig config) {
         return switch (setting) {
             case ID -> config.id();

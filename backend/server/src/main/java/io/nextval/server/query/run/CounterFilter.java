@@ -10,7 +10,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /**
- * Which counters a query needs. One thread.
+ * Which counters a query needs. Not thread-safe.
  *
  * @param sequences passes the names of all sequences that matter
  * @param series the only series that matters; null if that is not known

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** One run of a plan: its parameters, what was read for it, what it may use. One thread. */
+/** One run of a plan, with its parameters, fetched data and budget. Not thread-safe. */
 public final class Execution {
     private final List<@Nullable Object> parameters;
     private final SessionInfo session;
@@ -73,7 +73,7 @@ public final class Execution {
         return row;
     }
 
-    /** Returns what was made for a node of the plan in this run; made at the first call. */
+    /** Returns this run's state for a plan node, creating it at the first call. */
     @SuppressWarnings("unchecked")
     public <T> T once(Object node, Supplier<T> maker) {
         Object known = kept.get(node);

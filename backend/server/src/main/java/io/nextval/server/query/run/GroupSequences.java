@@ -9,16 +9,16 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The sequences that a group has.
+ * The sequences of one group.
  *
- * @param group its number
- * @param all with what was done before the query
+ * @param group the group's number
+ * @param all its sequences, reflecting every command that completed before the query
  */
 public record GroupSequences(int group, SequenceList all) {
     private static final Comparator<SequenceRow> BY_NAME =
             Comparator.comparing(SequenceRow::schema).thenComparing(SequenceRow::name);
 
-    /** Those of all groups that are chosen, by schema and name. Takes a while if there are many. */
+    /** Returns the chosen sequences of all groups, by schema and name. Slow if there are many. */
     public static List<SequenceRow> rows(List<GroupSequences> groups, SequenceChoice choice) {
         List<SequenceRow> rows = new ArrayList<>();
         for (GroupSequences group : groups) {

@@ -5,7 +5,6 @@ import io.nextval.server.state.view.KnownNode;
 /**
  * A node of the cluster, as the answering node sees it.
  *
- * @param behind how many entries it lacks of the group in which it lacks most, -1 if that is not
- *     known
+ * @param behind its greatest lag in any group, in entries; -1 if unknown
  */
 public record NodeRow(KnownNode known, long behind) {}

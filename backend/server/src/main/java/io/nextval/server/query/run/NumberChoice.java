@@ -3,18 +3,18 @@ package io.nextval.server.query.run;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which numbers with accounts a query needs, as far as that is known ahead. It may get more. One
- * thread.
+ * The accounts that a query needs, as far as that is known before it runs. The scan may return
+ * more. Not thread-safe.
  *
- * @param counters those that matter; a sequence without counters counts as one
- * @param least number
- * @param greatest number
- * @param openOnly whether only those matter that are open
- * @param most how many of each counter
- * @param greatestFirst whether these are the greatest and not the least ones; or, if {@code
- *     byTime}, those drawn last
- * @param byTime whether the draws' order counts, which is that of the numbers unless they fall
- * @param code the text that the numbers must have; null for any
+ * @param counters the counters to read; a sequence without counters counts as one
+ * @param least the lower bound of the numbers
+ * @param greatest the upper bound of the numbers
+ * @param openOnly whether only open accounts are needed
+ * @param most the limit on accounts per counter
+ * @param greatestFirst whether the limit keeps the greatest numbers instead of the least; with
+ *     {@code byTime}, those drawn last
+ * @param byTime whether to order by draw, which is the numbers' order unless they descend
+ * @param code the code that the numbers must have; null for any
  */
 public record NumberChoice(
         CounterFilter counters,

@@ -2,16 +2,16 @@ package io.nextval.server.query.run;
 
 import org.jspecify.annotations.Nullable;
 
-/** A node of a plan that can run: immutable, shared by all runs of the plan. */
+/** An executable plan node. Immutable, and shared by all runs of the plan. */
 public interface Operator {
 
-    /** Starts it for one run. */
+    /** Opens a cursor for one run. */
     Cursor open(Execution run);
 
-    /** The rows of one operator in one run. One thread. */
+    /** The rows of one operator in one run. Not thread-safe. */
     interface Cursor {
 
-        /** Returns the next row, which nobody changes any more, or null at the end. */
+        /** Returns the next row, which must not be modified, or null at the end. */
         @Nullable Object @Nullable [] next();
     }
 

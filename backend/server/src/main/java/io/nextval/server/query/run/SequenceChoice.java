@@ -6,11 +6,11 @@ import java.util.Comparator;
 import java.util.function.Predicate;
 
 /**
- * Which sequences a query needs, as far as their names tell. It may get more. One thread.
+ * The sequences that a query needs, selected by name. The source may return more. Not thread-safe.
  *
- * @param test passes all names that matter
- * @param order of the names; the query needs those that come first
- * @param most how many of them
+ * @param test accepts every needed name
+ * @param order the order of the names; the query needs the first ones
+ * @param most how many the query needs
  */
 public record SequenceChoice(
         Predicate<SequenceName> test, Comparator<SequenceName> order, long most) {

@@ -7,7 +7,7 @@ import io.nextval.sql.SequenceDefinition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a group knows of one of its sequences, at one place of its log.
+ * The state of a sequence at one index of its group's log.
  *
  * @param info the sequence
  * @param group number of the group that owns it
@@ -36,12 +36,12 @@ public record SequenceRow(SequenceInfo info, int group, @Nullable FurthestCounte
         return info.definition();
     }
 
-    /** The value handed out last, or the next one if {@link #isCalled} is false. */
+    /** The value issued last, or the next one if {@link #isCalled} is false. */
     public long lastValue() {
         return info.lastValue();
     }
 
-    /** Whether a value was handed out since it was made or set. */
+    /** Whether a value has been issued since the sequence was created or set. */
     public boolean isCalled() {
         return info.isCalled();
     }

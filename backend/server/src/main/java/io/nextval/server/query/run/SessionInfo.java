@@ -14,7 +14,7 @@ import java.time.ZoneOffset;
  * @param schema the session's schema: where names without a schema are looked up after pg_catalog
  * @param user value of {@code current_user}
  * @param database value of {@code current_catalog}
- * @param actor whom it acts for
+ * @param actor the user that the query runs as
  * @param zone the time zone in which dates are read and computed
  */
 public record SessionInfo(String schema, String user, String database, Actor actor, ZoneId zone) {
@@ -23,7 +23,7 @@ public record SessionInfo(String schema, String user, String database, Actor act
         this(schema, user, database, actor, ZoneOffset.UTC);
     }
 
-    /** A session that nobody logged in to, so that it may read everything. */
+    /** An anonymous session, which may read everything. */
     public SessionInfo(String schema, String user, String database) {
         this(schema, user, database, Actor.ANYBODY);
     }

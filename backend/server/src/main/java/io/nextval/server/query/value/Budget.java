@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.math.BigDecimal;
 
-/** What one run of a query may still use. One thread, but {@link #cancel} is for any. */
+/** The remaining budget of one query run. Only {@link #cancel} is thread-safe. */
 public final class Budget {
     private static final int STEPS_BETWEEN_CHECKS = 1_024;
     private static final int ROW_BYTES = 64;
@@ -53,7 +53,7 @@ public final class Budget {
         }
     }
 
-    /** Says that a row is kept until the end of the run. */
+    /** Charges the memory of a row that is kept until the end of the run. */
     public void hold(@Nullable Object[] row) {
         heldBytes += bytes(row);
         checkMemory();
@@ -76,7 +76,7 @@ public final class Budget {
         }
     }
 
-    /** Says that a row is kept no more. */
+    /** Releases the memory of a row that is no longer kept. */
     public void drop(@Nullable Object[] row) {
         heldBytes -= bytes(row);
     }
@@ -86,12 +86,12 @@ public final class Budget {
         return heldBytes;
     }
 
-    /** Says that what was held since is held no more. */
+    /** Releases the memory charged since {@link #held} returned this value. */
     public void release(long heldBefore) {
         heldBytes = heldBefore;
     }
 
-    /** Roughly the memory of a row. */
+    /** Estimates the memory of a row. */
     public static long bytes(@Nullable Object[] row) {
         long bytes = ROW_BYTES;
         for (Object value : row) {

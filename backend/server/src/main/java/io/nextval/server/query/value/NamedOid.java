@@ -4,7 +4,7 @@ package io.nextval.server.query.value;
  * A value of a type such as regclass: it is compared as an oid and shown as a name.
  *
  * @param oid of the object
- * @param name as it would be written in SQL; the digits of an oid that nothing has
+ * @param name as it would be written in SQL; the digits of an unknown oid
  */
 public record NamedOid(long oid, String name) {
 

@@ -1,6 +1,6 @@
 package io.nextval.server.query.value;
 
-/** Places in a text. */
+/** Converts positions in a text. */
 public final class Offsets {
     private Offsets() {}
 

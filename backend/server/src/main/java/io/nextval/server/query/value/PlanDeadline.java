@@ -7,8 +7,8 @@ import java.lang.management.ThreadMXBean;
 import java.util.function.LongSupplier;
 
 /**
- * When planning a query must end. One thread, one plan. Calcite cannot be told to stop, so what it
- * calls of ours looks here.
+ * The deadline for planning one query. Not thread-safe. Calcite cannot be interrupted, so the
+ * callbacks that it invokes check this deadline.
  */
 public final class PlanDeadline {
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();

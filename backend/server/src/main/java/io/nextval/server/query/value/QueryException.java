@@ -73,17 +73,17 @@ public final class QueryException extends ValueException {
         return missing;
     }
 
-    /** Returns the place's line, 0 for none. */
+    /** Returns the line of the error's position, or 0 for none. */
     public int line() {
         return line;
     }
 
-    /** Returns the place's column in its line. */
+    /** Returns the column of the error's position. */
     public int column() {
         return column;
     }
 
-    /** Returns the same error at another place. */
+    /** Returns the same error at another position. */
     public QueryException at(int newLine, int newColumn) {
         QueryException moved =
                 new QueryException(

@@ -44,7 +44,7 @@ public final class Types {
     /**
      * A factory for one plan; factories keep what they made, so they are not shared.
      *
-     * @param deadline looked at whenever a type is asked for, which every step of planning does
+     * @param deadline checked whenever a type is requested, which every step of planning does
      */
     public static RelDataTypeFactory newFactory(PlanDeadline deadline) {
         return new TypeFactory(deadline);
@@ -75,7 +75,7 @@ public final class Types {
                 : TypeNames.displayName(nameOf(type));
     }
 
-    /** Returns Calcite's type of one of our names, or null for a name that is none. */
+    /** Returns Calcite's type of one of our names, or null for an unknown name. */
     public static @Nullable RelDataType ofName(RelDataTypeFactory factory, String name) {
         SqlTypeName type =
                 switch (name) {
@@ -96,7 +96,7 @@ public final class Types {
         return type == null ? null : factory.createSqlType(type);
     }
 
-    /** Returns the type of one of our names with NULL in it. */
+    /** Returns the nullable type with this short name. */
     public static RelDataType nullable(RelDataTypeFactory factory, String name) {
         RelDataType type = ofName(factory, name);
         if (type == null) {

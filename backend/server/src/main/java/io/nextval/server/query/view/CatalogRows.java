@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The rows of the relations, made from a {@link QueryData} one by one. */
+/** Produces the rows of the relations lazily from a {@link QueryData}. */
 public final class CatalogRows {
     private static final int ANY = Privileges.ON_SEQUENCE;
 
@@ -48,7 +48,7 @@ public final class CatalogRows {
     /**
      * The rows of a relation in one run.
      *
-     * @param used says which columns matter; the others may be null
+     * @param used selects the columns that the query uses; the others may be null
      */
     public static Iterator<@Nullable Object[]> of(
             Relation relation, Execution run, IntPredicate used) {
@@ -128,7 +128,7 @@ public final class CatalogRows {
                 .filter(s -> actor.owns(s.info().owner()) || actor.may(ANY, s.info()));
     }
 
-    /** The value handed out last, if there is one and the user may know it. */
+    /** The value issued last, if there is one and the user may read it. */
     public static @Nullable Long lastValue(SequenceRow s, Execution run) {
         return s.isCalled() && mayRead(s, run) ? (Long) s.lastValue() : null;
     }
@@ -191,7 +191,7 @@ public final class CatalogRows {
                 row.known().leaving());
     }
 
-    /** What a node keeps where, and who may do everything, is for superusers, as in PostgreSQL. */
+    /** As in PostgreSQL, only superusers see file locations and the superuser's name. */
     private static @Nullable Object[] setting(QuerySource.SettingRow s, SessionInfo session) {
         boolean shown = session.actor().unlimited() || !OF_SUPERUSERS.contains(s.name());
         return row(s.name(), shown ? s.value() : null, s.defaultValue(), s.description());

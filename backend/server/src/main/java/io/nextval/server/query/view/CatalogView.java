@@ -188,19 +188,19 @@ public enum CatalogView {
             "node text, protocol text, user_name text, application_name text, address text,"
                     + " connections int8, calls_per_second numeric");
 
-    /** What must be read before a view can be filled. */
+    /** The data that must be fetched for a view. */
     public enum Fill {
         /** The sequences of the groups. */
         SEQUENCES,
-        /** The sequences, and the users, since it names them. */
+        /** The sequences, and the users for their names. */
         ALL,
         /** The counters and accounts of sequences, and the users. */
         NUMBERS,
         /** The schemas, users and slot moves. */
         CATALOG,
-        /** How all nodes are, as far as they say so soon. */
+        /** The status of all nodes that respond in time. */
         FIGURES,
-        /** Nothing: what this node believes is enough. */
+        /** Nothing: this node's local view is enough. */
         HINTS;
 
         public boolean ofSequences() {
@@ -222,7 +222,7 @@ public enum CatalogView {
     private final String schema;
     private final Fill fill;
 
-    @SuppressWarnings("ImmutableEnumChecker") // List.copyOf makes it
+    @SuppressWarnings("ImmutableEnumChecker") // an immutable copy
     private final List<ViewColumn> columns;
 
     CatalogView(String schema, Fill fill, String columns) {
@@ -248,7 +248,7 @@ public enum CatalogView {
         return columns;
     }
 
-    /** Returns where a column is, from 0. */
+    /** Returns a column's 0-based index. */
     public int column(String name) {
         int at = 0;
         while (!columns.get(at).name().equals(name)) {
@@ -257,7 +257,7 @@ public enum CatalogView {
         return at;
     }
 
-    /** Returns the column that holds a sequence's schema; its name is in the next; -1 for none. */
+    /** Returns the index of the sequence's schema column, or -1. The name column follows it. */
     public int sequenceColumn() {
         return switch (this) {
             case SEQUENCES -> 1;

@@ -38,12 +38,12 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What {@code nextval dump} reads: the statements that make each user, schema and sequence again.
- * They hold the verifiers of passwords, so only superusers may read them. All that a row tells of a
- * sequence is of one place in its group's log.
+ * The rows that {@code nextval dump} reads: the statements that recreate each user, schema and
+ * sequence. They contain password verifiers, so only superusers may read them. A sequence's row
+ * reflects a single index of its group's log.
  */
 public final class DumpRows {
-    /** So many names fit into one statement, however long they are. */
+    /** This many names fit into one statement, however long they are. */
     private static final int GRANTEES_MAX = 200;
 
     private static final Map<Integer, Privilege> PRIVILEGES =
@@ -92,7 +92,7 @@ public final class DumpRows {
         return row("user", user.name(), create.toSql(), text(more));
     }
 
-    /** A schema belongs to who makes it, so an owner who is no superuser gets what can be given. */
+    /** A schema's creator owns it, so a former owner who is not a superuser gets grants instead. */
     private @Nullable Object[] schema(SchemaInfo schema) {
         UserInfo owner = users.get(schema.owner());
         List<Grant> grants = new ArrayList<>(schema.grants());
@@ -152,9 +152,9 @@ public final class DumpRows {
     }
 
     /**
-     * Returns the statement that makes a sequence like this one; every option is said that every
-     * version has, and of others those that are no defaults. It lacks the secret, which no view
-     * shows.
+     * Returns the statement that recreates a sequence. It lists every option that all versions
+     * support, and newer options only if they differ from the default. It omits the secret, which
+     * no view shows.
      */
     public static String createStatement(SequenceRow row) {
         return StatementText.of(
@@ -164,7 +164,7 @@ public final class DumpRows {
                         SequenceOptions.of(row.definition()).withoutSecrets()));
     }
 
-    /** Grants the same to all who have the same, in as few statements as have place for them. */
+    /** Adds as few GRANT statements as possible, grouping users with equal privileges. */
     private void grant(
             List<Statement> to, io.nextval.sql.statement.Grant.Target target, List<Grant> grants) {
         Map<Integer, List<UserReference>> grantees = new TreeMap<>();

@@ -21,9 +21,9 @@ import java.util.Objects;
 import java.util.function.IntPredicate;
 
 /**
- * The rows of {@code nextval.numbers}, made while they are read: there may be many millions. Each
- * counter has its own accounts, so the bounds and the limit of a {@link NumberChoice} apply to each
- * counter separately. One run, one thread.
+ * The rows of {@code nextval.numbers}, produced lazily: there may be many millions. Each counter
+ * has its own accounts, so the bounds and the limit of a {@link NumberChoice} apply to each counter
+ * separately. One run, one thread.
  */
 public final class NumberRows implements Operator.Cursor {
     private static final int CODE = CatalogView.NUMBERS.column("code");
@@ -38,7 +38,7 @@ public final class NumberRows implements Operator.Cursor {
     private long left;
 
     /**
-     * @param used says which columns matter; the others may be null
+     * @param used selects the columns that the query uses; the others may be null
      */
     public NumberRows(Execution run, NumberChoice choice, IntPredicate used) {
         this.run = run;
@@ -116,7 +116,7 @@ public final class NumberRows implements Operator.Cursor {
         return millis == 0 ? null : Instant.ofEpochMilli(millis);
     }
 
-    /** The user's name, null if nobody had logged in. */
+    /** Returns the user's name, or null for an anonymous client. */
     private @Nullable String user(CounterInfo of, long id) {
         if (id < 0) {
             return Objects.requireNonNull(of.accounts()).restoredUser(id);

@@ -1,10 +1,9 @@
 package io.nextval.server.query.view;
 
 /**
- * Columns of PostgreSQL's own tables, as version 17 has them, and those of 15 that psql asks for.
- * What is an {@code oid} there is a bigint here, since ids of sequences are; arrays and lists of
- * privileges are texts; {@code classid} and {@code classoid} are names, which {@code
- * 'pg_class'::regclass} is too.
+ * The columns of PostgreSQL's system tables as of version 17, plus those of version 15 that psql
+ * queries. An {@code oid} is a bigint here, because sequence ids are. Arrays and ACLs are text.
+ * {@code classid} and {@code classoid} are names, as is {@code 'pg_class'::regclass}.
  */
 final class PgColumns {
     static final String CLASS =
@@ -106,7 +105,7 @@ final class PgColumns {
     static final String INDEXES =
             "schemaname text, tablename text, indexname text, tablespace text, indexdef text";
 
-    // The standard's, of information_schema.
+    // The columns that the SQL standard defines in information_schema.
     static final String TABLE_CONSTRAINTS =
             "constraint_catalog text, constraint_schema text, constraint_name text,"
                     + " table_catalog text, table_schema text, table_name text,"

@@ -30,7 +30,7 @@ public final class PgRows {
     static final long PUBLIC_OID = 2200;
     static final long DATABASE_OID = 5;
 
-    /** Each has its place here, counted from 1, for an oid. */
+    /** A view's OID is its 1-based position in this list. */
     static final List<CatalogView> VIEWS = List.of(CatalogView.values());
 
     private static final int UTF8 = 6;
@@ -48,7 +48,7 @@ public final class PgRows {
 
     private PgRows() {}
 
-    /** The rows of a table of PostgreSQL's; none of one for what there is not here. */
+    /** Returns a system table's rows; none if Nextval has no objects of that kind. */
     static Stream<@Nullable Object[]> of(CatalogView view, Execution run) {
         QueryData data = run.data();
         return switch (view) {
@@ -171,7 +171,7 @@ public final class PgRows {
                         });
     }
 
-    /** As PostgreSQL writes a list of privileges; null if it is the one that there is at first. */
+    /** Formats an ACL as PostgreSQL does; null for the default privileges. */
     private static @Nullable String acl(
             long owner, List<Grant> grants, int all, Function<Long, String> names) {
         if (grants.isEmpty()) {

@@ -14,8 +14,8 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * The rows of {@code pg_settings}: what never changes, and tools ask for. The variables of a
- * session are its driver's; SHOW tells them.
+ * The rows of {@code pg_settings}: the constant settings that tools query. The driver keeps the
+ * session variables, and SHOW returns them.
  */
 public final class PgSettings {
     private record Fixed(String name, String value, String type, String description) {}
@@ -67,7 +67,7 @@ public final class PgSettings {
     /**
      * {@code current_setting}.
      *
-     * @param arguments the name, and perhaps whether NULL is wanted for one that is not known
+     * @param arguments the name, and optionally whether an unknown name returns NULL
      */
     public static @Nullable String value(String name, @Nullable Object[] arguments, Execution run) {
         String wanted = name.toLowerCase(Locale.ROOT);

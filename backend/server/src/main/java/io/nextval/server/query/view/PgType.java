@@ -58,7 +58,7 @@ public enum PgType {
         return oid;
     }
 
-    /** Bytes of a value, -1 if that depends. */
+    /** Returns the size of a value in bytes, or -1 if it varies. */
     long length() {
         return length;
     }

@@ -18,7 +18,7 @@ public sealed interface Relation {
     }
 
     /**
-     * A sequence as a table of one row. That it exists is known only when it was read.
+     * A sequence as a table of one row. Its existence is checked after the fetch.
      *
      * @param name with its schema
      */

@@ -11,10 +11,10 @@ import java.util.function.Function;
 /**
  * One use of a relation in a plan.
  *
- * @param relation what is read
- * @param schema what the schema of the sequences that are asked for is equal to, null if not known
- * @param name what their name is equal to, null if not known
- * @param choice what else is known of them, if this scan is the only one that reads sequences
+ * @param relation the relation to read
+ * @param schema the value that the sequences' schema must equal; null if unknown
+ * @param name the value that their name must equal; null if unknown
+ * @param choice further restrictions, used if no other scan reads sequences
  */
 public record Scan(
         Relation relation,
@@ -22,7 +22,7 @@ public record Scan(
         Operator.@Nullable Scalar name,
         Function<Execution, SequenceChoice> choice) {
 
-    /** All that is known is what they are equal to. */
+    /** Creates a scan with only equality conditions. */
     public Scan(
             Relation relation, Operator.@Nullable Scalar schema, Operator.@Nullable Scalar name) {
         this(relation, schema, name, run -> SequenceChoice.ALL);

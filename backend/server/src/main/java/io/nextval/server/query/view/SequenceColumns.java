@@ -19,12 +19,12 @@ import java.util.stream.Collectors;
 
 /**
  * The columns of {@code nextval.sequences}. There are many, and may be a hundred thousand rows, so
- * only those are filled that a query uses. Stateless.
+ * only the columns that a query uses are filled. Stateless.
  */
 final class SequenceColumns {
     private static final BigDecimal HUNDRED = BigDecimal.valueOf(100);
 
-    /** So many hundredths of a percent fit into 64 bits; of a long list, most are below. */
+    /** Below this count, which is the common case, the percentage can be computed in 64 bits. */
     private static final long FEW = Long.MAX_VALUE / 10_000 - 1;
 
     private SequenceColumns() {}
@@ -86,7 +86,7 @@ final class SequenceColumns {
         };
     }
 
-    /** What tells how the sequence is used is for those who may read it. */
+    /** Returns a usage column; these require the privilege to read the sequence. */
     private static @Nullable Object ofUse(int column, SequenceRow s) {
         SequenceInfo info = s.info();
         // Rates are not kept per counter, so a sequence with counters has no forecast.
@@ -105,7 +105,7 @@ final class SequenceColumns {
         };
     }
 
-    /** How much of the way from one bound to the other lies behind the sequence, in percent. */
+    /** Returns the percentage of the sequence's range that is used. */
     static BigDecimal percentUsed(SequenceInfo s) {
         SequenceDefinition d = s.definition();
         boolean up = d.increment() > 0;

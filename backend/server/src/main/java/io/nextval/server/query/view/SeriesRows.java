@@ -14,8 +14,7 @@ import java.time.LocalDate;
 import java.util.function.IntPredicate;
 
 /**
- * The rows of {@code nextval.series}, one for each counter, made while they are read. One run, one
- * thread.
+ * The rows of {@code nextval.series}, one for each counter, produced lazily. One run, one thread.
  */
 public final class SeriesRows implements Operator.Cursor {
     private static final int SETTLED = CatalogView.SERIES.column("settled");
@@ -26,7 +25,7 @@ public final class SeriesRows implements Operator.Cursor {
     private final boolean needsSettled;
 
     /**
-     * @param used says which columns matter; the others may be null
+     * @param used selects the columns that the query uses; the others may be null
      */
     public SeriesRows(Execution run, CounterFilter filter, IntPredicate used) {
         counters = new CounterCursor(run, filter, sequence -> sequence.counters() != null);

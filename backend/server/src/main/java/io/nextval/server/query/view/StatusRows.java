@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The rows of the views that tell how the nodes are. What is not known is NULL. */
+/** The rows of the node status views. Unknown values are NULL. */
 final class StatusRows {
     private static final long NANOS_PER_MICRO = 1_000;
 

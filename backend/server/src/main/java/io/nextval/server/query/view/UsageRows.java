@@ -17,7 +17,7 @@ final class UsageRows {
     private UsageRows() {}
 
     /**
-     * @param readable whether the user may know how far the sequence is; else the counts are NULL
+     * @param readable whether the user may read the sequence's position; else the counts are NULL
      */
     static @Nullable Object[] of(SequenceRow sequence, boolean readable) {
         SequenceUsage sequenceUsage = sequence.info().sequenceUsage();

@@ -83,7 +83,9 @@ final class UserRows {
                                         null));
     }
 
-    /** {@code information_schema.usage_privileges}: what concerns the user who asks. */
+    /**
+     * {@code information_schema.usage_privileges}: the privileges that concern the current user.
+     */
     static Stream<@Nullable Object[]> usages(QueryData data, SessionInfo session) {
         List<@Nullable Object[]> rows = new ArrayList<>();
         for (SequenceRow sequence : data.sequences()) {

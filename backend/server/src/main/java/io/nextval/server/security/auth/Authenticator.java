@@ -54,9 +54,8 @@ public final class Authenticator {
     }
 
     /**
-     * Identifies a client by the name that it gives. A connection that acts for no user may do
-     * everything as long as it lives, so it does so only if it is certain that no user has the
-     * name.
+     * Identifies a client by the name that it gives. An anonymous connection has all privileges for
+     * its lifetime, so a client becomes anonymous only if it is certain that no user has the name.
      */
     private CompletableFuture<SessionUser> trusted(String user) {
         if (user.isEmpty()) {
@@ -133,7 +132,7 @@ public final class Authenticator {
     /**
      * Begins a login with a password.
      *
-     * @throws LoginException if logins are not possible, at all or under this name
+     * @throws LoginException if logins are not possible, either at all or with this name
      */
     public Login login(LoginConnection connection, String user) throws LoginException {
         if (user.isEmpty()) {
@@ -164,7 +163,7 @@ public final class Authenticator {
         return null;
     }
 
-    /** A verifier that no password fits to, always the same for a name. */
+    /** Returns a verifier that no password matches; it is always the same for a name. */
     Verifier mock(List<LoginUser> among, String user) {
         byte[] secret = secret(among);
         byte[] salt = ScramFunctions.hmac(SHA_256, secret, bytes("mock salt " + user));
@@ -174,8 +173,8 @@ public final class Authenticator {
     }
 
     /**
-     * The iterations of the user who ranks highest for this name. One more user, or one less,
-     * changes them for few names only.
+     * Returns the iteration count of the user who ranks highest for this name (rendezvous hashing).
+     * Adding or dropping a user changes the result for only a few names.
      */
     private static int iterations(List<LoginUser> among, long name) {
         String chosen = null;
@@ -191,7 +190,7 @@ public final class Authenticator {
         return verifier == null ? Scram.ITERATIONS : verifier.iterations();
     }
 
-    /** Every bit depends on every bit, as at the end of MurmurHash3. */
+    /** Mixes all bits, like the finalizer of MurmurHash3. */
     private static long mixed(long value) {
         long half = (value ^ (value >>> 33)) * 0xff51afd7ed558ccdL;
         long whole = (half ^ (half >>> 33)) * 0xc4ceb9fe1a85ec53L;

@@ -24,7 +24,7 @@ public final class FailedLogins {
     private static final long FIRST_DELAY_MILLIS = 100;
     private static final int DOUBLINGS_MAX = 10;
 
-    /** So many failures of different users at one address are an ordinary day. */
+    /** This many failures at one address, across users, are normal and add no delay. */
     private static final int ADDRESS_FAILURES_FREE = 20;
 
     private final Map<Key, Entry> entries =
@@ -42,7 +42,7 @@ public final class FailedLogins {
 
     private record Entry(int failures, long lastNanos) {}
 
-    /** Notes a login that failed. */
+    /** Records a failed login. */
     public synchronized void failed(String host, String user, long nowNanos) {
         count(new Key(host, user), nowNanos);
         count(new Key(host, ""), nowNanos);
@@ -52,12 +52,12 @@ public final class FailedLogins {
         entries.put(key, new Entry(Math.min(failures(key, nowNanos) + 1, 1 << 20), nowNanos));
     }
 
-    /** Notes a login that succeeded: the failures of this user from this address are forgotten. */
+    /** Records a successful login, which clears the failures of this user at this address. */
     public synchronized void succeeded(String host, String user) {
         entries.remove(new Key(host, user));
     }
 
-    /** Milliseconds that the answer to a login that failed, and was noted, has to wait. */
+    /** Returns the delay of the reply to a failed login, which must have been recorded. */
     public synchronized long delayMillis(String host, String user, long nowNanos) {
         int ofPair = failures(new Key(host, user), nowNanos);
         int ofAddress = failures(new Key(host, ""), nowNanos) - ADDRESS_FAILURES_FREE;
@@ -85,7 +85,7 @@ public final class FailedLogins {
         return Math.min(doubled, ServerLimits.LOGIN_DELAY_MILLIS.value());
     }
 
-    /** How many addresses and pairs are remembered. */
+    /** How many addresses and pairs are tracked. */
     synchronized int size() {
         return entries.size();
     }

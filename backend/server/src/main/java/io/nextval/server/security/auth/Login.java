@@ -33,19 +33,19 @@ public final class Login {
      *
      * @param sessionUser the authenticated user
      * @param data the server's last message
-     * @param password what this node can log in with elsewhere in the user's name, as long as the
-     *     password is unchanged
+     * @param password credentials with which this node can log in as the user elsewhere, as long as
+     *     the password is unchanged
      */
     public record Success(SessionUser sessionUser, String data, Password password) {}
 
-    /** What the client may choose from, the best first. */
+    /** Returns the SASL mechanisms to offer, the strongest first. */
     public List<String> mechanisms() {
         return connection.binding() == null
                 ? List.of(Authenticate.SCRAM_SHA_256)
                 : List.of(Authenticate.SCRAM_SHA_256_PLUS, Authenticate.SCRAM_SHA_256);
     }
 
-    /** Milliseconds that a client that has just failed waits for being told so. */
+    /** Returns the delay before a client that has just failed gets the error. */
     public long delayMillis(long nowNanos) {
         return unconfirmed
                 ? FailedLogins.UNCONFIRMED_DELAY_MILLIS
@@ -53,8 +53,8 @@ public final class Login {
     }
 
     /**
-     * Takes the client's choice and first message. The future is the server's answer; it fails with
-     * a {@link LoginException}. A user that does not exist is challenged like any other.
+     * Handles the client's mechanism and first message. The future is the server's challenge; it
+     * fails with a {@link LoginException}. A user that does not exist is challenged like any other.
      */
     public CompletableFuture<String> choose(String mechanism, String data) {
         ScramServer started;
@@ -87,9 +87,9 @@ public final class Login {
     }
 
     /**
-     * Takes the client's proof.
+     * Verifies the client's proof.
      *
-     * @throws LoginException if it proves nothing
+     * @throws LoginException if it is wrong or malformed
      */
     public Success prove(String data, long nowNanos) throws LoginException {
         ScramServer running = exchange;

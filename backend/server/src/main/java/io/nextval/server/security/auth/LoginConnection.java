@@ -3,16 +3,16 @@ package io.nextval.server.security.auth;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a login goes by besides name and password: the connection that it came by.
+ * The properties of a connection that a login depends on.
  *
- * @param network what its logins are counted under: its address without the port, or the network of
- *     an IPv6 address
- * @param address its address with the port
+ * @param network the key under which its logins are counted: the address without the port, or the
+ *     network of an IPv6 address
+ * @param address the address with the port
  * @param tls true if the connection is encrypted
- * @param binding the server's certificate as {@code tls-server-end-point} has it; null without TLS,
- *     or if the certificate's kind has none
+ * @param binding the {@code tls-server-end-point} channel binding; null without TLS, or if the
+ *     server's certificate type has none
  * @param certificateName the common name of the client's verified certificate; null without one
- * @param node true if the certificate is that of a node of the cluster, which may speak for users
+ * @param node true if the certificate belongs to a node of the cluster, which may act for users
  */
 @SuppressWarnings("ArrayRecordComponent") // connections are never compared
 public record LoginConnection(
@@ -22,7 +22,7 @@ public record LoginConnection(
         byte @Nullable [] binding,
         @Nullable String certificateName,
         boolean node) {
-    /** That of a client. */
+    /** Describes a connection from a client that is not a node. */
     public LoginConnection(
             String network,
             String address,

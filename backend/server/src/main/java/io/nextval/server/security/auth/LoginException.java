@@ -2,9 +2,7 @@ package io.nextval.server.security.auth;
 
 import io.nextval.sql.SqlState;
 
-/**
- * Why a login ended: the SQLSTATE and the words for the client, and the reason for the operator.
- */
+/** A failed login: the SQLSTATE and message for the client, and the reason for the operator. */
 public final class LoginException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -24,9 +22,7 @@ public final class LoginException extends Exception {
         this.reason = reason;
     }
 
-    /**
-     * The one answer to a wrong password, a user that does not exist, or one without a password.
-     */
+    /** The same error for a wrong password, an unknown user, and a user without a password. */
     static LoginException wrong(String user, String reason) {
         return new LoginException(
                 SqlState.INVALID_PASSWORD,
@@ -65,7 +61,7 @@ public final class LoginException extends Exception {
                         + " connect to another node, or try again soon");
     }
 
-    /** What the client sent is no login. */
+    /** The client sent a malformed login message. */
     static LoginException malformed(String message) {
         return new LoginException(SqlState.PROTOCOL_VIOLATION, message, message);
     }
@@ -100,12 +96,12 @@ public final class LoginException extends Exception {
         return sqlState.equals(SqlState.CANNOT_CONNECT_NOW);
     }
 
-    /** The words for the client. */
+    /** The message for the client. */
     public String text() {
         return String.valueOf(getMessage());
     }
 
-    /** What happened, for the audit log; it may say more than {@link #text}. */
+    /** The reason for the audit log; it may reveal more than {@link #text}. */
     public String reason() {
         return reason;
     }

@@ -52,7 +52,7 @@ public final class PasswordLogins implements AutoCloseable {
                     new LinkedBlockingQueue<>(WAITING_MAX),
                     new DefaultThreadFactory("password-check", true));
 
-    /** By hash, with the time at which it is forgotten. */
+    /** The expiry time of each cached password, by hash. */
     private final Map<String, Long> remembered =
             new LinkedHashMap<>() {
                 private static final long serialVersionUID = 1L;
@@ -63,7 +63,7 @@ public final class PasswordLogins implements AutoCloseable {
                 }
             };
 
-    /** How many passwords of an address are checked, or wait to be told that they are wrong. */
+    /** The count, per address, of checks that are running or whose rejection is being delayed. */
     private final Map<String, Integer> underWay = new HashMap<>();
 
     public PasswordLogins(Authenticator authenticator) {
@@ -72,7 +72,7 @@ public final class PasswordLogins implements AutoCloseable {
         thread.allowCoreThreadTimeOut(true);
     }
 
-    /** The user, if this password was right lately and still is; else null. */
+    /** Returns the user if this password is cached and still valid; otherwise null. */
     public @Nullable SessionUser remembered(String user, String password) {
         LoginUser loginUser = Authenticator.find(authenticator.users().known(), user);
         String verifier = loginUser == null ? null : loginUser.verifier();
@@ -97,8 +97,8 @@ public final class PasswordLogins implements AutoCloseable {
     }
 
     /**
-     * Checks a password. The future fails with a {@link LoginException}: the later, the more logins
-     * failed before, as at the client port.
+     * Checks a password. The future fails with a {@link LoginException}, after a delay that grows
+     * with earlier failures, as at the client port.
      */
     public CompletableFuture<SessionUser> check(
             LoginConnection connection, String user, String password) {
@@ -184,7 +184,7 @@ public final class PasswordLogins implements AutoCloseable {
                 .execute(() -> result.completeExceptionally(failure));
     }
 
-    /** Takes as long for a user that does not exist. */
+    /** Takes the same time for an unknown user. */
     private @Nullable SessionUser compare(List<LoginUser> users, String user, String password) {
         LoginUser loginUser = Authenticator.find(users, user);
         Verifier mock = authenticator.mock(users, user);

@@ -29,7 +29,8 @@ public final class Scram {
      * Makes the verifier of a password, with a random salt. The password is prepared by SASLprep;
      * one that SASLprep refuses is taken as it is, as PostgreSQL and its drivers do.
      *
-     * @throws IllegalArgumentException if the password is empty or too long, in words for the user
+     * @throws IllegalArgumentException if the password is empty or too long, with a message for the
+     *     user
      */
     public static String verifier(String password) {
         if (password.isEmpty()) {
@@ -57,7 +58,7 @@ public final class Scram {
         return new Verifier(ITERATIONS, salt, storedKey, serverKey).text();
     }
 
-    /** True if the text is a verifier, and not a password that one is to be made of. */
+    /** True if the text is a verifier rather than a plaintext password. */
     public static boolean isVerifier(String text) {
         return Verifier.parse(text) != null;
     }

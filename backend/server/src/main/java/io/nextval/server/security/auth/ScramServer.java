@@ -19,8 +19,8 @@ import java.util.Base64;
 /**
  * The server's side of one SCRAM-SHA-256 exchange, RFC 5802 and 7677. The server knows a verifier
  * and never the password, so that all it computes is a few hashes: fast enough for an event loop.
- * The name inside the client's message is not looked at; the one of the handshake counts, as in
- * PostgreSQL. Used by one thread at a time.
+ * As in PostgreSQL, the user name comes from the handshake, and the one in the client's message is
+ * ignored. Used by one thread at a time.
  */
 final class ScramServer {
     private static final ScramMechanism SHA_256 = ScramMechanism.SCRAM_SHA_256;
@@ -46,14 +46,14 @@ final class ScramServer {
      * Reads the client's first message.
      *
      * @param bound true for the mechanism with channel binding
-     * @param binding what the TLS connection is recognised by; null without one
-     * @throws LoginException if the message is none, or does not fit to the connection
+     * @param binding the channel binding data of the TLS connection; null if there is none
+     * @throws LoginException if the message is malformed, or does not match the connection
      */
     static ScramServer start(String message, boolean bound, byte @Nullable [] binding)
             throws LoginException {
         ClientFirstMessage first;
         try {
-            // libpq sends no name, as the one of the handshake counts; the library wants one
+            // libpq sends an empty name, because the handshake has it; the library requires one
             first = ClientFirstMessage.parseFrom(message.replaceFirst(",n=,", ",n=*,"));
         } catch (ScramParseException | RuntimeException | AssertionError e) {
             // With assertions enabled, the library asserts what a client has sent.
@@ -107,10 +107,10 @@ final class ScramServer {
     }
 
     /**
-     * Checks the client's proof and gives the server's.
+     * Checks the client's proof and returns the server's.
      *
      * @return the server's final message; null if the client does not know the password
-     * @throws LoginException if the message is none
+     * @throws LoginException if the message is malformed
      */
     @Nullable String prove(String clientFinal) throws LoginException {
         Verifier known = verifier;
@@ -145,7 +145,7 @@ final class ScramServer {
                 .toString();
     }
 
-    /** The password that was proved, as far as it is known here: good for the same verifier. */
+    /** Returns the keys that the proof revealed, which are valid for the same verifier. */
     Password password() {
         return password;
     }
@@ -160,7 +160,7 @@ final class ScramServer {
         return key;
     }
 
-    /** The bytes; none if the text is not their one encoding. */
+    /** Decodes base64; returns an empty array unless the encoding is canonical. */
     private static byte[] decoded(String base64) {
         try {
             byte[] bytes = Base64.getDecoder().decode(base64);

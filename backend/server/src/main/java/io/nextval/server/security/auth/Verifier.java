@@ -15,7 +15,7 @@ record Verifier(int iterations, byte[] salt, byte[] storedKey, byte[] serverKey)
     private static final int TEXT_CHARS_MAX = 512;
     private static final int ITERATION_DIGITS_MAX = 9;
 
-    /** Takes a verifier's text apart; null if it is none. */
+    /** Parses a verifier; returns null if the text is not one. */
     static @Nullable Verifier parse(String text) {
         if (!text.startsWith(PREFIX) || text.length() > TEXT_CHARS_MAX) {
             return null;
@@ -54,7 +54,7 @@ record Verifier(int iterations, byte[] salt, byte[] storedKey, byte[] serverKey)
         return number;
     }
 
-    /** The bytes; none if the text is no base64. */
+    /** Decodes base64; returns an empty array if the text is invalid. */
     private static byte[] decoded(String base64) {
         try {
             return Base64.getDecoder().decode(base64);
@@ -63,7 +63,7 @@ record Verifier(int iterations, byte[] salt, byte[] storedKey, byte[] serverKey)
         }
     }
 
-    /** As PostgreSQL writes it. */
+    /** Formats the verifier as PostgreSQL does. */
     String text() {
         Base64.Encoder base64 = Base64.getEncoder();
         return PREFIX
@@ -76,7 +76,7 @@ record Verifier(int iterations, byte[] salt, byte[] storedKey, byte[] serverKey)
                 + base64.encodeToString(serverKey);
     }
 
-    /** Without the keys. */
+    /** Omits the keys. */
     @Override
     public String toString() {
         return "Verifier[" + iterations + " iterations]";

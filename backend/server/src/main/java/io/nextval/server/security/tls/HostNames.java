@@ -12,8 +12,8 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Whether a certificate is for a host: only its subject alternative names count, as RFC 9525 says.
- * A name may begin with {@code *.} for one label; an address must be there as an address.
+ * Matches a certificate against a host. Only subject alternative names count (RFC 9525). A name may
+ * begin with {@code *.} to match one label; an IP address must be listed as an IP address.
  */
 final class HostNames {
     private static final int DNS_NAME = 2;

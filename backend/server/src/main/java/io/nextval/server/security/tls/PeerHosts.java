@@ -10,11 +10,11 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * The hosts of the cluster's nodes: whose certificate is for one of them is let in at the Raft
- * port. Those of the settings always count, the others change with the cluster. Thread-safe.
+ * The hosts of the cluster's nodes. The Raft port admits a peer whose certificate names one of
+ * them. The configured hosts always count; the others follow the cluster's membership. Thread-safe.
  */
 final class PeerHosts {
-    /** What can be copied into a statement; a certificate may name anything. */
+    /** The names that are safe to copy into a statement; a certificate may name anything. */
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9._:-]+");
 
     private final Set<String> always;
@@ -26,7 +26,7 @@ final class PeerHosts {
         this.all = always;
     }
 
-    /** Has these hosts count besides those of the settings, and no others. */
+    /** Replaces the hosts that count in addition to the configured ones. */
     void set(Collection<String> hosts) {
         Set<String> changed = new TreeSet<>(always);
         changed.addAll(hosts);
@@ -37,7 +37,7 @@ final class PeerHosts {
         return all.stream().anyMatch(host -> HostNames.matches(certificate, host));
     }
 
-    /** Why a certificate that is for none of the hosts is refused, and the way out for a node. */
+    /** Explains why a certificate that names none of the hosts is refused, and the remedy. */
     String refusal(X509Certificate certificate) {
         Set<String> names = HostNames.names(certificate);
         return "its certificate is for "

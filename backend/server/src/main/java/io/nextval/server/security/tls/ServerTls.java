@@ -37,7 +37,7 @@ import java.util.function.Function;
 
 import javax.net.ssl.SSLParameters;
 
-/** TLS of one node, towards clients and towards the other nodes. Thread-safe. */
+/** A node's TLS for clients and for other nodes. Thread-safe. */
 public final class ServerTls implements AutoCloseable {
     /** A node without any TLS. */
     public static final ServerTls OFF = new ServerTls(TlsConfig.Mode.OFF, null);
@@ -84,7 +84,7 @@ public final class ServerTls implements AutoCloseable {
     /**
      * Reads the files of the configuration.
      *
-     * @throws StartupException if they cannot be used, with what to do
+     * @throws StartupException if they cannot be used, with the remedy
      */
     public static ServerTls of(NodeConfig config) {
         TlsConfig tls = config.security().tls();
@@ -108,8 +108,8 @@ public final class ServerTls implements AutoCloseable {
     }
 
     /**
-     * Says where the cluster's nodes are: certificates for these hosts, and for those of peers in
-     * the settings, are let in at the Raft port from here on.
+     * Sets the hosts of the cluster's nodes. From now on, the Raft port admits certificates for
+     * these hosts and for the configured peers.
      */
     public void nodesAt(Collection<String> found) {
         if (files != null) {
@@ -117,7 +117,7 @@ public final class ServerTls implements AutoCloseable {
         }
     }
 
-    /** Where handshakes with clients are computed. */
+    /** Returns the executor that computes handshakes with clients. */
     Executor clientHandshakes() {
         return clientHandshakes;
     }
@@ -127,7 +127,7 @@ public final class ServerTls implements AutoCloseable {
         return files != null && files.current().peerServer() != null;
     }
 
-    /** When this node's certificate ends, in seconds since 1970; 0 if it has none. */
+    /** Returns the Unix time at which this node's certificate expires; 0 if it has none. */
     public long certificateEnds() {
         CertificateReloader watched = files;
         return watched == null
@@ -135,7 +135,7 @@ public final class ServerTls implements AutoCloseable {
                 : watched.current().certificate().getNotAfter().toInstant().getEpochSecond();
     }
 
-    /** When it began to be valid, in seconds since 1970; 0 if it has none. */
+    /** Returns the Unix time at which this node's certificate became valid; 0 if it has none. */
     public long certificateBegan() {
         CertificateReloader watched = files;
         return watched == null
@@ -143,7 +143,7 @@ public final class ServerTls implements AutoCloseable {
                 : watched.current().certificate().getNotBefore().toInstant().getEpochSecond();
     }
 
-    /** How this node's own client talks to the nodes of its cluster, at their client ports. */
+    /** Returns the settings with which this node's internal client connects to client ports. */
     public TlsSettings toCluster() {
         CertificateReloader watched = files;
         if (watched == null || mode == TlsConfig.Mode.OFF) {
@@ -174,10 +174,7 @@ public final class ServerTls implements AutoCloseable {
         return files != null && mode == TlsConfig.Mode.REQUIRE;
     }
 
-    /**
-     * The first handler of a connection by PostgreSQL's protocol, which begins with TLS at once or
-     * asks for it later.
-     */
+    /** The first handler of a PostgreSQL connection, which starts with TLS or requests it later. */
     public ChannelHandler postgresHandler() {
         CertificateReloader watched = files;
         return new TlsDetector(
@@ -188,7 +185,7 @@ public final class ServerTls implements AutoCloseable {
                 });
     }
 
-    /** TLS for such a connection that has asked for it; null if there is none. */
+    /** The handler for a PostgreSQL connection that requested TLS; null if TLS is unavailable. */
     public @Nullable SslHandler postgres(Channel channel) {
         CertificateReloader watched = files;
         if (watched == null || mode == TlsConfig.Mode.OFF) {
@@ -201,7 +198,7 @@ public final class ServerTls implements AutoCloseable {
         return handler;
     }
 
-    /** The first handler of a connection to the HTTP port, which takes both if there are files. */
+    /** The first handler of an HTTP connection. It accepts plaintext, and TLS if configured. */
     public ChannelHandler httpHandler() {
         CertificateReloader watched = files;
         Function<Channel, SslHandler> tls =
@@ -227,7 +224,7 @@ public final class ServerTls implements AutoCloseable {
     /**
      * The first handler of a connection to another node.
      *
-     * @param host as in peers; the other's certificate must be for it
+     * @param host the peer's configured host, which its certificate must name
      * @throws IllegalStateException unless {@link #mutualBetweenNodes}
      */
     public SslHandler toPeer(ByteBufAllocator buffers, String host, int port) {
@@ -330,7 +327,7 @@ public final class ServerTls implements AutoCloseable {
         var unused = context.close();
     }
 
-    /** In a frame, which a client without TLS understands, and one with TLS notices at once. */
+    /** Sends a plain frame: a client without TLS can read it, and one with TLS fails at once. */
     private void refuseClient(ChannelHandlerContext context, boolean isTls) {
         Goodbye goodbye =
                 isTls
@@ -360,7 +357,7 @@ public final class ServerTls implements AutoCloseable {
         var unused = context.close();
     }
 
-    /** No longer looks at the files; connections stay as they are. */
+    /** Stops polling the files; existing connections are not affected. */
     @Override
     public void close() {
         if (files != null) {

@@ -14,7 +14,7 @@ import java.util.List;
 
 import javax.net.ssl.SSLException;
 
-/** Why a handshake failed, in words for the operator: "it" is the other side. */
+/** Describes failed handshakes for the operator. In the messages, "it" is the other side. */
 public final class TlsFailures {
     private static final String ALERT = "Received fatal alert: ";
 
@@ -67,7 +67,7 @@ public final class TlsFailures {
         return false;
     }
 
-    /** What the exception of a handshake means. */
+    /** Describes the exception of a failed handshake. */
     public static String describe(Throwable failure) {
         Throwable root = failure;
         for (Throwable e = failure; e != null; e = e.getCause()) {

@@ -15,9 +15,9 @@ import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
-/** What TLS knows about a connection of the client port. On its event loop, after its handshake. */
+/** The TLS properties of a client connection. Call on its event loop, after the handshake. */
 public final class TlsPeer {
-    /** Where the nodes of the cluster are, whose certificates are told from those of clients. */
+    /** The hosts of the cluster's nodes, which distinguish node from client certificates. */
     static final AttributeKey<PeerHosts> NODES = AttributeKey.valueOf(TlsPeer.class, "nodes");
 
     private TlsPeer() {}
@@ -37,8 +37,8 @@ public final class TlsPeer {
     }
 
     /**
-     * True if a node of the cluster is at the other end, by the same signs as at the Raft port:
-     * where it could do everything, so that it may speak for each user here.
+     * True if the peer is a node of the cluster, by the same test as at the Raft port. Such a peer
+     * has full control there, so it may act for any user here.
      */
     public static boolean isNode(Channel channel) {
         X509Certificate certificate = certificate(channel);

@@ -6,7 +6,7 @@ const SVG = 'http://www.w3.org/2000/svg';
 
 // ---- formatting ---------------------------------------------------------------------------------
 
-/** With commas; 64-bit values come as text, and stay exact. */
+/** Adds thousands separators. 64-bit values arrive as strings, and stay exact. */
 const digits = value => String(value).replace(/\B(?=(\d{3})+$)/g, ',');
 const rate = value => digits(value >= 10 || Number.isInteger(value) ? Math.round(value) : value.toFixed(1));
 const capital = text => text[0].toUpperCase() + text.slice(1);
@@ -46,13 +46,13 @@ function make(tag, className, ...inside) {
   return element;
 }
 
-/** One child for each item. Those that are there stay, so nothing flickers or loses the focus. */
+/** Keeps one child per item. Existing children are reused, so nothing flickers or loses focus. */
 function fill(parent, items, create, update) {
   items.forEach((item, i) => update(parent.children[i] ?? parent.appendChild(create()), item));
   while (parent.children.length > items.length) parent.lastElementChild.remove();
 }
 
-/** A table cell. On a phone there are no columns, and words before and after say what it is. */
+/** A table cell. A phone shows no columns, so the words before and after label the value. */
 function cell(row, i, className, text, before = '', after = '') {
   const td = row.children[i] ?? row.appendChild(make(i ? 'td' : 'th'));
   if (!i) td.scope = 'row';
@@ -63,7 +63,7 @@ function cell(row, i, className, text, before = '', after = '') {
   return td;
 }
 
-/** Texts of which one matters, in elements of these kinds. */
+/** Sets the texts of the parent's children; the keys are their tag names. */
 function parts(parent, texts) {
   const [kinds, values] = [Object.keys(texts), Object.values(texts)];
   if (!parent.children.length) parent.append(...kinds.map(kind => make(kind)));
@@ -138,7 +138,7 @@ function link(parent, text, to) {
   parent.append(' ', a);
 }
 
-/** Pages of other nodes that this browser can reach, as far as their addresses tell. */
+/** Returns the pages of other nodes that this browser can reach, judging by their addresses. */
 function elsewhere() {
   const local = host => /^(127\.|localhost$|\[?::1)/.test(host);
   return (cluster?.nodes ?? []).filter(n => n.up && n.id !== cluster.by && n.http).flatMap(n => {
@@ -202,7 +202,7 @@ function logarithmic(greatest, least) {
   return {ticks, at: value => Math.max(0, (Math.log10(value) - low) / (high - low))};
 }
 
-/** A plot of the last five minutes; pointer and arrow keys tell the values of a second. */
+/** A plot of the last five minutes; pointer and arrow keys show the values of one second. */
 class Plot {
   static SECONDS = 300;
   static HEIGHT = 150;
@@ -302,7 +302,7 @@ class Plot {
     });
   }
 
-  /** A second without calls leaves a hole. */
+  /** A second without calls leaves a gap. */
   path(line) {
     let drawing = false;
     return line.map((value, second) => {
@@ -336,7 +336,7 @@ const latencyPlot = new Plot('latency-plot', 'Call latency', logarithmic, durati
 
 const groupName = number => number === 0 ? 'Catalog' : `Group ${number}`;
 
-/** What a node does in a group: a class, a sign, words. */
+/** Returns a node's role in a group, as a CSS class and a label. */
 function part(node, group) {
   const follower = group.followers.find(one => one.node === node.id);
   const behind = follower && follower.seconds > 2 ? `, ${digits(follower.behind)} behind` : '';

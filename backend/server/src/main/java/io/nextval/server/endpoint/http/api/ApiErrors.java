@@ -18,9 +18,7 @@ import java.sql.SQLException;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 
-/**
- * Tells callers what went wrong with a statement, and by the status whether to retry. Stateless.
- */
+/** Converts statement errors to replies whose status shows whether to retry. Stateless. */
 final class ApiErrors {
     private static final Logger LOG = LoggerFactory.getLogger(ApiErrors.class);
 
@@ -34,7 +32,7 @@ final class ApiErrors {
 
     private ApiErrors() {}
 
-    /** Any other problem than a {@link SQLException} is the port's to tell. */
+    /** Rethrows anything but a {@link SQLException}, for the port to report. */
     static HttpReply answer(Throwable problem, AuthorizedRequest request) {
         if (problem instanceof SQLException error) {
             return answer(error, request);
@@ -85,7 +83,7 @@ final class ApiErrors {
         return hint.startsWith("did you mean") ? hint + " Otherwise, " + quoted : quoted;
     }
 
-    /** What the parser says, as if a server had said it. */
+    /** Converts a parser error to the form of a server error. */
     static SQLException of(SqlException error) {
         return new SQLException(error.getMessage(), error.sqlState(), error);
     }
@@ -94,7 +92,7 @@ final class ApiErrors {
         return detail.isEmpty() ? message : message + "; " + detail;
     }
 
-    /** What to do if nobody knows what came of it. */
+    /** Returns the advice for an unknown outcome. */
     private static String advice(AuthorizedRequest request) {
         String call = request.path().get(request.path().size() - 1);
         if (!request.method().equals("POST")

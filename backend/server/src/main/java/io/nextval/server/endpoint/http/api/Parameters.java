@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The parameters of one call. What is wrong with them is an error 22023. */
+/** The parameters of one call. An invalid parameter causes error 22023. */
 final class Parameters {
-    /** Every call has this one. */
+    /** Every call accepts this parameter. */
     static final String NUMBERS = "numbers";
 
     private final Map<String, List<String>> given;
@@ -24,7 +24,7 @@ final class Parameters {
         this.given = given;
     }
 
-    /** Refuses others than these: one that was passed over would be missed too late. */
+    /** Rejects all other parameters, because an ignored typo would be noticed too late. */
     void allow(Collection<String> ofCall) throws SQLDataException {
         List<String> known = Stream.concat(ofCall.stream(), Stream.of(NUMBERS)).toList();
         for (Map.Entry<String, List<String>> each : given.entrySet()) {
@@ -43,7 +43,7 @@ final class Parameters {
         }
     }
 
-    /** The text, null if it was not said. */
+    /** Returns the text, or null if it is absent. */
     @Nullable String text(String name) {
         List<String> values = given.get(name);
         return values == null ? null : values.get(0);
@@ -61,7 +61,7 @@ final class Parameters {
         return text;
     }
 
-    /** The whole number, null if it was not said. */
+    /** Returns the integer, or null if it is absent. */
     @Nullable Long number(String name) throws SQLDataException {
         String text = text(name);
         try {
@@ -71,7 +71,7 @@ final class Parameters {
         }
     }
 
-    /** True or false, null if it was not said. */
+    /** Returns the boolean, or null if it is absent. */
     @Nullable Boolean flag(String name) throws SQLDataException {
         String text = text(name);
         if (text == null || text.equals("true") || text.equals("false")) {
