@@ -25,7 +25,7 @@ class ActivityRecorderTest {
         activityRecorder.close();
     }
 
-    /** What was there so long ago; each number took a call. */
+    /** Adds a past sample, with one call per number. */
     private void add(double secondsAgo, long numbers, long committed) {
         long[] calls = new long[DurationHistogram.boundsNanos().length + 1];
         calls[3] = numbers;
@@ -40,7 +40,7 @@ class ActivityRecorderTest {
     }
 
     @Test
-    void tellsWhatWasDoneInEachSecond() {
+    void reportsTheActivityOfEachSecond() {
         add(3, 100, 0);
         add(2, 110, 0);
         add(1.01, 110, 0);
@@ -53,18 +53,18 @@ class ActivityRecorderTest {
     }
 
     @Test
-    void aProcessThatStoodStillDidNothingMeanwhile() {
+    void reportsAProcessPauseAsIdleSeconds() {
         add(6, 0, 0);
         add(5, 7, 0);
         add(1, 20, 0);
-        add(0.99, 21, 0); // the timer makes up for what it missed
+        add(0.99, 21, 0); // the timer catches up on missed ticks
         add(0, 25, 0);
 
         assertThat(numbers()).containsExactly(5L, 13L, 0L, 0L, 0L, 7L);
     }
 
     @Test
-    void knowsForHowLongThereHaveBeenLaterEntries() {
+    void reportsTheSecondsSinceAnIndexWasPassed() {
         add(90, 0, 10);
         add(60, 0, 20);
         add(0, 0, 30);
@@ -76,7 +76,7 @@ class ActivityRecorderTest {
     }
 
     @Test
-    void forgetsWhatIsLongAgo() {
+    void discardsOldSamples() {
         for (int i = 400; i >= 0; i--) {
             add(i, 400 - i, 0);
         }

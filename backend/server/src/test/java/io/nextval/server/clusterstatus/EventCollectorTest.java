@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Timeout;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What several nodes saw, told as one story. */
+/** Merging the events that several nodes observed. */
 @Timeout(30)
 final class EventCollectorTest {
     private static final String ELECTION = "node n2 leads group 1 in place of n1";
@@ -21,7 +21,7 @@ final class EventCollectorTest {
     }
 
     @Test
-    void tellsOnceWhatAllNodesSaw() {
+    void reportsAnEventOnceThatAllNodesObserved() {
         Event first = new Event(1_000, ELECTION, "", 0, true);
         Event again = new Event(60_000, ELECTION, "", 0, true);
         assertThat(merge(new Event(2_500, ELECTION, "", 0, true), first, again))
@@ -29,7 +29,7 @@ final class EventCollectorTest {
     }
 
     @Test
-    void tellsStatementsThatAreAlikeTogether() {
+    void mergesSimilarStatements() {
         Event schema = new Event(3_000, "CREATE SCHEMA s", "anna", 0, false);
         assertThat(
                         merge(
@@ -70,7 +70,7 @@ final class EventCollectorTest {
     }
 
     @Test
-    void takesAnyNameToOtherNodes() {
+    void anyNameSurvivesEncoding() {
         List<Event> events =
                 List.of(
                         new Event(1, "CREATE SEQUENCE a b\n\t<\"é€", "an na\r\n", 3, false),

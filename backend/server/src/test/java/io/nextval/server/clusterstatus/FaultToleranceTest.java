@@ -24,7 +24,7 @@ class FaultToleranceTest {
         "abc abc,       abc,   1,  the cluster tolerates 1 more node failure",
         "abcde abc cde, abc,   -1, at least one group has no quorum"
     })
-    void isThatOfTheWeakestGroup(String groups, String live, int failures, String text) {
+    void followsTheWeakestGroup(String groups, String live, int failures, String text) {
         List<List<String>> voters =
                 Arrays.stream(groups.split(" ")).map(group -> List.of(group.split(""))).toList();
 

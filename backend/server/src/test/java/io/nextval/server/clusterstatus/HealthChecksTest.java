@@ -61,7 +61,7 @@ class HealthChecksTest {
     }
 
     @Test
-    void aClusterThatIsWellHasNone() {
+    void aHealthyClusterHasNoProblems() {
         NodeReport older = node("n3", true, null);
         assertThat(problems(List.of(healthy("n1"), healthy("n2"), older), group("n1", 4096, WELL)))
                 .isEmpty();
@@ -74,14 +74,14 @@ class HealthChecksTest {
     }
 
     @Test
-    void tellsWhoDoesNotHearTheLeader() {
+    void reportsNodesThatDoNotHearFromTheLeader() {
         NodeReport cutOff = node("n2", true, nodeStatus("", GB * 100, GB * 100, 0));
         assertThat(problems(List.of(healthy("n1"), cutOff), group("n1", 0, WELL)))
                 .containsExactly("node n2 hears no leader of group 1", "group 1 has no slots yet");
     }
 
     @Test
-    void tellsOfFollowersThatDoNotKeepUpButNotOfLearners() {
+    void reportsLaggingFollowersButNotLearners() {
         GroupReport group =
                 group(
                         "n1",
@@ -96,7 +96,7 @@ class HealthChecksTest {
     }
 
     @Test
-    void tellsOfDisksThatAreNearlyFullForTheirSize() {
+    void reportsDisksThatAreNearlyFullForTheirSize() {
         assertThat(disk(GB - 1, 1000 * GB))
                 .containsExactly("the disk of node n1 has only 1,023 MB left");
         assertThat(disk(GB, 1000 * GB)).isEmpty();
@@ -110,7 +110,7 @@ class HealthChecksTest {
     }
 
     @Test
-    void tellsOfCertificatesThatEndWithinTwoWeeks() {
+    void reportsCertificatesThatExpireWithinTwoWeeks() {
         assertThat(certificate(14 * DAY)).isEmpty();
         assertThat(certificate(14 * DAY - 1))
                 .containsExactly("the certificate of node n1 expires in 13 days");
@@ -121,7 +121,7 @@ class HealthChecksTest {
     }
 
     @Test
-    void aCertificateOfADayIsReplacedInTime() {
+    void reportsAShortLivedCertificateOnlyNearItsExpiry() {
         long now = NOW.getEpochSecond();
         assertThat(certificate(now + DAY / 2, now - DAY / 2)).isEmpty();
         assertThat(certificate(now + DAY / 5, now - DAY * 4 / 5)).hasSize(1);

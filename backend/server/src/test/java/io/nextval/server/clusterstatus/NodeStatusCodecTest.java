@@ -26,7 +26,7 @@ class NodeStatusCodecTest {
     }
 
     @Test
-    void anotherNodeReadsWhatOneSays() throws IOException {
+    void aStatusSurvivesARoundTrip() throws IOException {
         List<Follower> followers =
                 List.of(new Follower("n2", true, 0, 0), new Follower("n3", false, 48_211, 31));
         NodeStatus said =
@@ -92,7 +92,7 @@ class NodeStatusCodecTest {
     }
 
     @Test
-    void refusesWhatIsNoneOfThis() {
+    void rejectsMalformedText() {
         for (String text :
                 List.of(
                         "disk full",

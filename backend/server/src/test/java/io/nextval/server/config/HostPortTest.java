@@ -45,7 +45,7 @@ final class HostPortTest {
                 "a/b:1          | '/' is not allowed in a host name",
                 "http://h:1     | an IPv6 address must be enclosed in [ ]"
             })
-    void refusesWhatIsNoAddressAndSaysWhy(String text, String why) {
+    void rejectsAnInvalidAddressWithAReason(String text, String why) {
         assertThatThrownBy(() -> HostPort.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage(why);
@@ -53,7 +53,7 @@ final class HostPortTest {
 
     @ParameterizedTest
     @ValueSource(strings = {" localhost:1", "localhost:1 "})
-    void forgivesSpaceAroundIt(String text) {
+    void ignoresSurroundingWhitespace(String text) {
         assertThat(HostPort.parse(text)).isEqualTo(new HostPort("localhost", 1));
     }
 

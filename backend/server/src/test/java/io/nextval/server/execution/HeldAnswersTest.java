@@ -41,9 +41,9 @@ class HeldAnswersTest {
         assertThat(told).hasSize(1);
     }
 
-    /** A node that leads again goes on where the state is, which is behind its old clock. */
+    /** A re-elected leader resumes from the state's log time, which is behind its old clock. */
     @Test
-    void waitsOnWhenTheClockIsSetBack() {
+    void keepsWaitingWhenTheClockIsSetBack() {
         hold(1_050);
         logTime.set(900);
         await().during(Duration.ofMillis(300)).atMost(LIMIT).until(told::isEmpty);

@@ -67,7 +67,7 @@ class NodeRemovalWaiterTest {
     }
 
     @Test
-    void tellsThatItGoesOnWhenTimeIsUp() throws Exception {
+    void reportsAtTheTimeoutThatTheRemovalContinues() throws Exception {
         Answer late = end(Duration.ofMillis(1)).get(LIMIT.toSeconds(), TimeUnit.SECONDS);
 
         assertThat(late)

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(30)
 class ClientActivityTest {
     @Test
-    void oneUsersApplicationNamesLeaveRoomForTheOthers() {
+    void oneUsersApplicationNamesCannotFillTheList() {
         ClientActivity activity = new ClientActivity();
         for (int i = 0; i < 3_000; i++) {
             activity.connect("jdbc", "bert", "job " + i, "10.0.0.1:5").call();

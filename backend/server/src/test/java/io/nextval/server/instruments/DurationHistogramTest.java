@@ -38,7 +38,7 @@ class DurationHistogramTest {
     }
 
     @Test
-    void tellsQuantilesAsExactlyAsItsBuckets() {
+    void estimatesQuantilesWithinBucketPrecision() {
         for (int millis = 1; millis <= 1_000; millis++) {
             durationHistogram.add(TimeUnit.MILLISECONDS.toNanos(millis));
         }
@@ -49,7 +49,7 @@ class DurationHistogramTest {
     }
 
     @Test
-    void knowsNoQuantileOfNothing() {
+    void hasNoQuantileWhenEmpty() {
         assertThat(DurationHistogram.quantileNanos(durationHistogram.counts(), 0.5)).isEqualTo(-1);
     }
 }

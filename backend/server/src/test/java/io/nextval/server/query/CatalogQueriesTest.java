@@ -112,7 +112,7 @@ final class CatalogQueriesTest {
 
     /** Rows that are equal to ORDER BY stay in their order, so that pages fit together. */
     @Test
-    void pagesOfASortedQueryAreTheWhole() throws Exception {
+    void pagesOfASortedQueryAddUpToTheFullResult() throws Exception {
         String sorted = "SELECT table_name, column_name FROM information_schema.columns ORDER BY 1";
         String all = run(sorted + " DESC");
         List<String> rows = all.lines().toList().subList(1, (int) all.lines().count() - 1);
@@ -174,9 +174,9 @@ final class CatalogQueriesTest {
         assertThat(queries.engine().plans().size()).isLessThanOrEqualTo(QueryLimits.PLANS_MAX);
     }
 
-    /** Each look at the clock finds it an hour later, as on a machine that does something else. */
+    /** Each clock reading is an hour later, as on a very busy machine. */
     @Test
-    void aMachineTooBusyForTheExamplesIsNoError() throws Exception {
+    void warmUpToleratesABusyMachine() throws Exception {
         AtomicLong hours = new AtomicLong();
         PlanCache slow = new PlanCache(() -> TimeUnit.HOURS.toNanos(hours.incrementAndGet()));
         try (CatalogQueries busy = new CatalogQueries(catalog, Clock.systemUTC(), slow)) {

@@ -53,7 +53,7 @@ final class ManySequencesTest {
                     "SHOW SEQUENCES LIKE '%99'");
 
     @Test
-    void giveTheSameAsIfTheyReadAll() throws Exception {
+    void shortcutsGiveTheSameRowsAsAFullScan() throws Exception {
         StoredSource catalog = new StoredSource(1_000);
         try (CatalogQueries quick = new CatalogQueries(catalog, Clock.systemUTC());
                 CatalogQueries plain =
@@ -74,7 +74,7 @@ final class ManySequencesTest {
         }
     }
 
-    /** By the time of the processor, since others may use it too. */
+    /** Measures processor time, because other processes may share the machine. */
     @Test
     @Tag("thorough")
     void aHundredThousandAreListedWithinASecond() throws Exception {

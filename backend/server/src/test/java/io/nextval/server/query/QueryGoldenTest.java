@@ -45,7 +45,7 @@ final class QueryGoldenTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("examples")
-    void givesWhatTheFileSays(Example example) throws Exception {
+    void matchesTheGoldenFile(Example example) throws Exception {
         assertThat(QueryTranscript.of(QUERIES, example.sql, example.parameters))
                 .isEqualTo(example.expected);
     }

@@ -19,7 +19,7 @@ final class NearestNameTest {
     }
 
     @Test
-    void saysNothingWhenNoNameIsNear() {
+    void suggestsNothingWhenNoNameIsNear() {
         assertThat(NearestName.of("password", KNOWN)).isEmpty();
         assertThat(NearestName.of("x".repeat(1000), KNOWN)).isEmpty();
         assertThat(NearestName.hint("password", KNOWN)).isEmpty();
@@ -32,7 +32,7 @@ final class NearestNameTest {
     }
 
     @Test
-    void makesHalfASentence() {
+    void formatsTheHintAsAMessageSuffix() {
         assertThat(NearestName.hint("raftt", KNOWN)).isEqualTo("; did you mean raft?");
     }
 }

@@ -19,7 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Text as people and Windows save it. */
+/** Text files in the encodings that editors and Windows write. */
 @Timeout(60)
 final class TextFileTest {
     private static final String TEXT = "a = \u00e9\u20ac\ud83d\ude00\nb";
@@ -37,7 +37,7 @@ final class TextFileTest {
         "UTF-32LE, \uFEFF",
         "UTF-32BE, \uFEFF"
     })
-    void findsOutTheEncoding(String encoding, String mark) throws IOException {
+    void detectsTheEncoding(String encoding, String mark) throws IOException {
         String text = TEXT.repeat(20_000);
         Path file =
                 Files.write(
@@ -71,14 +71,14 @@ final class TextFileTest {
     }
 
     @Test
-    void keepsBytesThatAreNoText() throws IOException {
+    void preservesInvalidBytes() throws IOException {
         byte[] bytes = {'a', (byte) 0xFF, (byte) 0xE9, 'b', (byte) 0xC3};
         assertThat(read(TextFile.withBytes(new ByteArrayInputStream(bytes), "x", null)))
                 .isEqualTo("a\uDCFF\uDCE9b\uDCC3");
     }
 
     @Test
-    void givesALineAsSoonAsItHasCome() throws IOException {
+    void returnsALineAsSoonAsItArrives() throws IOException {
         InputStream typed =
                 new InputStream() {
                     private final byte[] line = "select 1;\n".getBytes(StandardCharsets.UTF_8);

@@ -60,7 +60,7 @@ class GroupStateMachineTest {
 
     /** Ratis purges its log up to what it is told, and ends the group if that goes back. */
     @Test
-    void tellsOfTheInstalledSnapshotThoughAnOlderOneIsSavedLater() throws Exception {
+    void reportsTheInstalledSnapshotThoughAnOlderOneIsSavedLater() throws Exception {
         List<StartupException> fatal = new CopyOnWriteArrayList<>();
         CountDownLatch saverIsFree = new CountDownLatch(1);
         ExecutorService saver = Executors.newSingleThreadExecutor();

@@ -38,7 +38,7 @@ class SlowCallTest {
     }
 
     @Test
-    void saysWhereTheTimeWent() {
+    void reportsTheTimeOfEachPhase() {
         SlowCall call = call(new Next(1, TICKET, 77, 3, false), CallKind.NEXT, entry(), 808);
         assertThat(call.text((group, id) -> "public.s" + id))
                 .isEqualTo(
@@ -48,7 +48,7 @@ class SlowCallTest {
     }
 
     @Test
-    void doesNotCountWhatACallWaitsForOnPurpose() {
+    void doesNotCountDeliberateWaits() {
         SlowCall call =
                 call(
                         new SetValue(1, TICKET, "public", "c", 5, true),
@@ -60,7 +60,7 @@ class SlowCallTest {
     }
 
     @Test
-    void tellsNoPassword() {
+    void logsNoPassword() {
         String sql = "CREATE USER eve PASSWORD 'secret'";
         SlowCall call =
                 call(new Execute(-1, null, "public", sql, List.of()), CallKind.SQL, null, 899);

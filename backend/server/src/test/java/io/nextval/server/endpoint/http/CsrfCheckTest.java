@@ -8,7 +8,7 @@ import io.netty.handler.codec.http.HttpHeaders;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Where others reach the port, by any name that points to it. */
+/** On a non-loopback address, clients may use any name that resolves to the node. */
 @Timeout(10)
 final class CsrfCheckTest {
     private static HttpHeaders from(String origin) {
@@ -16,7 +16,7 @@ final class CsrfCheckTest {
     }
 
     @Test
-    void aNameIsTheNodesOwnOnlyIfTheBrowserMustLogInThere() {
+    void trustsAHostNameAsOriginOnlyIfALoginIsRequired() {
         assertThat(CsrfCheck.isCrossSite(from("https://db1:7652"), true, true)).isFalse();
         assertThat(CsrfCheck.isCrossSite(from("https://db1:7652"), true, false)).isTrue();
         assertThat(CsrfCheck.isCrossSite(from("http://db1:7652"), true, true)).isTrue();

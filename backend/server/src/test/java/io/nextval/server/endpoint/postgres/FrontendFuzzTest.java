@@ -19,7 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Whatever a client sends is a message, or is refused, and costs no more memory than it has. */
+/** Any input is decoded or rejected, and allocates no more memory than its size. */
 @Timeout(60)
 final class FrontendFuzzTest {
     private static final int TRIES = 20_000;

@@ -14,24 +14,24 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Texts of clients, cut into statements with parameters of ours. */
+/** Splitting a client's text into statements, and rewriting their placeholders. */
 @Timeout(60)
 final class SqlTextTest {
 
     @Test
-    void keepsTheLengthSoThatPlacesInErrorsAreRight() throws SQLException {
+    void keepsTheLengthSoThatErrorPositionsAreRight() throws SQLException {
         assertThat(SqlText.of("SELECT setval($2, $10), $2"))
                 .containsExactly(new SqlText("SELECT setval(? , ?  ), ? ", 0, List.of(2, 10, 2)));
     }
 
     @Test
-    void seesNoParametersAndSemicolonsInTexts() throws SQLException {
+    void ignoresParametersAndSemicolonsInQuotedText() throws SQLException {
         String quoted = "SELECT '$1;', \"$1;\", $a$ $1; $a$ /* $1; */";
         assertThat(SqlText.of(quoted)).singleElement().matches(text -> text.parameters().isEmpty());
     }
 
     @Test
-    void tellsWhereEachStatementBegins() throws SQLException {
+    void reportsWhereEachStatementBegins() throws SQLException {
         assertThat(SqlText.of(" BEGIN;;\nSELECT $1; -- end"))
                 .containsExactly(
                         new SqlText("BEGIN", 1, List.of()),
@@ -41,12 +41,12 @@ final class SqlTextTest {
     }
 
     @Test
-    void refusesTheParametersOfOthers() {
+    void rejectsQuestionMarkPlaceholders() {
         assertThatThrownBy(() -> SqlText.of("SELECT ?")).hasMessageContaining("near \"?\"");
     }
 
     @Test
-    void knowsWhichStatementIsToBeForgotten() throws SQLException {
+    void parsesDeallocate() throws SQLException {
         assertThat(command("DEALLOCATE ALL")).isEqualTo(new PreparedCommand.Deallocate(null));
         assertThat(command("deallocate prepare S_1"))
                 .isEqualTo(new PreparedCommand.Deallocate("s_1"));

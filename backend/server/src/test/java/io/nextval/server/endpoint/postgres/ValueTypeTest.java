@@ -68,7 +68,7 @@ final class ValueTypeTest {
         roundTrip(ValueType.NUMERIC, new BigDecimal(number));
     }
 
-    /** As a server of PostgreSQL sends it. */
+    /** The expected bytes are those that a PostgreSQL server sends. */
     @Test
     void writesNumericsAsPostgresDoes() throws SQLException {
         assertThat(written(ValueType.NUMERIC, new BigDecimal("-12345.678"), true))
@@ -76,7 +76,7 @@ final class ValueTypeTest {
     }
 
     @Test
-    void refusesWhatIsNoValue() {
+    void rejectsMalformedValues() {
         assertThatThrownBy(
                         () ->
                                 ValueType.read(

@@ -169,7 +169,7 @@ class ProgramPlannerTest {
     }
 
     @Test
-    void refusesToShowWhatIsNoVariable() {
+    void refusesToShowAnUnknownVariable() {
         SqlException unknown = Planned.refused("SHOW serch_path");
         assertThat(unknown.sqlState()).isEqualTo("42704");
         assertThat(unknown).hasMessage("unrecognized configuration parameter \"serch_path\"");

@@ -194,7 +194,7 @@ class SelectPlannerTest {
     }
 
     @Test
-    void refusesAParameterThatIsNoName() {
+    void refusesAParameterThatIsAnInvalidName() {
         assertThatThrownBy(() -> Planned.program("SELECT nextval(?)", Map.of(1, "a b")))
                 .isInstanceOfSatisfying(
                         SqlException.class, e -> assertThat(e.sqlState()).isEqualTo("42602"));

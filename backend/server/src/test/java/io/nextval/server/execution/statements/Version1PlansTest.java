@@ -97,7 +97,7 @@ class Version1PlansTest {
                 "SHOW search_path",
                 "BEGIN"
             })
-    void asksForANewerDriverForWhatAPlanCanNotSay(String sql) {
+    void requiresANewerDriverForWhatAPlanCannotExpress(String sql) {
         assertThatThrownBy(() -> plan(sql))
                 .isInstanceOfSatisfying(
                         SqlException.class,

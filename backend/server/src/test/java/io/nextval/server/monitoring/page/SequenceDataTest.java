@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** One page out of many sequences: what is found, in which order, and what is not told. */
+/** Searching and sorting a page of sequences, and what it hides from a user. */
 @Timeout(60)
 final class SequenceDataTest {
     private static final Pattern NAME = Pattern.compile("\"name\":\"([^\"]*)\"");
@@ -87,7 +87,7 @@ final class SequenceDataTest {
     }
 
     @Test
-    void tellsNothingOfSequencesThatAUserMayNotReadNotEvenByTheirOrder() {
+    void hidesTheUsageOfUnreadableSequencesEvenInTheSortOrder() {
         String told = ask(ROWS, new Actor(7, false));
         assertThat(names(told)).containsExactly("half", "also_half", "busy", "Full");
         assertThat(told).doesNotContain("\"last\":\"99\"", "0.99").contains("\"readable\":false");

@@ -136,7 +136,7 @@ final class AuthenticatorTest {
     }
 
     @Test
-    void letsInAUserThatThisNodeHasNotHeardOf() throws LoginException {
+    void admitsAUserMissingFromTheLocalCopy() throws LoginException {
         assertThat(login(scram(), "late", "other")).isEqualTo(new SessionUser(9, "late"));
     }
 
@@ -158,7 +158,7 @@ final class AuthenticatorTest {
     }
 
     @Test
-    void tellsTheOperatorWhichItWas() {
+    void givesTheOperatorTheExactReason() {
         assertThatThrownBy(() -> login(scram(), "anna", "wrong"))
                 .isInstanceOfSatisfying(
                         LoginException.class,
@@ -176,7 +176,7 @@ final class AuthenticatorTest {
 
     /** Otherwise two attempts, or attempts at two nodes, would reveal which users exist. */
     @Test
-    void challengesAStrangerWithTheSameSaltEverywhere() throws LoginException {
+    void challengesAnUnknownUserWithTheSameSaltEverywhere() throws LoginException {
         assertThat(salt(scram(), "nobody")).isEqualTo(salt(scram(), "nobody"));
         assertThat(salt(scram(), "nobody")).isNotEqualTo(salt(scram(), "somebody"));
         assertThat(salt(scram(), "bert")).isEqualTo(salt(scram(), "bert"));
@@ -189,9 +189,9 @@ final class AuthenticatorTest {
         return talk.iterations(login.choose("SCRAM-SHA-256", talk.first()).join());
     }
 
-    /** Else a verifier of another database would tell that its user exists. */
+    /** Otherwise a verifier imported from another database would reveal that its user exists. */
     @Test
-    void challengesStrangersWithTheIterationsThatUsersHave() throws LoginException {
+    void challengesUnknownUsersWithTheIterationsOfRealUsers() throws LoginException {
         LoginUser imported = new LoginUser(8, "imported", ScramTalk.verifier("x", 5_000));
         LoginUsers mixed = new Fixed(List.of(ANNA, BERT, imported));
         Set<Integer> seen = new HashSet<>();
@@ -207,7 +207,7 @@ final class AuthenticatorTest {
     }
 
     @Test
-    void makesWhoFailedWait() throws LoginException {
+    void delaysTheReplyAfterFailedLogins() throws LoginException {
         Authenticator scram = scram();
         assertThat(scram.login(HERE, "anna").delayMillis(1)).isZero();
         assertThatThrownBy(() -> login(scram, "anna", "wrong")).hasMessageContaining("failed");
@@ -256,7 +256,7 @@ final class AuthenticatorTest {
     }
 
     @Test
-    void rejectsNoCertificateOnTheWordOfTheLocalCopy() {
+    void rejectsNoCertificateBasedOnlyOnTheLocalCopy() {
         Authenticator cert = authenticator(Auth.CERT, new CutOff(List.of(BERT)));
         assertThat(cert.identify(connection("bert"), "").join().userId()).isEqualTo(3);
         for (Authenticator unsure :
@@ -272,14 +272,14 @@ final class AuthenticatorTest {
     }
 
     @Test
-    void wantsAUserName() {
+    void requiresAUserName() {
         assertThatThrownBy(() -> scram().login(HERE, ""))
                 .isInstanceOfSatisfying(
                         LoginException.class, e -> assertThat(e.sqlState()).isEqualTo("28000"));
     }
 
     @Test
-    void believesANameUnderTrust() {
+    void acceptsTheClaimedNameUnderTrust() {
         Authenticator trust = authenticator(Auth.TRUST, new Fixed());
         assertThat(trust.identify(HERE, "anna").join()).isEqualTo(new SessionUser(7, "anna"));
         assertThat(trust.identify(HERE, "late").join()).isEqualTo(new SessionUser(9, "late"));

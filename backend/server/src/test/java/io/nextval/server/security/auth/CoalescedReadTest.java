@@ -55,7 +55,7 @@ class CoalescedReadTest {
     }
 
     @Test
-    void pausesAfterEachLook() {
+    void pausesAfterEachRead() {
         var unused = shared.now();
         CompletableFuture<String> second = shared.now();
         endPause();

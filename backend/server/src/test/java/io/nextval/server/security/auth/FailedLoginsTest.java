@@ -30,7 +30,7 @@ final class FailedLoginsTest {
 
     /** A driver waits two seconds for a host, and should hear that the password is wrong. */
     @Test
-    void delaysNoAnswerAsLongAsADriverWaits() {
+    void keepsEveryDelayBelowTheDriversTimeout() {
         for (int i = 0; i < 1_000; i++) {
             failed.failed("h", "anna", 0);
         }
@@ -38,14 +38,14 @@ final class FailedLoginsTest {
     }
 
     @Test
-    void holdsNobodyElseBack() {
+    void doesNotDelayOtherClients() {
         failed.failed("h", "anna", 0);
         assertThat(failed.delayMillis("h", "bert", 0)).isZero();
         assertThat(failed.delayMillis("other", "anna", 0)).isZero();
     }
 
     @Test
-    void holdsBackAnAddressThatTriesManyUsers() {
+    void delaysAnAddressThatTriesManyUsers() {
         for (int i = 0; i < 25; i++) {
             failed.failed("h", "user" + i, 0);
         }

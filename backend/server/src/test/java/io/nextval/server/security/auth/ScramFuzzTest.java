@@ -10,7 +10,7 @@ import net.jqwik.api.Property;
 import java.util.Objects;
 import java.util.SplittableRandom;
 
-/** Whatever a client says, it gets in with the password only, and is refused in good order. */
+/** Only the right password logs in; any other input is rejected cleanly. */
 class ScramFuzzTest {
     private static final String PASSWORD = "secret";
     private static final Verifier VERIFIER =
@@ -38,7 +38,7 @@ class ScramFuzzTest {
     }
 
     @Property(tries = 500)
-    void aChangedProofProvesNothing(@ForAll long seed) throws LoginException {
+    void rejectsAChangedProof(@ForAll long seed) throws LoginException {
         ScramTalk talk = ScramTalk.plain();
         ScramServer server = ScramServer.start(talk.first(), false, null);
         String proof = talk.proof(server.challenge(VERIFIER), PASSWORD);

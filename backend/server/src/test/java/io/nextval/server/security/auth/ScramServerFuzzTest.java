@@ -15,9 +15,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Whatever a client says in a login, it is refused in good order unless it proves the password. An
- * input has two lines, the client's two messages; {@code $} in them stands for the true first
- * message and the true final one.
+ * Any login is rejected cleanly unless it proves the password. An input has two lines, the client's
+ * two messages; {@code $} in them stands for the true first message and the true final one.
  */
 @Timeout(30)
 class ScramServerFuzzTest {

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.Objects;
 
-/** Verifiers, and what the server's side of an exchange takes and refuses. */
+/** Verifiers, and which exchanges the server accepts and rejects. */
 @Timeout(60)
 final class ScramTest {
     private static final byte[] BINDING = {1, 2, 3};
@@ -36,7 +36,7 @@ final class ScramTest {
     }
 
     @Test
-    void makesAVerifierThatLetsInThePasswordAndNoOther() throws LoginException {
+    void aVerifierAcceptsOnlyItsPassword() throws LoginException {
         String verifier = Scram.verifier("corréct horse");
         assertThat(verifier).matches("SCRAM-SHA-256\\$4096:[^:$]{24}\\$[^:$]{44}:[^:$]{44}");
         assertThat(exchange(verifier, "corréct horse")).isEqualTo("right");
@@ -49,7 +49,7 @@ final class ScramTest {
     }
 
     @Test
-    void takesAVerifierOfPostgres() throws LoginException {
+    void acceptsAVerifierFromPostgres() throws LoginException {
         assertThat(exchange(PENCIL, "pencil")).isEqualTo("right");
         assertThat(parsed(PENCIL).text()).isEqualTo(PENCIL);
     }
@@ -77,7 +77,7 @@ final class ScramTest {
                 "SCRAM-SHA-256$4096:W22ZaJ0SNY7soEsUEjb6gQ==$"
                         + "wfPLwcE6nTWhTAmQ7tl2KeoiWGPlZqQxSrmfPwDl2dU="
             })
-    void takesNoOtherTextForAVerifier(String text) {
+    void doesNotMistakeOtherTextForAVerifier(String text) {
         assertThat(Scram.isVerifier(text)).isFalse();
         assertThat(Scram.refusal(text)).isNull();
     }

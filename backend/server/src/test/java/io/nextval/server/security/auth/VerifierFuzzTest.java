@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Timeout;
 
 import java.nio.charset.StandardCharsets;
 
-/** Whatever a text is, it is a verifier that is written as it means, or none. */
+/** Any text is either rejected or parsed as a verifier that survives a round trip. */
 @Timeout(30)
 class VerifierFuzzTest {
     private static final int BYTES_EACH = 200;

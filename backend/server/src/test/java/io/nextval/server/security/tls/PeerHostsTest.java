@@ -31,7 +31,7 @@ final class PeerHostsTest {
     }
 
     @Test
-    void includeThoseOfTheSettingsAndThoseThatWereSetLast() throws TlsException {
+    void includesTheConfiguredAndTheLatestHosts() throws TlsException {
         X509Certificate first = certificate("first", "DNS:db1");
         X509Certificate fourth = certificate("fourth", "DNS:db4");
         X509Certificate client = certificate("alice", "");
@@ -48,7 +48,7 @@ final class PeerHostsTest {
     }
 
     @Test
-    void nameTheStatementThatLetsANodeIn() throws TlsException {
+    void suggestsTheStatementThatAdmitsANode() throws TlsException {
         assertThat(hosts.refusal(certificate("n4", "DNS:localhost,DNS:*.example,DNS:db4")))
                 .endsWith(
                         "the nodes are at [db1]. To let a node join from that host, run"
@@ -57,7 +57,7 @@ final class PeerHostsTest {
     }
 
     @Test
-    void nameNoStatementForAClientOrForANameThatIsNone() throws TlsException {
+    void suggestsNoStatementForAClientOrAnInvalidHost() throws TlsException {
         assertThat(hosts.refusal(certificate("alice", ""))).endsWith("the nodes are at [db1]");
         assertThat(hosts.refusal(certificate("mallory", "DNS:a' OR 'b")))
                 .endsWith("the nodes are at [db1]");

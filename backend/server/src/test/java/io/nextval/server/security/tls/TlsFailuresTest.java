@@ -45,7 +45,7 @@ final class TlsFailuresTest {
 
     /** The message is that of JDK 25, which answers an aborted handshake with this alert. */
     @Test
-    void tellsTheAnswerToAnAbortedHandshakeFromARefusal() {
+    void distinguishesAnAbortedHandshakeFromARefusal() {
         assertThat(TlsFailures.isBrokenOff(alert("unexpected_message"))).isTrue();
         assertThat(TlsFailures.isBrokenOff(alert("bad_certificate"))).isFalse();
     }

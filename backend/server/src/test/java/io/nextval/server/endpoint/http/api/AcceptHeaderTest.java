@@ -19,7 +19,7 @@ final class AcceptHeaderTest {
                 "application/problem+json, application/json",
                 "application/*"
             })
-    void whoWantsJsonMoreGetsIt(String header) {
+    void choosesJsonIfTheClientPrefersIt(String header) {
         assertThat(AcceptHeader.prefersJson(header)).isTrue();
     }
 
@@ -39,7 +39,7 @@ final class AcceptHeaderTest {
     }
 
     @Test
-    void aLongHeaderIsReadAtOnce() {
+    void parsesALongHeaderQuickly() {
         assertThat(AcceptHeader.prefersJson("application/".repeat(600))).isFalse();
     }
 }
