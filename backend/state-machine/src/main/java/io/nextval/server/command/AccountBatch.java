@@ -14,7 +14,8 @@ import java.util.List;
  * Immutable.
  *
  * <pre>
- * text  := Base64 of: version u8 = 1, or 2 for a counter | check only | series and date, in version 2
+ * text  := Base64 of: version u8 = 1, or 2 for a counter | check only | series and date, in version
+ * 2
  *        | entry…
  * entry := kind u8, plus 16 if the drawer and 32 if the ender differs from the entry before
  *        | number and time of the draw, each as the distance from the entry before
@@ -22,7 +23,7 @@ import java.util.List;
  *        | last number and step, if skipped | date of the document, in version 2
  * </pre>
  *
- * @param checkOnly whether the cluster only looks for conflicts, and changes nothing
+ * @param checkOnly whether the cluster only checks for conflicts, and changes nothing
  * @param counter whose accounts these are; {@link CounterChoice#NONE} for a sequence without
  *     counters
  */
@@ -33,7 +34,7 @@ public record AccountBatch(boolean checkOnly, CounterChoice counter, List<Accoun
     private static final int BYTES_MAX = 21_000;
     static final int TEXT_CHARS_MAX = BYTES_MAX / 3 * 4;
 
-    /** The largest entry has less. */
+    /** An upper bound on the encoded size of one entry. */
     private static final int ENTRY_BYTES_MAX = 2_700;
 
     private static final int KIND_MASK = 15;
@@ -50,7 +51,7 @@ public record AccountBatch(boolean checkOnly, CounterChoice counter, List<Accoun
         this(checkOnly, CounterChoice.NONE, entries);
     }
 
-    /** The texts that carry these entries; as many as the limits of a command require. */
+    /** Encodes the entries as one or more strings, each within the limits of a command. */
     public List<String> pack() {
         List<String> texts = new ArrayList<>();
         boolean ofCounter = !counter.equals(CounterChoice.NONE);
@@ -103,7 +104,7 @@ public record AccountBatch(boolean checkOnly, CounterChoice counter, List<Accoun
     }
 
     /**
-     * Reads one text.
+     * Decodes one string.
      *
      * @throws CommandFormatException if {@link #pack} cannot have written it
      */

@@ -23,7 +23,7 @@ public record AccountEntry(
         String reason,
         int day) {
 
-    /** What an entry says. The order is part of the format. */
+    /** The type of an entry. The order of the constants is part of the format. */
     public enum Kind {
         OPEN,
         SETTLED,
@@ -84,7 +84,7 @@ public record AccountEntry(
                 Days.NONE);
     }
 
-    /** The same entry for a document of this date. */
+    /** Returns a copy with this document date. */
     public AccountEntry on(int date) {
         return new AccountEntry(
                 kind,
@@ -100,7 +100,7 @@ public record AccountEntry(
                 date);
     }
 
-    /** Whether whole steps lead from one number to the other. */
+    /** Whether {@code last} is a whole number of steps after {@code first}. */
     public static boolean isRange(long first, long last, long step) {
         return step > 0
                 ? last >= first && Long.remainderUnsigned(last - first, step) == 0

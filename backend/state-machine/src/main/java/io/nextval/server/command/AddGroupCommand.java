@@ -22,7 +22,7 @@ public record AddGroupCommand(int group, List<String> voters) implements Command
         voters.forEach(voter -> Texts.check("peer id", voter, PEER_BYTES_MAX));
     }
 
-    /** Reads the voters as a command or a snapshot has them. */
+    /** Reads the voters from a command or a snapshot. */
     public static List<String> readVoters(ByteReader in) {
         String[] voters = new String[in.readCount(CommandLimits.TASK_NAMES_MAX, 1, "voter count")];
         Arrays.setAll(voters, i -> in.readText(PEER_BYTES_MAX, "peer id"));

@@ -13,7 +13,7 @@ import io.nextval.wire.codec.ByteWriter;
 /**
  * Moves a sequence forward so that its next number comes after a value, and never back.
  *
- * @param reason what the accounts, if the sequence keeps any, say about the skipped numbers
+ * @param reason recorded for the skipped numbers, if the sequence keeps accounts
  */
 public record AdvanceCommand(Ticket ticket, String schema, String name, long value, String reason)
         implements Command.Ticketed, Command.OnSequence {

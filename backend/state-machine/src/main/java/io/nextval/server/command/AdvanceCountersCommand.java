@@ -27,7 +27,7 @@ public record AdvanceCountersCommand(
         positions.forEach(AdvanceCountersCommand::choice);
     }
 
-    /** The counter that a position is about. */
+    /** The counter to which a position applies. */
     public static CounterChoice choice(AdvanceCounters.Position position) {
         return new CounterChoice(position.series(), position.day());
     }

@@ -39,7 +39,7 @@ public record AlterCountersCommand(
         return CommandTag.ALTER_COUNTERS;
     }
 
-    /** A smaller skip moves back every counter that is still to be created. */
+    /** A smaller skip lowers the start of every counter that does not exist yet. */
     @Override
     public boolean mayRewind() {
         return setting == AlterCounters.Setting.NEW_COUNTERS_SKIP;

@@ -38,7 +38,7 @@ public record AlterUserCommand(
         }
     }
 
-    /** Without the verifier, as {@link CreateUserCommand#toString}. */
+    /** Omits the verifier, like {@link CreateUserCommand#toString}. */
     @Override
     public String toString() {
         return "AlterUser[name=" + name + "]";

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * One log entry: the commands a group's leader gathered, in the order in which they are applied.
  *
- * @param logTimeMillis the leader's idea of log time; in state it only ever moves forward
+ * @param logTimeMillis the leader's log time; the group's log time never decreases
  * @param wallMillis the leader's clock, in milliseconds since 1970, which accounts record and
  *     nothing else depends on; 0 while some node may be unable to read it
  * @param commands at most {@link CommandLimits#BATCH_COMMANDS_MAX}
@@ -32,7 +32,7 @@ public record Batch(long logTimeMillis, long wallMillis, List<Command> commands)
         }
     }
 
-    /** An entry that every version reads. */
+    /** An entry without the wall-clock time, which every version can read. */
     public Batch(long logTimeMillis, List<Command> commands) {
         this(logTimeMillis, 0, commands);
     }
@@ -42,7 +42,7 @@ public record Batch(long logTimeMillis, long wallMillis, List<Command> commands)
         return millis >= 0 && millis <= WALL_MILLIS_MAX;
     }
 
-    /** A reading of a clock as {@link #wallMillis}, however wrong the clock is. */
+    /** Clamps a clock reading to the range of {@link #wallMillis}. */
     public static long stamp(long clockMillis) {
         return Math.max(1, Math.min(clockMillis, WALL_MILLIS_MAX));
     }

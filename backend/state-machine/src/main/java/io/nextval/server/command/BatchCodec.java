@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * A {@link Batch} as the bytes of a log entry, and back. Stateless; any thread.
+ * Encodes and decodes a {@link Batch} as a log entry. Stateless and thread-safe.
  *
  * <pre>
  * entry   := version u8 = 1 or 2 | log time (zigzag) | wall-clock time, in version 2 (LEB128)
@@ -15,8 +15,8 @@ import java.util.Arrays;
  * command := tag u8 | length (LEB128) | body
  * </pre>
  *
- * <p>The length lets a reader name a command it does not know and where it stands; it does not let
- * it skip one, for a node that skips what the others apply is no replica.
+ * <p>The length lets a reader report an unknown command and its offset. The reader must not skip
+ * the command, because its replica would diverge.
  */
 public final class BatchCodec {
     private static final String ENTRY = "log entry: ";
@@ -25,7 +25,7 @@ public final class BatchCodec {
 
     private BatchCodec() {}
 
-    /** The entry for this batch; equal batches have equal bytes. */
+    /** Encodes a batch. Equal batches have equal bytes. */
     public static byte[] encode(Batch batch) {
         int count = batch.commands().size();
         ByteWriter out = new ByteWriter(16 + 32 * count, CommandFormatException::new);
@@ -67,7 +67,7 @@ public final class BatchCodec {
         return new Batch(logTimeMillis, wallMillis, Arrays.asList(commands));
     }
 
-    /** A command that cannot be is refused in its own words, with the place where it stands. */
+    /** Reads one command, and adds the offset to the message if the command is invalid. */
     private static Command command(ByteReader in) {
         try {
             return CommandCodec.read(in);

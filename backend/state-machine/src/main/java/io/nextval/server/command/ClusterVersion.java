@@ -29,7 +29,7 @@ public final class ClusterVersion {
     private ClusterVersion() {}
 
     /**
-     * Says which nodes hold an upgrade back, as in {@code node n3 runs release 0.2.0}.
+     * Lists the nodes that block an upgrade, as in {@code node n3 runs release 0.2.0}.
      *
      * @param older the versions of those nodes, by node id
      */

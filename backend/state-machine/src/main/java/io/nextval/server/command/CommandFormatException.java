@@ -1,8 +1,8 @@
 package io.nextval.server.command;
 
 /**
- * Bytes that are no log entry of a known format, or a command that no log entry can carry. The
- * message names what is wrong and where.
+ * Thrown for bytes that are not a log entry of a known format, and for a command that does not fit
+ * into a log entry. The message gives the problem and its location.
  */
 public final class CommandFormatException extends RuntimeException {
     private static final long serialVersionUID = 1L;

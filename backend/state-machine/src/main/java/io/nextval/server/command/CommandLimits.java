@@ -14,7 +14,7 @@ public final class CommandLimits {
     /** UTF-8 bytes of the reason why a number is void. */
     public static final int REASON_BYTES_MAX = 1024;
 
-    /** Numbers that one command settles or makes void. */
+    /** Numbers that one command settles or voids. */
     public static final int ENDED_NUMBERS_MAX = 1000;
 
     /** UTF-8 bytes of the keys, codes and series in such a command. */
@@ -23,7 +23,7 @@ public final class CommandLimits {
     /** UTF-8 bytes of a key. */
     public static final int KEY_BYTES_MAX = 1024;
 
-    /** Keys that are added at once. */
+    /** Keys that one command adds. */
     public static final int ADDED_KEYS_MAX = 600;
 
     /** Names in one task. */
@@ -38,16 +38,16 @@ public final class CommandLimits {
     /** Runs in one assignment of slots. */
     public static final int SLOT_RUNS_MAX = 4096;
 
-    /** Users that one GRANT or REVOKE names, and that one object has grants for. */
+    /** Users named in one GRANT or REVOKE, and users with grants on one object. */
     public static final int GRANTS_MAX = 1000;
 
-    /** UTF-8 bytes of what a password is checked with. */
+    /** UTF-8 bytes of a password verifier. */
     public static final int VERIFIER_BYTES_MAX = 512;
 
-    /** The longest time for which a block of values may be good. */
+    /** The longest lease on a block of values. */
     public static final long BLOCK_VALIDITY_MILLIS_MAX = 60_000;
 
-    /** The longest time for which an answer is held back: that of a block, with its margin. */
+    /** The longest time for which an answer is held: the longest lease plus its margin. */
     public static final long HELD_MILLIS_MAX =
             BLOCK_VALIDITY_MILLIS_MAX + BLOCK_VALIDITY_MILLIS_MAX / 100 + 50;
 

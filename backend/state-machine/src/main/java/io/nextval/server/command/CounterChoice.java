@@ -26,7 +26,7 @@ public record CounterChoice(String series, int day, String zone) {
         Texts.check("time zone", zone, Numbering.ZONE_BYTES_MAX);
     }
 
-    /** What a caller chose. */
+    /** A choice without a time zone, as the caller gave it. */
     public CounterChoice(String series, int day) {
         this(series, day, "");
     }

@@ -15,7 +15,7 @@ import io.nextval.wire.codec.ByteWriter;
 /**
  * Creates a sequence whose options are resolved and checked.
  *
- * @param schemaId the incarnation of the schema that is meant; 0 is that of public
+ * @param schemaId identifies the incarnation of the schema; 0 for public
  */
 public record CreateSequenceCommand(
         Ticket ticket,

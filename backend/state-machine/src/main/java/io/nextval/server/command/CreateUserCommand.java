@@ -26,7 +26,7 @@ public record CreateUserCommand(
         Texts.checkVerifier(verifier);
     }
 
-    /** Without the verifier, which no log may show. */
+    /** Omits the verifier, which must never be logged. */
     @Override
     public String toString() {
         return "CreateUser[name=" + name + ", superuser=" + superuser + "]";

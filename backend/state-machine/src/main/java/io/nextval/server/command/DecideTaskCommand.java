@@ -9,8 +9,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Has the catalog commit or abort a cross-group transaction, from what the groups found. The first
- * such command decides. Idempotent.
+ * Commits or aborts a cross-group transaction in the catalog, based on the groups' findings. The
+ * first such command decides. Idempotent.
  *
  * @param findings one for each group that takes part, in the order of their numbers
  */

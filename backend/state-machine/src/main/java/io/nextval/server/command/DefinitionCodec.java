@@ -8,12 +8,12 @@ import io.nextval.sql.SequenceDefinition;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
 
-/** A sequence's definition in bytes, as log entries and snapshots have it. Stateless. */
+/** Encodes and decodes a sequence definition for log entries and snapshots. Stateless. */
 public final class DefinitionCodec {
     private static final int CYCLE = 1;
     private static final int ORDERED = 2;
 
-    /** How long keys are kept follows; without this flag it is the default. */
+    /** Flag: the key retention time follows. Without it, the default applies. */
     private static final int KEEP_KEYS = 4;
 
     private static final int ACCOUNTS = 8;
@@ -49,7 +49,7 @@ public final class DefinitionCodec {
         }
     }
 
-    /** Reads any definition that was written, whether or not it makes sense. */
+    /** Reads a definition without checking that its values are consistent. */
     public static SequenceDefinition read(ByteReader in) {
         DataType type = type(in);
         long start = in.readSigned("start");
@@ -83,7 +83,7 @@ public final class DefinitionCodec {
                 (flags & PROTECTED) != 0);
     }
 
-    /** How long keys are kept. */
+    /** Reads the key retention time. */
     static long keepKeys(ByteReader in) {
         long seconds = in.readUpTo(Interval.SECONDS_MAX, "seconds for which keys are kept");
         in.require(seconds > 0, "keys that are not kept,");

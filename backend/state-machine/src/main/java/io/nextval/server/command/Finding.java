@@ -3,19 +3,18 @@ package io.nextval.server.command;
 import java.util.List;
 
 /**
- * What a group found when it prepared its part of a task.
+ * The result of a group's prepare step in a task.
  *
  * @param count for sequences, how many of the named ones are missing; for schemas, how many
- *     sequences are in them, or of a grant how many of these are passed over
- * @param names all of the missing ones; or the first few of those that are counted in the schemas
- * @param notOwned those of the named sequences that the user who asks does not own; of a grant,
- *     those on which the user has no privilege at all, and in schemas the first few of them
- * @param heldMillis for how long, from now on, drivers may still hand out reserved values of what
- *     is locked
- * @param passedOver those of the named sequences whose grants the user who asks may not change; of
- *     a rename, the new name if it is taken
- * @param limit what cannot have as many grants, a protected sequence that a task would drop, or why
- *     a transfer is refused; otherwise empty
+ *     sequences they contain, or for a grant how many of those are skipped
+ * @param names all missing sequences; for schemas, the first few of those counted
+ * @param notOwned the named sequences that the caller does not own; for a grant, those on which the
+ *     caller has no privilege at all (for schemas, only the first few)
+ * @param heldMillis the time from now until the leases on the locked sequences expire
+ * @param passedOver the named sequences whose grants the caller may not change; for a rename, the
+ *     new name if it is taken
+ * @param limit the grant limit that would be exceeded, a protected sequence that the task would
+ *     drop, or why a transfer is refused; otherwise empty
  */
 public record Finding(
         long count,
@@ -25,20 +24,20 @@ public record Finding(
         List<Target> passedOver,
         String limit) {
 
-    /** How much there is to say, in bytes; each has all of those before it. */
+    /** The encodings of a finding. Each includes the fields of the previous one. */
     public enum Form {
         /** The count and the names. */
         NAMES,
-        /** And what is not owned, and for how long something holds. */
+        /** Adds {@code notOwned} and {@code heldMillis}. */
         OWNERS,
-        /** And what only grants have. */
+        /** Adds {@code passedOver} and {@code limit}. */
         GRANTS
     }
 
     /**
      * Copies the lists.
      *
-     * @throws CommandFormatException if one is too long, or the time is
+     * @throws CommandFormatException if a list is too long, or {@code heldMillis} is out of range
      */
     public Finding {
         names = List.copyOf(names);
@@ -60,12 +59,12 @@ public record Finding(
         }
     }
 
-    /** A finding of what is missing, or of what is in schemas, and of nothing else. */
+    /** A finding with only the missing sequences, or only the contents of schemas. */
     public Finding(long count, List<Target> names) {
         this(count, names, List.of(), 0);
     }
 
-    /** A finding of anything but a grant. */
+    /** A finding without the fields that grants need. */
     public Finding(long count, List<Target> names, List<Target> notOwned, long heldMillis) {
         this(count, names, notOwned, heldMillis, List.of(), "");
     }
@@ -75,12 +74,12 @@ public record Finding(
         return new Finding(0, List.of(), List.of(), 0, List.of(), reason);
     }
 
-    /** Whether this finding lets a {@link Task.Transfer} go on. */
+    /** Whether this finding lets a {@link Task.Transfer} proceed. */
     public boolean allowsTransfer() {
         return names.isEmpty() && notOwned.isEmpty() && passedOver.isEmpty() && limit.isEmpty();
     }
 
-    /** The shortest form that says all of it. */
+    /** The shortest form that can encode this finding. */
     public Form form() {
         if (!passedOver.isEmpty() || !limit.isEmpty()) {
             return Form.GRANTS;
@@ -88,7 +87,7 @@ public record Finding(
         return notOwned.isEmpty() && heldMillis == 0 ? Form.NAMES : Form.OWNERS;
     }
 
-    /** The shortest form that says all of each. */
+    /** The shortest form that can encode each of these findings. */
     static Form form(List<Finding> findings) {
         Form longest = Form.NAMES;
         for (Finding finding : findings) {

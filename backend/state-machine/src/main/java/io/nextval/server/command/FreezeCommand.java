@@ -7,7 +7,7 @@ import io.nextval.wire.codec.ByteWriter;
  * The first step of a {@link Task.Transfer}: the source group stops serving what it is to give
  * away. Only the end of the task lifts the freeze. Idempotent.
  *
- * @param userId who must own a sequence that is renamed; 0 if nobody needs to
+ * @param userId the user who must own the renamed sequence; 0 for no check
  */
 public record FreezeCommand(long task, Task.Transfer transfer, long userId) implements Command {
 

@@ -3,11 +3,11 @@ package io.nextval.server.command;
 import java.util.List;
 
 /**
- * What GRANT or REVOKE changes, on whatever objects. Immutable.
+ * The privileges and users of a GRANT or REVOKE, without its objects. Immutable.
  *
  * @param revoke whether privileges are taken away
  * @param privileges bits of {@link Privileges}, at least one
- * @param userIds to whom or from whom; {@link Privileges#PUBLIC} is everybody
+ * @param userIds the grantees; {@link Privileges#PUBLIC} means all users
  */
 public record GrantChange(boolean revoke, int privileges, List<Long> userIds) {
 
@@ -21,7 +21,7 @@ public record GrantChange(boolean revoke, int privileges, List<Long> userIds) {
         Privileges.check(privileges, Privileges.ON_SEQUENCE | Privileges.ON_SCHEMA, userIds);
     }
 
-    /** The change, if all of its privileges are among these. */
+    /** Returns this change, after checking that {@code all} includes its privileges. */
     GrantChange within(int all) {
         Privileges.check(privileges, all, userIds);
         return this;

@@ -20,7 +20,7 @@ import java.util.List;
  * GRANT or REVOKE on a sequence.
  *
  * @param privileges bits of {@link Privileges}, at least one
- * @param userIds to whom or from whom; {@link Privileges#PUBLIC} is everybody
+ * @param userIds the grantees; {@link Privileges#PUBLIC} means all users
  */
 public record GrantOnSequenceCommand(
         Ticket ticket,

@@ -10,7 +10,7 @@ import io.nextval.wire.codec.ByteWriter;
 /**
  * Draws {@code count} values from the sequence with this id.
  *
- * @param atomic all of them or none; otherwise what is left, if that is at least one
+ * @param atomic true for all values or none; false to accept fewer, but at least one
  */
 public record NextCommand(Ticket ticket, long sequenceId, long count, boolean atomic)
         implements Command.Ticketed {

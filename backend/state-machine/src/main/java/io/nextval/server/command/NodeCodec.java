@@ -3,7 +3,7 @@ package io.nextval.server.command;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
 
-/** A node's record in bytes, as log entries and snapshots have it. Stateless. */
+/** Encodes and decodes a node's record for log entries and snapshots. Stateless. */
 public final class NodeCodec {
     private NodeCodec() {}
 

@@ -3,11 +3,11 @@ package io.nextval.server.command;
 import java.util.UUID;
 
 /**
- * What the catalog knows of a node.
+ * The catalog's record of a node.
  *
  * @param id the name the operator gave it
- * @param incarnation identity of its data directory; a node that lost its directory comes with
- *     another
+ * @param incarnation identity of its data directory; a node that lost its directory returns with a
+ *     new one
  * @param raftAddress {@code host:port} for the other nodes
  * @param clientHost where clients connect
  * @param clientPort where clients connect

@@ -13,7 +13,7 @@ import io.nextval.wire.codec.ByteWriter;
  *
  * @param userId the caller; 0 without authentication, which passes every check
  * @param superuser whether the user passes every check
- * @param known whether to refuse a new key, because there is no room for one
+ * @param known whether to refuse a new key, because the capacity for keys is used up
  */
 public record NumberForCommand(
         long userId, boolean superuser, String schema, String name, String key, boolean known)

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Series, periods and formats in bytes, as log entries and snapshots have them. Stateless. */
+/** Encodes and decodes series, periods and formats for log entries and snapshots. Stateless. */
 final class NumberingCodec {
     private static final List<Numbering.Per> PERIODS = List.of(Numbering.Per.values());
 

@@ -4,8 +4,8 @@ import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
 
 /**
- * Asks the target group of a {@link Task.Transfer} to reserve room for the frozen state, and starts
- * a copy. It discards an incomplete earlier copy, and keeps a complete one.
+ * Asks the target group of a {@link Task.Transfer} to reserve capacity for the frozen state, and
+ * starts a copy. It discards an incomplete earlier copy, and keeps a complete one.
  *
  * @param attempt identifies the copy, because two exports of the same state need not be equal
  */

@@ -10,8 +10,8 @@ import io.nextval.wire.codec.ByteWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The options of an ALTER SEQUENCE in bytes: flags that say which are there, then the values of
- * those that have one, in the order of the flags. Stateless.
+ * Encodes and decodes the options of ALTER SEQUENCE: flags for the options that are present, then
+ * their values, in the order of the flags. Stateless.
  */
 final class OptionsCodec {
     private static final int TYPE = 1;

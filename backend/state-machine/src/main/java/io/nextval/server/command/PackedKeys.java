@@ -4,8 +4,8 @@ import java.nio.ByteBuffer;
 import java.util.Base64;
 
 /**
- * Keys as dumps have them: Base64 of 28 bytes each, half of the key's SHA-256 (16 bytes), its
- * number (8 bytes) and for how many seconds it has it (4 bytes). The keys of counters have the
+ * Encodes idempotency keys for dumps, as Base64 of 28 bytes per key: half of the key's SHA-256 (16
+ * bytes), its number (8 bytes) and its age in seconds (4 bytes). The keys of counters have the
  * prefix {@code c:}, and each also has its tag (8 bytes), which holds its date and the hash of its
  * series. Stateless.
  */
@@ -14,7 +14,7 @@ public final class PackedKeys {
 
     public static final int TAGGED_KEY_BYTES = KEY_BYTES + Long.BYTES;
 
-    /** Keys of counters in one text. */
+    /** The maximum number of counter keys in one string. */
     public static final int TAGGED_KEYS_MAX =
             CommandLimits.ADDED_KEYS_MAX * KEY_BYTES / TAGGED_KEY_BYTES;
 
@@ -34,7 +34,7 @@ public final class PackedKeys {
         }
     }
 
-    /** The bytes of a text. */
+    /** Decodes a string of keys. */
     public static ByteBuffer read(String packed) {
         try {
             return ByteBuffer.wrap(
@@ -45,12 +45,12 @@ public final class PackedKeys {
         }
     }
 
-    /** The text of some bytes. */
+    /** Encodes a range of bytes as a string of keys. */
     public static String write(byte[] keys, int from, int to) {
         return Base64.getEncoder().encodeToString(java.util.Arrays.copyOfRange(keys, from, to));
     }
 
-    /** The text of some keys of counters. */
+    /** Encodes a range of bytes as a string of counter keys. */
     public static String writeTagged(byte[] keys, int from, int to) {
         return TAGGED + write(keys, from, to);
     }

@@ -16,7 +16,7 @@ import java.util.List;
  *
  * @param sequences the named sequences whose slots this group owns; may be empty
  * @param schemas the schemas to drop, or those whose sequences a grant covers; may be empty
- * @param userId who must own the named sequences; 0 for no check
+ * @param userId the user who must own the named sequences; 0 for no check
  * @param grant the change of privileges; null to drop
  */
 public record PrepareTaskCommand(
@@ -27,7 +27,7 @@ public record PrepareTaskCommand(
         @Nullable GrantChange grant)
         implements Command {
 
-    /** Prepares to drop what is named. */
+    /** Prepares to drop the named objects. */
     public PrepareTaskCommand(
             long task, List<Target> sequences, List<SchemaRef> schemas, long userId) {
         this(task, sequences, schemas, userId, null);

@@ -2,23 +2,20 @@ package io.nextval.server.command;
 
 import java.util.List;
 
-/**
- * What may be granted, as bits, and to whom. The numbers are part of the log's and the snapshots'
- * format.
- */
+/** The privilege bits and special user ids. The values are part of the log and snapshot formats. */
 public final class Privileges {
     public static final int USAGE = 1;
     public static final int SELECT = 2;
     public static final int UPDATE = 4;
     public static final int CREATE = 8;
 
-    /** All that there is to grant on a sequence. */
+    /** All privileges on a sequence. */
     public static final int ON_SEQUENCE = USAGE | SELECT | UPDATE;
 
-    /** All that there is to grant on a schema. */
+    /** All privileges on a schema. */
     public static final int ON_SCHEMA = CREATE;
 
-    /** Stands for everybody where a user's id is asked for. */
+    /** The user id that stands for all users. */
     public static final long PUBLIC = 0;
 
     /** The greatest id a user can have. */

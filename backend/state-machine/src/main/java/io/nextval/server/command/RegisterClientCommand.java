@@ -6,10 +6,10 @@ import io.nextval.wire.codec.ByteWriter;
 import java.util.UUID;
 
 /**
- * Opens a client session, with a number that nobody can guess. The same {@code clientId} of the
- * same user always gets the same session.
+ * Opens a client session, with an unguessable number. The same {@code clientId} of the same user
+ * always gets the same session.
  *
- * @param userId who logged in; 0 for nobody, or for the cluster itself
+ * @param userId the authenticated user; 0 if unauthenticated, or for the cluster itself
  * @param clientId known to the client alone
  */
 public record RegisterClientCommand(long userId, UUID clientId) implements Command {
@@ -20,7 +20,7 @@ public record RegisterClientCommand(long userId, UUID clientId) implements Comma
         }
     }
 
-    /** Without the client's id, which no log may show. */
+    /** Omits the client id, which must never be logged. */
     @Override
     public String toString() {
         return "RegisterClient[userId=" + userId + "]";

@@ -4,7 +4,7 @@ import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
 
 /**
- * Sets a group's memory budget, and removes some expired keys. May be proposed again without harm.
+ * Sets a group's memory budget, and removes some expired keys. Safe to repeat.
  *
  * @param heapBytes the smallest heap in the cluster; at least 1
  * @param dataBytes limit on sequences, keys, accounts and other data that users keep

@@ -1,7 +1,7 @@
 package io.nextval.server.command;
 
 /**
- * A sequence that a task is about.
+ * The name of a sequence that a task affects.
  *
  * @param schema name of its schema
  * @param name name of the sequence

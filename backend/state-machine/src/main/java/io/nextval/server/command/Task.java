@@ -5,17 +5,17 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * Work on several groups that is done as a whole or not at all: the package {@code state.catalog}
- * tells its way. Immutable; made by any thread. A constructor that is given more than a log entry
- * can carry throws {@link CommandFormatException}.
+ * A cross-group transaction: atomic work on several groups. The package {@code state.catalog}
+ * describes the protocol. Immutable. A constructor throws {@link CommandFormatException} if the
+ * task does not fit into a log entry.
  */
 public sealed interface Task {
 
     /**
-     * DROP SEQUENCE of one or more.
+     * DROP SEQUENCE for one or more sequences.
      *
      * @param sequences in the order in which they were named; at least one
-     * @param ifExists whether those that are missing are passed over with a notice
+     * @param ifExists whether missing sequences are skipped with a notice
      */
     record DropSequences(List<Target> sequences, boolean ifExists) implements Task {
         public DropSequences {
@@ -25,10 +25,10 @@ public sealed interface Task {
     }
 
     /**
-     * DROP SCHEMA of one or more.
+     * DROP SCHEMA for one or more schemas.
      *
      * @param schemas in the order in which they were named; at least one
-     * @param ifExists whether those that are missing are passed over with a notice
+     * @param ifExists whether missing schemas are skipped with a notice
      * @param cascade whether the sequences in them are dropped too
      */
     record DropSchemas(List<String> schemas, boolean ifExists, boolean cascade) implements Task {
@@ -67,11 +67,11 @@ public sealed interface Task {
     }
 
     /**
-     * CREATE SEQUENCE of one or more, as if one had been created after the other: from the first on
-     * as many as can be without anything to tell of, and none behind one that cannot.
+     * Creates sequences in order, and stops before the first one that would cause an error or a
+     * notice.
      *
-     * @param owner who owns them; 0 for nobody
-     * @param sequences in the order in which they are asked for; at least one
+     * @param owner the user id of their owner; 0 for no owner
+     * @param sequences in the requested order; at least one
      */
     record CreateSequences(long owner, List<NewSequence> sequences) implements Task {
         public CreateSequences {
@@ -80,7 +80,7 @@ public sealed interface Task {
         }
     }
 
-    /** Takes sequences with all their state from one group to another. */
+    /** Moves sequences with all their state from one group to another. */
     sealed interface Transfer extends Task {}
 
     /**
@@ -127,7 +127,7 @@ public sealed interface Task {
             Target from, Target to, long schemaId, boolean ifExists, boolean setsSchema)
             implements Transfer {}
 
-    /** The sequences that are named; none if schemas are. */
+    /** The named sequences; empty if the task names schemas. */
     default List<Target> namedSequences() {
         if (this instanceof DropSequences drop) {
             return drop.sequences();
@@ -139,7 +139,7 @@ public sealed interface Task {
         return this instanceof GrantOnSequences grant ? grant.sequences() : List.of();
     }
 
-    /** The schemas that are named; none if sequences are. */
+    /** The named schemas; empty if the task names sequences. */
     default List<String> namedSchemas() {
         if (this instanceof DropSchemas drop) {
             return drop.schemas();
@@ -147,7 +147,7 @@ public sealed interface Task {
         return this instanceof GrantInSchemas grant ? grant.schemas() : List.of();
     }
 
-    /** What is changed on the sequences; null unless the task is about privileges. */
+    /** The change of privileges; null unless the task is a GRANT or REVOKE. */
     default @Nullable GrantChange grant() {
         if (this instanceof GrantOnSequences grant) {
             return grant.change();
@@ -163,7 +163,7 @@ public sealed interface Task {
         checkSize(sequences.size(), bytes);
     }
 
-    /** Refuses names that a log entry cannot carry, each or together. */
+    /** Rejects names that exceed the limits of a log entry, individually or in total. */
     static void checkNames(String what, List<String> names) {
         int bytes = 0;
         for (String name : names) {

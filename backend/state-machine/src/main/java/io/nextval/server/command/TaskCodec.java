@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Tasks and what belongs to them in bytes, as log entries and snapshots have them. Stateless. */
+/** Encodes and decodes tasks and their parts for log entries and snapshots. Stateless. */
 public final class TaskCodec {
     private static final int DROP_SEQUENCES = 1;
     private static final int DROP_SCHEMAS = 2;
@@ -58,7 +58,7 @@ public final class TaskCodec {
         }
     }
 
-    /** What a sequence that is to be created takes of a log entry. */
+    /** The encoded size of a new sequence in a log entry. */
     public static int bytes(NewSequence sequence) {
         ByteWriter out = new ByteWriter(64, CommandFormatException::new);
         writeNew(out, List.of(sequence));
@@ -102,7 +102,7 @@ public final class TaskCodec {
         return Arrays.asList(names);
     }
 
-    /** What is changed on sequences, as {@link #readGrant} reads it. */
+    /** Writes a change of sequence privileges for {@link #readGrant}. */
     public static void writeGrant(ByteWriter out, GrantChange change) {
         CommandFields.writeGrant(out, change);
     }
@@ -171,7 +171,7 @@ public final class TaskCodec {
         return sized(in, () -> new Task.DropSchemas(schemas, ifExists, cascade));
     }
 
-    /** A task that is too small or too large is refused in its reader's words. */
+    /** Constructs a task, and reports a violated size limit as an error of the reader. */
     private static Task sized(ByteReader in, Supplier<Task> task) {
         try {
             return task.get();
@@ -226,7 +226,7 @@ public final class TaskCodec {
     }
 
     /**
-     * A finding, as {@link #readFinding} reads it.
+     * Writes a finding for {@link #readFinding}.
      *
      * @param form how much of it to write; at least its own {@link Finding#form}
      */

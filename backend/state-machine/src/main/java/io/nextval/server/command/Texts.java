@@ -5,14 +5,14 @@ import org.jspecify.annotations.Nullable;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The check that a text survives the way through the log unchanged. The leader may apply the
- * command it made while followers apply the decoded one, so a text that UTF-8 would alter must
- * never get in.
+ * Checks that a string survives encoding in the log unchanged. The leader may apply its original
+ * command while followers apply the decoded one, so a string that UTF-8 would alter must be
+ * rejected.
  */
 final class Texts {
     private Texts() {}
 
-    /** Bytes of UTF-8 of a text that was checked. */
+    /** The UTF-8 length of a string that was already checked. */
     static int bytes(String text) {
         return text.getBytes(StandardCharsets.UTF_8).length;
     }

@@ -4,9 +4,9 @@ import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
 
 /**
- * What the state in a {@link Task.Transfer} counts toward the limits of its target group.
+ * How much the state in a {@link Task.Transfer} counts toward the limits of its target group.
  *
- * @param heapBytes what all of it counts toward the memory budget
+ * @param heapBytes its total size for the memory budget
  */
 public record TransferSize(
         long sequences,

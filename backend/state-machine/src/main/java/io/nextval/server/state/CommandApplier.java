@@ -88,7 +88,7 @@ import java.util.List;
 
 /**
  * Passes each command to the part of a group's state that it changes. {@link GroupState} has
- * deduplicated it before. The applying thread only.
+ * already deduplicated it. The applying thread only.
  */
 final class CommandApplier {
     private final int group;
@@ -262,7 +262,7 @@ final class CommandApplier {
         return issued;
     }
 
-    /** The answer to {@code setval} names a number, but issues none. */
+    /** The answer to {@code setval} contains a number, but does not issue it. */
     private static long issuedBy(Answer answer) {
         if (answer instanceof Answer.Granted granted) {
             return granted.increment() == 0 ? 0 : granted.count();
@@ -354,7 +354,7 @@ final class CommandApplier {
         return catalog.placement().assign(command.runs());
     }
 
-    /** Notes that the state may hold what only the snapshot version with transfers has. */
+    /** Records that the state may now need the snapshot version that supports transfers. */
     private Answer withTransfers(Answer answer) {
         sequences.transfers().setKnown();
         return answer;

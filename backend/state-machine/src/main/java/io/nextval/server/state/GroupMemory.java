@@ -55,7 +55,8 @@ public final class GroupMemory {
     }
 
     /**
-     * The share of a limit that each slot uses. The supplier scans the sequences, on any thread.
+     * The share of a limit that each slot uses. The supplier scans the sequences, and is
+     * thread-safe.
      */
     public Supplier<double[]> bySlot(GroupLimit limit) {
         return LimitUse.bySlot(limit, sequences);

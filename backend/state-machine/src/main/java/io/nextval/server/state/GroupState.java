@@ -312,7 +312,9 @@ public final class GroupState implements OfflineTransfers.Group {
         return sequences.transfers().current();
     }
 
-    /** Estimates the heap bytes of each slot. The supplier scans all sequences, on any thread. */
+    /**
+     * Estimates the heap bytes of each slot. The supplier scans all sequences, and is thread-safe.
+     */
     public Supplier<long[]> heapBytesBySlot() {
         var view = sequences.view();
         return () -> TransferWriter.heapBytesBySlot(view);
@@ -370,7 +372,7 @@ public final class GroupState implements OfflineTransfers.Group {
      * would take a refusal for the answer to its first attempt. Thread-safe.
      */
     public boolean knows(Feature feature) {
-        // Stamps and budgets came with release 0.2.0, and the budget needs no statement.
+        // Wall-clock times and budgets both need release 0.2.0, and a budget is set automatically.
         boolean recent = stamped() || memory.budget().isSet();
         return switch (feature) {
             case BASE -> true;
@@ -451,7 +453,7 @@ public final class GroupState implements OfflineTransfers.Group {
                                                         .moveOn(one, value, called, reason)));
     }
 
-    /** Makes the counters that a recovered sequence does not know skip so many more values. */
+    /** Increases the number of values that new counters of a recovered sequence skip. */
     public void skipInNewCounters(SequenceName name, long more) {
         sequences.counterAccess().skipMore(name, more);
     }

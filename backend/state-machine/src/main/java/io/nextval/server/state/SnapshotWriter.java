@@ -21,8 +21,8 @@ import java.util.zip.CRC32C;
 /**
  * Writes a snapshot of a group's state, see {@link SnapshotFormat}. The applying thread creates the
  * writer. Any thread may write it later, and gets the state as of its creation. The constructor
- * encodes the small parts at once. Of the sequences, which may number a million, and of the keys it
- * takes only a view.
+ * encodes the small parts at once. It takes only a view of the keys and of the sequences, which may
+ * number a million.
  */
 public final class SnapshotWriter {
     private static final int PIECE_BYTES = 65_536;

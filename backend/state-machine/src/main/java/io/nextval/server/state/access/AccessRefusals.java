@@ -10,7 +10,7 @@ import io.nextval.sql.SqlState;
 
 import java.util.List;
 
-/** The refusals that have to do with users and privileges, in PostgreSQL's words. */
+/** The refusals that concern users and privileges, in PostgreSQL's wording. */
 public final class AccessRefusals {
 
     private AccessRefusals() {}

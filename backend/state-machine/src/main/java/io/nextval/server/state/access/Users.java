@@ -46,7 +46,7 @@ public final class Users {
     /**
      * Creates a user.
      *
-     * @param roomBytes what the memory budget has left; the first user is created regardless
+     * @param roomBytes the free memory budget; the first user is created regardless
      */
     public Answer create(CreateUserCommand command, Caller caller, long roomBytes) {
         String name = command.name();

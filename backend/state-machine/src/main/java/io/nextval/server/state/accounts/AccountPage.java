@@ -50,7 +50,7 @@ final class AccountPage {
         this(owner, accounts, pack(accounts));
     }
 
-    /** The same, if the caller has their packed bytes. */
+    /** Like the previous constructor, for a caller that already has the packed bytes. */
     AccountPage(Object owner, Account[] accounts, byte[] packed) {
         this.owner = owner;
         parts = new byte[][] {packed};
@@ -86,7 +86,7 @@ final class AccountPage {
         return voided;
     }
 
-    /** How many numbers its skipped ranges have. */
+    /** The count of numbers in the page's skipped ranges. */
     BigInteger skipped() {
         return ranges == 0
                 ? BigInteger.ZERO

@@ -354,7 +354,7 @@ public final class Accounts implements AccountList {
         return find(number, false);
     }
 
-    /** The same, for a caller that looks up many adjacent numbers. */
+    /** Like {@link #find}, for a caller that looks up many adjacent numbers. */
     public @Nullable Account findAdjacent(long number) {
         return find(number, true);
     }
@@ -565,7 +565,7 @@ public final class Accounts implements AccountList {
         return bytes;
     }
 
-    /** The same with what open numbers have reserved, see {@link AccountBook#heapBytes}. */
+    /** Like {@link #bytes}, plus the reserve of open numbers; see {@link AccountBook#heapBytes}. */
     public long heapBytes() {
         return bytes + open * HeapBytes.PREPAID_REASON;
     }

@@ -27,7 +27,7 @@ public final class ClientRefusals {
                             + " bytes for everybody's than are left.",
                     "Settle earlier calls by raising answeredBelow.");
 
-    /** The same where the memory budget sets the group's limit. */
+    /** The refusal if the memory budget sets the group's limit. */
     static final Answer TOO_MANY_UNANSWERED_FOR_HEAP =
             Refusals.rejected(
                     SqlState.PROGRAM_LIMIT,

@@ -141,7 +141,7 @@ public final class ClientTable {
         answerBytes += bytes;
     }
 
-    /** Adds a client as the newest; false if its registration or its id was there before. */
+    /** Adds a client as the newest; false if its registration or its id already exists. */
     boolean add(ClientRecord client) {
         link(client);
         client.share.clients++;

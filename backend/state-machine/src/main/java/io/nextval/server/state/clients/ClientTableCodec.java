@@ -18,7 +18,7 @@ public final class ClientTableCodec {
         this.clients = clients;
     }
 
-    /** Roughly how many bytes are written. */
+    /** Estimates the encoded size in bytes. */
     public static long guess(ClientTable clients) {
         return 48L * clients.size() + 24L * clients.recordedAnswers();
     }

@@ -159,7 +159,7 @@ public final class Keys {
         return lastHistory;
     }
 
-    /** Removes some keys of a history, and returns how many. Reads the whole table. */
+    /** Removes some keys of a history, and returns how many. Scans the whole table. */
     public int forget(int history, Selection selection) {
         int before = table.size();
         for (int segment = 0; segment < KeyTable.SEGMENTS; segment++) {
@@ -245,7 +245,7 @@ public final class Keys {
         }
     }
 
-    /** Tells the owners of an entry that was read from a snapshot. */
+    /** Notifies the owners of an entry that was read from a snapshot. */
     void restored(long mark) {
         owners.counted(historyOf(mark), 1);
     }

@@ -2,7 +2,10 @@ package io.nextval.server.state.memory;
 
 import io.nextval.server.state.value.StateLimits;
 
-/** The fixed limits of a group that more groups raise, see {@link StateLimits}. */
+/**
+ * The fixed per-group limits, which the cluster can raise by adding groups; see {@link
+ * StateLimits}.
+ */
 public enum GroupLimit {
     SEQUENCES("sequences", StateLimits.SEQUENCES_PER_GROUP_MAX),
     KEYS("idempotency keys", StateLimits.KEYS_PER_GROUP_MAX),
@@ -23,7 +26,7 @@ public enum GroupLimit {
         this.most = most;
     }
 
-    /** The least that a group at this limit takes from the memory budget. */
+    /** The minimum memory budget that a group at this limit uses. */
     public long leastBytes() {
         return switch (this) {
             case SEQUENCES -> most * HeapBytes.SEQUENCE;

@@ -73,7 +73,7 @@ public final class AccountCommands {
         return refusal != null ? refusal : Quotas.refusal(table, sequence, keys, accounts, bytes);
     }
 
-    /** The same, ignoring the quota. */
+    /** Like {@link #noRoom}, but ignores the quota. */
     static @Nullable Answer beyondLimits(SequenceTable table, int keys, long bytes) {
         if (bytes > 0
                 && table.accountBook().heapBytes() + bytes
@@ -106,7 +106,7 @@ public final class AccountCommands {
                                 .run(sequence, choice, Use.END, ordered(one -> end(one, command))));
     }
 
-    /** The same for documents, which may be in several counters. */
+    /** Settles or voids the numbers of documents, which may belong to several counters. */
     public Answer end(EndDocumentsCommand command, Caller caller, long nowMillis) {
         return asDrawer(command, caller, sequence -> end(sequence, command, nowMillis));
     }
@@ -166,7 +166,7 @@ public final class AccountCommands {
         }
         long ended = 0;
         for (Map.Entry<CounterChoice, List<Long>> counter : found.byCounter().entrySet()) {
-            // The counter exists, so nothing refuses this.
+            // The counter exists, so this cannot be refused.
             ended +=
                     ((Answer.Granted)
                                     table.counterAccess()

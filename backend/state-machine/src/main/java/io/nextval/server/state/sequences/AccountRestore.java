@@ -44,8 +44,9 @@ final class AccountRestore {
     private final Conflicts conflicts;
 
     /**
-     * Whether the position follows the accounts. That of a closed period may, because it issues no
-     * numbers; it must, because CLOSE BEFORE has freed the counter if its accounts were missing.
+     * Whether the restore advances the position past the accounts. This is safe for a closed
+     * period, which issues no numbers. It is necessary because CLOSE BEFORE frees a counter whose
+     * accounts are missing.
      */
     private final boolean positionFollows;
 
@@ -144,9 +145,7 @@ final class AccountRestore {
                 || numbering.periodStart(day) == numbering.periodStart(sequence.day());
     }
 
-    /**
-     * The date of an entry: that of its batch if it has none, and none if the sequence needs none.
-     */
+    /** The entry's date, defaulting to the batch's; none if the sequence needs no dates. */
     private int day(int given) {
         return given == Days.NONE || sequence.day() == Days.NONE ? sequence.day() : given;
     }
@@ -220,7 +219,7 @@ final class AccountRestore {
                             + account.state().word()
                             + " there");
         }
-        // Older versions could give a key two accounts; the dump's keys say which one it has.
+        // Older versions could give a key two accounts; the dump's keys decide which one it keeps.
         String key = account.key();
         if (key != null && numberOf(key) == null) {
             addKey(key, account.number(), day(account.day()));

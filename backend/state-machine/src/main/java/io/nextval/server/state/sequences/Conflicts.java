@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.StringJoiner;
 
-/** Collects why keys or accounts cannot be added to a sequence, and names the first few. */
+/** Collects the conflicts that prevent adding keys or accounts, and lists the first few. */
 final class Conflicts {
     private static final int NAMED_MAX = 8;
     private static final int KEY_CHARS_MAX = 80;
@@ -44,7 +44,7 @@ final class Conflicts {
                 "");
     }
 
-    /** A key as conflicts name it. */
+    /** Formats a key for a conflict message. */
     static String shown(@Nullable String key) {
         return key == null ? "no key" : "key " + quoted(key);
     }

@@ -49,7 +49,7 @@ record Counter(
         return Positions.hasPassed(lastValue, isCalled, increment, number);
     }
 
-    /** What the counter takes of the memory budget, without the content of its accounts. */
+    /** The counter's size for the memory budget, excluding the content of its accounts. */
     long heapBytes() {
         return heapBytes(series, accounts != null);
     }

@@ -35,7 +35,7 @@ public final class CounterAccess {
         DRAW,
         /** Moves forward. */
         ADVANCE,
-        /** States the position, so a new counter skips no margin. */
+        /** Sets the position explicitly, so a new counter skips no margin. */
         SET,
         /** Settles or voids numbers, also in a closed period. */
         END,

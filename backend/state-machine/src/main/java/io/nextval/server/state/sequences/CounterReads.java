@@ -75,7 +75,7 @@ public final class CounterReads implements CounterReader {
                 .orElse(null);
     }
 
-    /** Whether the counter exists, or CLOSE BEFORE may have freed it in the last half century. */
+    /** Whether the counter exists, or CLOSE BEFORE may have freed it in the last 50 years. */
     private static boolean wasUsed(Sequence sequence, String series, int day) {
         Counters counters = sequence.counters();
         if (counters == null) {

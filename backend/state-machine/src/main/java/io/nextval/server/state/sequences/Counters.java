@@ -39,7 +39,7 @@ final class Counters {
     /** How many series differ from their form in a creditor reference. */
     private long irregular;
 
-    /** The same counters; from now on only the copy may change. */
+    /** Returns a copy. From now on only the copy may change. */
     Counters copy() {
         Counters copy = new Counters();
         copy.table = table.fork();
@@ -192,7 +192,7 @@ final class Counters {
         accountBytes += moreBytes;
     }
 
-    /** The counters from a key on, until one is changed. */
+    /** Iterates over the counters from a key on. Valid until a counter changes. */
     Iterator<Counter> from(long key) {
         Iterator<Counter> chains = table.from(key);
         return new Iterator<>() {
@@ -230,7 +230,7 @@ final class Counters {
         return count;
     }
 
-    /** What the counters take of the memory budget, without the content of their accounts. */
+    /** The counters' size for the memory budget, excluding the content of their accounts. */
     long heapBytes() {
         return count == 0 ? 0 : HeapBytes.COUNTER_TABLE + counterBytes;
     }

@@ -21,8 +21,8 @@ import java.util.TreeSet;
 
 /**
  * The sequences of a group that break an {@linkplain Invariants invariant}. A damaged sequence or
- * counter refuses draws until its owner moves it forward; all others go on. The applying thread
- * only, except where a method says otherwise.
+ * counter refuses draws until its owner moves it forward; all others keep serving. The applying
+ * thread only, except for methods marked thread-safe.
  *
  * <p>All replicas must refuse the same draws, whether they replay the log or start from a snapshot.
  * So violations are replicated state, and change only when an entry is applied. A replica that
@@ -156,7 +156,7 @@ public final class Damage {
         return violation == null ? null : DamageAnswers.refusal(sequence.whole(), violation);
     }
 
-    /** The same for a draw, which first makes sure that its number has no account yet. */
+    /** Like {@link #refusalToDraw(Sequence)}, but first checks for an existing account. */
     @Nullable Answer refusalToDraw(Sequence sequence, long nowMillis) {
         Accounts accounts = sequence.accounts();
         if (accounts != null
@@ -167,7 +167,7 @@ public final class Damage {
         return refusalToDraw(sequence);
     }
 
-    /** Why the accounts cannot change now: they are found by their order. Null if they can. */
+    /** The refusal if the accounts are out of order, which lookups depend on; otherwise null. */
     static @Nullable Answer refusalOfAccounts(Sequence sequence) {
         Violation violation = of(sequence);
         return violation != null && violation.rule() == Rule.ONE_ACCOUNT_PER_NUMBER

@@ -17,7 +17,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** What a damaged or loading sequence answers. The texts are part of the replicated state. */
+/** The answers of a damaged or loading sequence. The texts are part of the replicated state. */
 final class DamageAnswers {
 
     private static final int NUMBERS_NAMED_MAX = 10;

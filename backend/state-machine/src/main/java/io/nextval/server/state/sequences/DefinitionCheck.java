@@ -14,7 +14,7 @@ import java.util.List;
 final class DefinitionCheck {
     private DefinitionCheck() {}
 
-    /** What PostgreSQL would refuse in this definition, or null. */
+    /** The error that PostgreSQL would report for this definition, or null. */
     static @Nullable String problemOf(SequenceDefinition d) {
         return problemOf(d, true);
     }

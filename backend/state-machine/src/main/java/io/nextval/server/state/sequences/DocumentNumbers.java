@@ -152,7 +152,7 @@ final class DocumentNumbers {
                 .find(CounterKeys.key(series, numbering.periodStart(day)), series);
     }
 
-    /** Whether the counter of the reading has its number, and gave it this text. */
+    /** Whether the selected counter has an account for the number, and issued this code for it. */
     private boolean hasText(CodeReading reading) {
         Counter counter = counter(reading.series(), reading.day());
         Accounts accounts = counter == null ? null : counter.accounts();

@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 
 /**
  * The last values of recently dropped sequences, by name. Creating a sequence with the same name
- * gives a notice that says how to continue after the issued numbers. The applying thread only,
+ * gives a notice that explains how to continue after the issued numbers. The applying thread only,
  * except for methods marked thread-safe.
  *
  * <p>Nodes of the first release do not record these values, so a group starts to record them only
@@ -127,7 +127,7 @@ public final class DroppedNumbers {
         byName.keySet().stream().filter(which).toList().forEach(this::remove);
     }
 
-    /** Adds a name as the newest; false if it was there. */
+    /** Adds a name as the newest; false if it was already present. */
     boolean put(SequenceName name, Reached reached) {
         heapBytes += heapBytes(name);
         return byName.put(name, reached) == null;

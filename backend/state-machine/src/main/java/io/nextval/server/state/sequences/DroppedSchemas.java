@@ -37,12 +37,12 @@ final class DroppedSchemas {
         lastByFirst.put(from, to);
     }
 
-    /** Adds a run that touches none of those before. */
+    /** Adds a run that neither overlaps nor adjoins an existing one. */
     void addRun(long first, long last) {
         lastByFirst.put(first, last);
     }
 
-    /** Last id of each run by its first, ascending. */
+    /** Maps the first id of each run to its last id, in ascending order. */
     Map<Long, Long> runs() {
         return lastByFirst;
     }

@@ -36,7 +36,7 @@ public final class ExhaustionMarks {
         return noted.isEmpty() ? List.of() : List.copyOf(noted);
     }
 
-    /** The same for a sequence whose definition is unchanged. */
+    /** Like {@link #moved}, for a sequence whose definition is unchanged. */
     void movedFrom(Sequence sequence, long lastValueBefore, long nowMillis) {
         moved(sequence, NumbersLeft.markPassed(sequence.definition(), lastValueBefore), nowMillis);
     }

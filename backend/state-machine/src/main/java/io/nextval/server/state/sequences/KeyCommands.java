@@ -170,7 +170,7 @@ public final class KeyCommands {
         return refusal != null ? refusal : add(sequence, added, nowMillis);
     }
 
-    /** Notes the conflicts, and returns how many of the keys are new. */
+    /** Records the conflicts, and returns how many of the keys are new. */
     private int check(Sequence sequence, List<Added> added, Conflicts conflicts, long nowMillis) {
         int unknown = 0;
         Accounts accounts = sequence.accounts();

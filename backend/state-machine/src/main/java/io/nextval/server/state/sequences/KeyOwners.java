@@ -125,8 +125,8 @@ public final class KeyOwners implements Keys.Owners {
     }
 
     /**
-     * Gives the keys in accounts their numbers back, as far as the capacity allows: older versions
-     * forgot them by expiry and setval. A key that has two accounts keeps the later number.
+     * Restores the keys that accounts record, as far as the capacity allows: older versions forgot
+     * them by expiry and setval. A key that has two accounts keeps the later number.
      */
     public void restoreFromAccounts(long nowMillis) {
         List<Long> withAccounts = new ArrayList<>();
@@ -191,7 +191,7 @@ public final class KeyOwners implements Keys.Owners {
         return dumped;
     }
 
-    /** Cuts the keys of a sequence into texts that one command can carry. */
+    /** Splits the keys of a sequence into strings that each fit into one command. */
     private static void split(Sequence owner, ByteWriter packed, List<DumpedKeys> dumped) {
         boolean tagged = owner.counters() != null;
         int bytes =

@@ -45,7 +45,7 @@ public final class LimitUse {
 
     /**
      * The share of a limit that each slot uses. Call it on the applying thread; the supplier scans
-     * all sequences, on any thread.
+     * all sequences, and is thread-safe.
      */
     public static Supplier<double[]> bySlot(GroupLimit limit, SequenceTable table) {
         Iterable<Sequence> sequences = table.view();

@@ -21,7 +21,8 @@ import java.util.Objects;
  *
  * <p>A {@link Quota} that a superuser has set is a count. By default a sequence may grow as long as
  * an eighth of its own size stays free: in the memory budget, and in its group's limits on keys and
- * accounts. So the largest sequence stops first, at 8/9 of the capacity, and smaller ones go on.
+ * accounts. So the largest sequence stops first, at 8/9 of the capacity, and smaller ones can still
+ * grow.
  */
 final class Quotas {
     private static final int RESERVE_PART = 8;

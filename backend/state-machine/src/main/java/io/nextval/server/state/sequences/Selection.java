@@ -54,7 +54,7 @@ record Selection(Sequence whole, String series, int day, long key) {
                 : whole.counter(this, stored.lastValue(), stored.isCalled());
     }
 
-    /** The counter as messages name it. */
+    /** The counter's name for messages. */
     String shown() {
         String period =
                 periodStart() == Days.NONE

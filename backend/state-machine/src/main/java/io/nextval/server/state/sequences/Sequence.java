@@ -56,7 +56,7 @@ public final class Sequence implements Cloneable {
     private long lastValue;
     private boolean isCalled;
 
-    /** How often its definition or position was changed other than by a draw. */
+    /** Counts the changes to the definition or position, excluding draws. */
     private long epoch;
 
     private @Nullable String comment;
@@ -80,7 +80,7 @@ public final class Sequence implements Cloneable {
     /** Null before the first draw that was counted. */
     private @Nullable RecentDraws draws;
 
-    /** Null unless its definition says that it keeps them, and it has no counters. */
+    /** Null unless the sequence keeps accounts and has no counters. */
     private @Nullable Accounts accounts;
 
     /** Null unless its numbers come from counters; its own position is then unused. */
@@ -121,7 +121,7 @@ public final class Sequence implements Cloneable {
         accounts = definition.accounts() && counters == null ? new Accounts(increment < 0) : null;
     }
 
-    /** One counter of this sequence at a position, without accounts so far. */
+    /** Returns one counter of this sequence at a position, initially without accounts. */
     Sequence counter(Selection which, long value, boolean called) {
         Sequence counter = shallowCopy();
         counter.counters = null;
@@ -145,7 +145,7 @@ public final class Sequence implements Cloneable {
         return selection;
     }
 
-    /** The sequence that has this counter, or else this one. */
+    /** The parent sequence if this object is a counter; otherwise this object. */
     Sequence whole() {
         return selection == null ? this : selection.whole();
     }

@@ -242,7 +242,7 @@ public final class SequenceTable {
         return locks.covers(name) ? Answers.BUSY : null;
     }
 
-    /** Runs a command on the sequence of this name, or says why it cannot run. */
+    /** Runs a command on the sequence with this name, or returns why it cannot run. */
     public Answer change(SequenceName name, Function<Sequence, Answer> command) {
         Answer answer = unavailable(name);
         if (answer != null) {
@@ -331,8 +331,8 @@ public final class SequenceTable {
     }
 
     /**
-     * The sequence with this id, which the caller may change; null if there is none. A view must
-     * not change, so a sequence that a view may contain is first replaced by a copy.
+     * The sequence with this id, which the caller may change; null if there is none. Views are
+     * immutable, so a sequence that a view may contain is first replaced by a copy.
      */
     public @Nullable Sequence find(long id) {
         return own(byId.get(id));
@@ -403,7 +403,7 @@ public final class SequenceTable {
         return memory;
     }
 
-    /** The part of it that counts toward {@link MemoryBudget#dataBytes}. */
+    /** The memory use that counts toward {@link MemoryBudget#dataBytes}. */
     public long dataBytes() {
         return memory.dataBytes();
     }
@@ -447,7 +447,7 @@ public final class SequenceTable {
         return exhaustionMarks;
     }
 
-    /** What the accounts of all sequences have in common. */
+    /** The state that the accounts of all sequences share. */
     public AccountBook accountBook() {
         return accountBook;
     }

@@ -46,7 +46,7 @@ public final class SequenceTableCodec {
         this.blockUntilMax = blockUntilMax;
     }
 
-    /** Roughly how many bytes {@link #writeBehind} writes. */
+    /** Estimates how many bytes {@link #writeBehind} writes. */
     public static long guessBehind(SequenceTable table) {
         return 64L * table.databases().uses() + 64L * table.droppedNumbers().byName().size();
     }

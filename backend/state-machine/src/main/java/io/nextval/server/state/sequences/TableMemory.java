@@ -7,7 +7,7 @@ import io.nextval.server.state.memory.MemoryUsage.Kind;
 import java.util.Map;
 
 /**
- * Counts the memory of a {@link SequenceTable} and says whether it may grow. The applying thread
+ * Counts the memory of a {@link SequenceTable} and decides whether it may grow. The applying thread
  * only.
  */
 public final class TableMemory {
@@ -53,7 +53,7 @@ public final class TableMemory {
         return more <= 0 || dataBytes() + more <= budget.dataBytes();
     }
 
-    /** The same, if the group were given all memory that is free in the cluster. */
+    /** Like {@link #hasRoom}, assuming that the group gets all free memory of the cluster. */
     boolean hasRoomEventually(long more) {
         return more <= freeBytes();
     }

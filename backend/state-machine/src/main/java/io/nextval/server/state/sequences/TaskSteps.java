@@ -99,7 +99,7 @@ public final class TaskSteps {
                 : null;
     }
 
-    /** Why nothing can be prepared; null if it can. */
+    /** The answer if the task cannot be prepared; otherwise null. */
     private @Nullable Answer refusal(long task, List<Target> sequences) {
         Answer refusal = refusalOfTask(task);
         if (refusal != null) {

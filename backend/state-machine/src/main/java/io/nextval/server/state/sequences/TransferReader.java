@@ -36,7 +36,7 @@ final class TransferReader {
     private final long nowMillis;
     private final long sourceMillis;
 
-    /** The histories of this group, by those of the source. */
+    /** Maps the source's key histories to those of this group. */
     private final Map<Integer, Integer> histories = new HashMap<>();
 
     TransferReader(ByteBuffer export, SequenceTable table, long nowMillis) {
@@ -188,7 +188,7 @@ final class TransferReader {
         return after(unsigned("time left"));
     }
 
-    /** The log time after a duration; 0, which stands for never, if there is none. */
+    /** The log time after a duration; 0 (never) if there is no duration. */
     private long after(long millis) {
         return millis == 0 ? 0 : BlockLeases.until(nowMillis, millis);
     }

@@ -128,7 +128,7 @@ public final class Transfers {
         table.reserveGrants(incomingSize().grants());
     }
 
-    /** Writes the part of a snapshot before the chunks, and returns those. */
+    /** Writes the snapshot section that precedes the chunks, and returns the chunks. */
     public List<byte[]> write(ByteWriter out) {
         out.writeSigned(balance);
         out.writeBoolean(current != null);
@@ -148,7 +148,7 @@ public final class Transfers {
         return List.copyOf(incoming.chunks);
     }
 
-    /** Reads the same with the chunks, after the locks. */
+    /** Reads that section and the chunks. The locks must have been read before. */
     public void read(ByteReader in) {
         balance = in.readSigned("balance of transfers");
         if (!in.readBoolean("has a transfer")) {

@@ -3,8 +3,8 @@
  *
  * <p>{@link SequenceCommands} applies commands on one sequence, {@link DatabaseCommands} those of
  * applications that share a sequence between databases, and {@link TaskSteps} the group's part of a
- * cross-group transaction. An answer is a range of numbers, an error in PostgreSQL's wording, or
- * the news that the slot has moved or is locked.
+ * cross-group transaction. An answer is a range of numbers, an error in PostgreSQL's wording, or a
+ * status that the slot has moved or is locked.
  *
  * <p>A number must never be issued twice. Drivers issue leased blocks on their own, so a change to
  * a sequence is acknowledged only after all earlier leases have expired, even if the sequence was

@@ -13,7 +13,7 @@ import io.nextval.wire.codec.ByteWriter;
 import java.util.Arrays;
 import java.util.List;
 
-/** A recorded answer in bytes. Stateless. */
+/** Encodes and decodes a recorded answer. Stateless. */
 public final class AnswerCodec {
     private static final int GRANTED = 1;
     private static final int GRANTED_WRAPPING = 2;

@@ -89,7 +89,7 @@ public final class Refusals {
     }
 
     /**
-     * The refusal to harm a protected sequence.
+     * The refusal of a destructive change to a protected sequence.
      *
      * @param sequence the qualified name, as SQL
      * @param what as in {@code be dropped}

@@ -34,7 +34,7 @@ public record Account(
         @Nullable Span span,
         int day) {
 
-    /** What became of a number. */
+    /** The state of a number. */
     public enum State {
         /** Drawn, and neither settled nor voided yet. */
         OPEN(0, "open"),
@@ -97,12 +97,12 @@ public record Account(
         return state == State.OPEN;
     }
 
-    /** The last number that this account is about. */
+    /** The last number that this account covers. */
     public long last() {
         return span == null ? number : span.last();
     }
 
-    /** How many numbers it is about, up to {@code Long.MAX_VALUE}. */
+    /** How many numbers the account covers, capped at {@code Long.MAX_VALUE}. */
     public long count() {
         if (span == null) {
             return 1;
@@ -129,7 +129,7 @@ public record Account(
                 number, drawnMillis, drawer, text, state, endedMillis, ender, reason, span, day);
     }
 
-    /** The same account for a document of this date. */
+    /** Returns a copy with this document date. */
     public Account on(int date) {
         return date == day
                 ? this
@@ -153,7 +153,7 @@ public record Account(
                 first, drawnMillis, drawer, key, state, endedMillis, ender, reason, part);
     }
 
-    /** The same account with unknown times. */
+    /** Returns a copy with unknown times. */
     public Account undated() {
         return new Account(number, 0, drawer, key, state, 0, ender, reason, span);
     }

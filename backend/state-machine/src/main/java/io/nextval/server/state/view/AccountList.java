@@ -20,8 +20,7 @@ public interface AccountList {
     Iterator<Account> between(long least, long greatest, boolean openOnly, boolean latestFirst);
 
     /**
-     * Whether every account has a time, and none an earlier one than the account before it. May be
-     * false although that holds.
+     * Whether every account has a time, and the times never decrease. May return a false negative.
      */
     boolean inTimeOrder();
 

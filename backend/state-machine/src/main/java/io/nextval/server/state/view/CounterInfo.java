@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One counter of a {@link CounterList}. Thread-safe. */
 public interface CounterInfo {
-    /** Its place in the list, see {@link CounterList#from}. Two counters rarely share one. */
+    /** The counter's position in the list, see {@link CounterList#from}. Collisions are rare. */
     long key();
 
     /** Empty if the sequence has no series. */
@@ -21,6 +21,6 @@ public interface CounterInfo {
     /** The earliest date that a draw may have, under WITH DATES IN ORDER; otherwise 0. */
     int latestDay();
 
-    /** Null if it has never had an account. */
+    /** The counter's accounts; null if it has never had any. */
     @Nullable AccountList accounts();
 }

@@ -16,8 +16,8 @@ public interface CounterReader {
     Answer peek(long id, CounterChoice choice);
 
     /**
-     * The number that has a text, as {@link Answer.Granted}, or a refusal; null if the sequence has
-     * not passed such a number.
+     * The number of a formatted text, as {@link Answer.Granted}, or a refusal; null if the sequence
+     * has not passed such a number.
      */
     @Nullable Answer numberOf(long id, String series, String code);
 
@@ -30,9 +30,9 @@ public interface CounterReader {
     @Nullable AccountList accounts(long id, CounterChoice choice);
 
     /**
-     * The counters of a sequence, valid until the next entry; null if it has none. They are as a
-     * repair would leave them, because a backup must load: a damaged one is at the furthest number
-     * that it has reached, and has its accounts in order.
+     * The counters of a sequence, valid until the next entry; null if it has none. They appear as
+     * after a repair, so that a backup of them can be loaded: a damaged counter is at the furthest
+     * number that it has reached, and has its accounts in order.
      */
     @Nullable CounterList listRepaired(SequenceName name, long nowMillis);
 

@@ -1,7 +1,7 @@
 package io.nextval.server.state.view;
 
 /**
- * What the counters of a sequence have in common.
+ * The count and the shared settings of a sequence's counters.
  *
  * @param closedBefore the first date that is still open, see {@link io.nextval.sql.Days}
  * @param newCountersSkip how many values a new counter skips

@@ -1,7 +1,7 @@
 package io.nextval.server.state.view;
 
 /**
- * What one user was granted on an object.
+ * The privileges of one user on an object.
  *
  * @param userId the user, or {@link io.nextval.server.command.Privileges#PUBLIC}
  * @param privileges bits of {@link io.nextval.server.command.Privileges}; none only for an owner

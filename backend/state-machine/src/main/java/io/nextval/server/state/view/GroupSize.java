@@ -1,7 +1,7 @@
 package io.nextval.server.state.view;
 
 /**
- * How much a group holds.
+ * The object counts of a group.
  *
  * @param clients client sessions
  * @param answers answers that are recorded for retries

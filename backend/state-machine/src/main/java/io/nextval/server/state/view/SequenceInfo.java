@@ -11,7 +11,7 @@ import java.math.BigInteger;
 import java.util.List;
 
 /**
- * A sequence as it stood when the state was read. Immutable.
+ * A sequence at the time when the state was read. Immutable.
  *
  * @param id identifies this incarnation of the sequence, and is never reused
  * @param schema name of its schema
@@ -26,7 +26,7 @@ import java.util.List;
  * @param drawnLastHour how many numbers were drawn in the last hour of log time, those reserved by
  *     drivers included; 0 until all replicas support this count
  * @param drawnLastDay the same for the last day
- * @param sequenceUsage its idempotency keys and accounts, counted
+ * @param sequenceUsage the counts of its idempotency keys and accounts
  */
 public record SequenceInfo(
         long id,
@@ -56,7 +56,7 @@ public record SequenceInfo(
         return !sequenceUsage.violations().isEmpty();
     }
 
-    /** What is wrong with the position of a counter, or of {@link Violation#WHOLE}; or null. */
+    /** The violation of a counter, or of {@link Violation#WHOLE}; null if there is none. */
     public @Nullable Violation violation(long counter) {
         for (Violation violation : sequenceUsage.violations()) {
             if (violation.counter() == counter && violation.rule() != Violation.Rule.DEFINITION) {
@@ -107,7 +107,7 @@ public record SequenceInfo(
         return NumbersLeft.count(definition, lastValue, isCalled);
     }
 
-    /** What part of its numbers is used, from 0 to 1. */
+    /** The fraction of the range that is used, from 0 to 1. */
     public double usedRatio() {
         return NumbersLeft.used(definition, lastValue, isCalled);
     }
@@ -120,7 +120,7 @@ public record SequenceInfo(
         return secondsLeft(drawnLastHour, 3_600);
     }
 
-    /** The same at the last day's rate. */
+    /** Like {@link #secondsLeftByHour}, at the last day's rate. */
     public @Nullable Long secondsLeftByDay() {
         return secondsLeft(drawnLastDay, 86_400);
     }

@@ -13,7 +13,7 @@ public record Violation(long counter, Rule rule, long reached) {
 
     public static final long WHOLE = -1;
 
-    /** See {@link io.nextval.server.state.sequences.Invariants}. Snapshots store the position. */
+    /** See {@link io.nextval.server.state.sequences.Invariants}. Snapshots store the ordinal. */
     public enum Rule {
         DEFINITION,
         ONE_ACCOUNT_PER_NUMBER,
