@@ -26,7 +26,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
-/** Holds the direction of every arrow between modules and packages, and what code may not use. */
+/** Checks the dependencies between modules and packages, and the banned APIs. */
 @Timeout(120)
 final class ArchitectureTest {
     private static final String SERVER = "io.nextval.server.";
@@ -100,7 +100,7 @@ final class ArchitectureTest {
                 .check(CLASSES);
     }
 
-    /** The JDK cancels a periodic task at its first failure, in silence. */
+    /** The JDK silently cancels a periodic task at its first failure. */
     @Test
     void periodicTasksAreScheduledInOnePlace() {
         noClasses()
@@ -246,7 +246,7 @@ final class ArchitectureTest {
                 .check(CLASSES);
     }
 
-    /** Whatever is applied must give the same on every node and in every replay. */
+    /** Applying an entry must give the same result on every node and in every replay. */
     @ParameterizedTest
     @ValueSource(strings = {SERVER + "state..", SERVER + "command.."})
     void replicatedStateIsAPureFunctionOfTheLog(String pure) {
@@ -318,7 +318,7 @@ final class ArchitectureTest {
     }
 
     @Test
-    void librariesStayInThePackageThatIsThereForThem() {
+    void eachLibraryIsUsedOnlyInItsOwnPackage() {
         Map<String, List<String>> homes =
                 Map.ofEntries(
                         Map.entry("org.apache.ratis..", List.of("consensus")),
@@ -382,7 +382,7 @@ final class ArchitectureTest {
                 .check(CLASSES);
     }
 
-    /** A test waits for what it waits for, never for some time to pass. */
+    /** A test waits for a condition, never for a fixed time. */
     @Test
     void testsDoNotSleep() {
         JavaClasses tests =

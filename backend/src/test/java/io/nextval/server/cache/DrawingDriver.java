@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * An application of its own: draws numbers of one sequence with some threads until its input ends,
- * and writes a line for each call: {@code got BEGAN RETURNED VALUE} with the times of the machine's
+ * A separate process that draws from one sequence on several threads until its input ends, and
+ * writes a line for each call: {@code got BEGAN RETURNED VALUE} with the times of the machine's
  * monotonic clock, or {@code not BEGAN RETURNED SQLSTATE TEXT}.
  */
 final class DrawingDriver {

@@ -1,8 +1,7 @@
 package io.nextval.server.cache;
 
 /**
- * One call as its caller saw it, in a driver of its own; times are those of the machine's monotonic
- * clock.
+ * One call, as recorded by a driver process; times are those of the machine's monotonic clock.
  *
  * @param sqlState empty if it got the value
  */

@@ -16,9 +16,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/**
- * Some {@link DrawingDriver}s on one sequence, and all that they saw. Used by the test's thread.
- */
+/** Several {@link DrawingDriver}s on one sequence, and their results. Used by the test's thread. */
 final class Drivers implements AutoCloseable {
     private static final Duration PROGRESS = Duration.ofSeconds(60);
 
@@ -50,7 +48,7 @@ final class Drivers implements AutoCloseable {
         return requireNonNull(processes.get(name));
     }
 
-    /** Waits until each of the drivers has drawn so many further values of the order. */
+    /** Waits until each driver has drawn {@code count} more values that follow this change. */
     void awaitValues(int order, int count) {
         for (Map.Entry<String, List<Drawn>> each : calls.entrySet()) {
             await(each.getKey() + " draws values of order " + order + "; " + lastErrors())
@@ -66,7 +64,7 @@ final class Drivers implements AutoCloseable {
         }
     }
 
-    /** Ends all drivers and returns what all of them saw. */
+    /** Stops all drivers and returns their calls. */
     List<Drawn> end() {
         List<Drawn> all = new ArrayList<>();
         processes.forEach((name, process) -> assertThat(process.end()).as(name).isZero());

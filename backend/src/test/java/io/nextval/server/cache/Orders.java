@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a sequence's owner orders, and whether the drivers obeyed: the values of order {@code k}
- * start at {@code k} × {@link Drawn#ORDER}. Used by the test's thread.
+ * Changes a sequence as its owner, and checks that the drivers follow. The values after change
+ * {@code k} start at {@code k} × {@link Drawn#ORDER}. Used by the test's thread.
  */
 final class Orders {
     private record Order(int number, long increment, long returned) {}
@@ -32,12 +32,12 @@ final class Orders {
         this.url = url;
     }
 
-    /** Number of the next order, for its text. */
+    /** The number of the next change, for use in its statements. */
     int next() {
         return orders.size();
     }
 
-    /** Carries out the statements of the next order; how long the last one took, in ms. */
+    /** Runs the statements of the next change; returns the duration of the last one in ms. */
     long give(long increment, String... statements) throws SQLException {
         long began = 0;
         for (String statement : statements) {
@@ -49,7 +49,7 @@ final class Orders {
         return (returned - began) / 1_000_000;
     }
 
-    /** No call that began after an order had returned has a value of an earlier one. */
+    /** No call that began after a change had returned gets a value from before that change. */
     void assertObeyed(List<Drawn> calls) {
         List<String> late = new ArrayList<>();
         for (Drawn call : calls) {
@@ -65,7 +65,7 @@ final class Orders {
         assertThat(late).as("calls with values of an order that had been replaced").isEmpty();
     }
 
-    /** No value is handed out twice, over all drivers, and each can come from its order. */
+    /** No value is issued twice across all drivers, and each is valid for its change. */
     void assertUnique(List<Drawn> calls, String sequence) {
         List<SequenceRule> rules = new ArrayList<>();
         for (Order order : orders) {
@@ -91,7 +91,7 @@ final class Orders {
         assertThat(report.verdict()).as(report.toString()).isEqualTo(Report.Verdict.HELD);
     }
 
-    /** Of two calls of one driver of which one returned before the other began, it is earlier. */
+    /** Within one driver, a call that returned before another began has the earlier value. */
     void assertOrderWithinEachDriver(List<Drawn> calls) {
         Map<String, List<Drawn>> byDriver = new HashMap<>();
         for (Drawn call : calls) {
@@ -102,7 +102,7 @@ final class Orders {
         byDriver.values().forEach(Orders::assertOrder);
     }
 
-    /** The same for all drivers together, of the calls that began after a time. */
+    /** Checks that order across all drivers, for the calls that began after the given time. */
     void assertOrderOverAll(List<Drawn> calls, long sinceNanos) {
         List<Drawn> later = new ArrayList<>();
         for (Drawn call : calls) {

@@ -112,9 +112,9 @@ class SharedBlocksIT {
         }
     }
 
-    /** The nodes name an address that leads nowhere, so each client goes its own way. */
+    /** The nodes advertise an unreachable address, so each client uses its own route. */
     @Test
-    void connectionsWithOtherTlsAndTranslatedAddressesDoToo() throws Exception {
+    void connectionsWithOtherTlsAndTranslatedAddressesShareBlocks() throws Exception {
         Path directory = clusters.newDirectory();
         TestAuthority authority = new TestAuthority(directory, "ca");
         Issued own = authority.issue("node", "DNS:localhost,IP:127.0.0.1");
@@ -149,7 +149,7 @@ class SharedBlocksIT {
         assertThat(last).as("16,000 values, and few that were thrown away").isLessThan(40_000);
     }
 
-    /** The cluster's URL by other ports. */
+    /** The cluster's URL with translated ports. */
     private String translated(TestCluster cluster) throws IOException {
         List<String> hosts = new ArrayList<>();
         for (NodeProcess node : cluster.nodes()) {

@@ -1,4 +1,4 @@
-/** Sequences with CACHE: what drivers keep, and what the owner's orders do to it. */
+/** Sequences with CACHE: the blocks that drivers hold, and how the owner's changes affect them. */
 @NullMarked
 package io.nextval.server.cache;
 

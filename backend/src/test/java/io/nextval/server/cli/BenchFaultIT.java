@@ -57,7 +57,7 @@ final class BenchFaultIT {
     }
 
     @Test
-    void saysWhichValueIsBadAndStartsNothing() throws Exception {
+    void reportsAnInvalidValueAndStartsNothing() throws Exception {
         try (NextvalCommand bench = bench("--threads 1,0")) {
             assertThat(bench.awaitExit()).isEqualTo(2);
             assertThat(bench.err())

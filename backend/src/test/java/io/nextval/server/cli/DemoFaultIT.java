@@ -22,7 +22,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The demo as its users run it, and as they end it. */
+/** Runs the demo as a user would, and stops it in different ways. */
 @Timeout(600)
 @Tag("thorough")
 final class DemoFaultIT {
@@ -164,7 +164,7 @@ final class DemoFaultIT {
     }
 
     @Test
-    void saysWhichJavaIsNeeded() throws Exception {
+    void reportsTheRequiredJavaVersion() throws Exception {
         Path bin = Files.createDirectories(directory.resolve("jdk11/bin"));
         Path java =
                 Files.writeString(

@@ -106,7 +106,7 @@ final class LoggingFaultIT {
     }
 
     @Test
-    void aServerWhoseLogCanNotBeWrittenSaysSoAndDoesNotStart() throws Exception {
+    void aServerWithAnUnwritableLogReportsItAndDoesNotStart() throws Exception {
         logToFiles();
         Files.writeString(logs, "no directory");
         Process server = start();

@@ -24,7 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** The commands of the command line that connect, at a node that wants a login. */
+/** The CLI commands that connect to a node, when the node requires a login. */
 @Timeout(120)
 final class LoginCommandIT {
     private static final HostPort ANY = new HostPort("127.0.0.1", 0);

@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
 /** One run of bin/nextval of the built distribution, as a person or a script would run it. */
 final class NextvalCommand implements AutoCloseable {
     /**
-     * A background job of a shell ignores Ctrl-C, and with it all that it starts: these tests must
-     * not depend on how they are started themselves.
+     * A shell's background job and its children ignore Ctrl-C. These tests must not depend on how
+     * they were started.
      */
     static final List<String> AS_AT_A_PROMPT = List.of("env", "--default-signal=INT,HUP");
 
@@ -94,7 +94,7 @@ final class NextvalCommand implements AutoCloseable {
         return Files.readString(err);
     }
 
-    /** The server processes that the demo said it started. */
+    /** The server processes that the demo has reported as started. */
     List<ProcessHandle> servers() throws IOException {
         List<ProcessHandle> servers = new ArrayList<>();
         Matcher matcher = PROCESS.matcher(out());

@@ -77,7 +77,7 @@ class PrepareFaultIT {
     }
 
     @Test
-    void writesTheClassesOnceAndAgainAfterAChange() throws IOException, InterruptedException {
+    void writesTheClassArchiveOnceAndAgainAfterAChange() throws IOException, InterruptedException {
         Path home = installed();
 
         assertThat(run(home, "prepare")).isEmpty();

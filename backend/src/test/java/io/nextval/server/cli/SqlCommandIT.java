@@ -49,7 +49,7 @@ final class SqlCommandIT {
     }
 
     @Test
-    void printsWhatTheStatementsGive() {
+    void printsTheResultsOfStatements() {
         assertThat(run("", "-c", "CREATE SEQUENCE c; SELECT nextval('c')", "-c", "SELECT 7 AS n"))
                 .isZero();
         assertThat(out.toString())
@@ -78,7 +78,7 @@ final class SqlCommandIT {
     }
 
     @Test
-    void printsNothingButRowsInAFormatForPrograms() {
+    void printsOnlyRowsInAMachineReadableFormat() {
         String script = "CREATE SEQUENCE IF NOT EXISTS f; SELECT nextval('f') AS n, 'a,b' AS t;";
         assertThat(run("", "--format", "csv", "-c", script)).isZero();
         assertThat(out.toString()).isEqualTo("n,t\n1,\"a,b\"\n");
@@ -154,7 +154,7 @@ final class SqlCommandIT {
     }
 
     @Test
-    void namesTheWayForADumpOfAnotherDatabase() throws IOException {
+    void suggestsImportForADumpOfAnotherDatabase() throws IOException {
         Path file =
                 Files.writeString(
                         directory.resolve("dump.sql"),
@@ -222,7 +222,7 @@ final class SqlCommandIT {
     }
 
     @Test
-    void tellsAPersonHowTheFileEnded() throws IOException {
+    void reportsTheOutcomeOfAFileInteractively() throws IOException {
         Path file = Files.writeString(directory.resolve("b.sql"), "SELECT 1;\n".repeat(3));
         assertThat(run("", "-f", file.toString())).isZero();
         assertThat(err.toString()).isEmpty();

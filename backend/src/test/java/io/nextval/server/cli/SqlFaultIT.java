@@ -66,7 +66,7 @@ final class SqlFaultIT {
         }
     }
 
-    /** The terminal sends Ctrl-C to the servers too, for they are children of the prompt. */
+    /** The terminal also sends Ctrl-C to the servers, because they are children of the prompt. */
     @Test
     void ctrlCAtThePromptOfTheDemoLeavesTheClusterAlone() throws Exception {
         Path home = Path.of(System.getProperty("nextval.distribution", ""));

@@ -32,7 +32,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/** What a query sees of three nodes while they work, and when two of them are gone. */
+/** The status views of three nodes under load, and after two of them have stopped. */
 @Tag("thorough")
 @Timeout(240)
 class ActivityIT {
@@ -49,7 +49,7 @@ class ActivityIT {
     }
 
     @Test
-    void oneNodeTellsHowAllAreEvenWithoutAMajority() throws Exception {
+    void oneNodeReportsTheStatusOfAllEvenWithoutAQuorum() throws Exception {
         for (String id : List.of("n1", "n2", "n3")) {
             NodeConfig config =
                     new NodeConfig(id, directory.resolve(id), ANY, null, ANY, ANY, Map.of())

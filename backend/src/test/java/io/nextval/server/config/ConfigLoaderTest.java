@@ -168,7 +168,7 @@ final class ConfigLoaderTest {
     }
 
     @Test
-    void saysWhereABadValueCameFrom(@TempDir Path directory) throws IOException {
+    void reportsTheSourceOfAnInvalidValue(@TempDir Path directory) throws IOException {
         assertThatThrownBy(() -> ConfigLoader.load(Map.of(), Map.of("NEXTVAL_HTTP", "x")))
                 .hasMessageContaining("bad value 'x' for NEXTVAL_HTTP");
         Path file = file(directory, "http=y");
@@ -197,7 +197,7 @@ final class ConfigLoaderTest {
                 "NEXTVAL_PORT_7650_TCP_ADDR",
                 "NEXTVAL_CLIENTS_SERVICE_PORT"
             })
-    void passesOverVariablesOfTheLauncherAndOfContainerOrchestrators(String name) {
+    void ignoresVariablesOfTheLauncherAndOfContainerOrchestrators(String name) {
         assertThat(ConfigLoader.load(Map.of(), Map.of(name, "whatever")).id()).isEqualTo("n1");
     }
 
@@ -252,7 +252,7 @@ final class ConfigLoaderTest {
     }
 
     @Test
-    void demandsTlsOnceThereIsACertificate() {
+    void requiresTlsWhenACertificateIsSet() {
         SecurityConfig security =
                 ConfigLoader.load(
                                 Map.of(Setting.TLS_CERT, "c.pem", Setting.TLS_KEY, "k.pem"),
@@ -286,7 +286,7 @@ final class ConfigLoaderTest {
                 "AUTH=scram RAFT=0.0.0.0:7651 | anyone who can reach 0.0.0.0:7651",
                 "AUTH=scram RAFT=[::]:7651 TLS_CERT=c TLS_KEY=k | --raft 127.0.0.1:7651"
             })
-    void refusesToBeOpenToOthersUnlessToldSo(String given, String why) {
+    void refusesUnprotectedRemoteAccessUnlessInsecureIsSet(String given, String why) {
         Map<Setting, String> options = new EnumMap<>(Setting.class);
         for (String option : given.strip().split(" ", -1)) {
             String[] parts = option.split("=", 2);
@@ -298,7 +298,7 @@ final class ConfigLoaderTest {
                 .hasMessageContaining(why);
     }
 
-    /** Such a node looks as if it had a password. */
+    /** Without the warning, the node would appear to be protected by a password. */
     @Test
     void warnsOfAPasswordFileThatIsNotRead() {
         Logger logger = (Logger) LoggerFactory.getLogger(ConfigLoader.class);
@@ -317,7 +317,7 @@ final class ConfigLoaderTest {
         }
     }
 
-    /** The image's settings: clients from everywhere, and no Raft port for them. */
+    /** The image's settings accept clients from any address, but do not expose the Raft port. */
     @Test
     void aSingleNodeInAContainerIsOpenToClientsOnly() {
         Path file = Path.of(System.getProperty("basedir", "."), "docker/container.properties");
@@ -328,7 +328,7 @@ final class ConfigLoaderTest {
     }
 
     @Test
-    void isOpenToOthersWithALoginOrIfThatIsMeant() {
+    void allowsRemoteAccessWithAuthenticationOrWithInsecure() {
         String open = "0.0.0.0:7650";
         Map<Setting, String> login = Map.of(Setting.LISTEN, open, Setting.AUTH, "scram");
         assertThat(ConfigLoader.load(login, Map.of()).security().auth()).isEqualTo(Auth.SCRAM);

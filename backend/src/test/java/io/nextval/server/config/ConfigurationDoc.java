@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Renders {@link Setting} for people. */
+/** Renders {@link Setting} as documentation. */
 final class ConfigurationDoc {
     private static final int WIDTH = 98;
 
@@ -96,7 +96,7 @@ final class ConfigurationDoc {
         return page.append(END).toString();
     }
 
-    /** In short; the properties file has it in full. */
+    /** The short form. The properties file has the full description. */
     private static String value(SettingType type) {
         return switch (type) {
             case PATH, ADDRESS, ADDRESSES, ADVERTISED, PEERS, USER -> code(type.placeholder());

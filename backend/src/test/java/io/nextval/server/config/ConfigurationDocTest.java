@@ -10,8 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Holds the documents that list the settings equal to {@link Setting}. With {@code
- * -Dnextval.docs.write=true} among the JVM's options it writes them instead.
+ * Checks that the documents that list the settings match {@link Setting}. With the JVM option
+ * {@code -Dnextval.docs.write=true}, it rewrites them instead.
  */
 @Timeout(30)
 final class ConfigurationDocTest {

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Which test goes beyond each limit. */
+/** Maps each limit to the test that exceeds it. */
 final class LimitTests {
     private static final List<String> DIRECTORIES =
             List.of(

@@ -17,9 +17,9 @@ import java.nio.file.Path;
 import java.util.Locale;
 
 /**
- * Holds the table of limits in docs/reference/limits.md equal to {@link ServerLimits}, and its rows
- * equal to the formats that fix some of them. With {@code -Dnextval.docs.write=true} among the
- * JVM's options it writes the table instead.
+ * Checks that the table in docs/reference/limits.md matches {@link ServerLimits}, and that the
+ * limits match the formats that fix some of them. With the JVM option {@code
+ * -Dnextval.docs.write=true}, it rewrites the table instead.
  */
 @Timeout(30)
 final class ServerLimitsDocTest {
@@ -59,7 +59,7 @@ final class ServerLimitsDocTest {
     }
 
     @Test
-    void everyLimitHasATestThatGoesBeyondIt() throws IOException {
+    void everyLimitHasATestThatExceedsIt() throws IOException {
         for (ServerLimits limit : ServerLimits.values()) {
             String test = LimitTests.of(limit);
             assertThat(LimitTests.exists(test)).as(test).isTrue();
@@ -67,7 +67,7 @@ final class ServerLimitsDocTest {
     }
 
     @Test
-    void limitsOfTheFormatsAreThoseOfTheFormats() {
+    void formatLimitsMatchTheConstantsOfTheFormats() {
         assertValue(ServerLimits.HANDSHAKE_FRAME_BYTES, WireLimits.HANDSHAKE_FRAME_BYTES_MAX);
         assertValue(ServerLimits.FRAME_BYTES, WireLimits.FRAME_BYTES_MAX);
         assertValue(ServerLimits.STATEMENT_CHARS, SqlLimits.STATEMENT_CHARS_MAX);
@@ -87,7 +87,7 @@ final class ServerLimitsDocTest {
 
     /** Otherwise a user could be created that can never log in. */
     @Test
-    void driverHashesAPasswordAsOftenAsAVerifierMayWant() {
+    void driverSupportsTheMaximumIterationCountOfAVerifier() {
         assertValue(ServerLimits.SCRAM_ITERATIONS_MIN, ClientLimits.SCRAM_ITERATIONS_MIN);
         assertValue(ServerLimits.SCRAM_ITERATIONS_MAX, ClientLimits.SCRAM_ITERATIONS_MAX);
     }

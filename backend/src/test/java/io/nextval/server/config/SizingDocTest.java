@@ -32,7 +32,7 @@ class SizingDocTest {
     private static final long ACCOUNT = Accounts.bytesOf(1, null);
 
     @Test
-    void theSizesAreThoseOfThePlan() throws IOException {
+    void documentedSizesMatchTheHeapPlan() throws IOException {
         assertTable(
                 "sizes",
                 "| heap | budget | sequences | counters | keys | open accounts | settled accounts | client sessions |",
@@ -57,7 +57,7 @@ class SizingDocTest {
     }
 
     @Test
-    void theObjectsCountWhatTheStateCounts() throws IOException {
+    void documentedObjectSizesMatchTheState() throws IOException {
         assertTable(
                 "objects",
                 "| object | bytes |",
@@ -87,7 +87,7 @@ class SizingDocTest {
     }
 
     @Test
-    void theLimitsOnRequestsAreThoseOfThePlan() throws IOException {
+    void documentedRequestLimitsMatchTheHeapPlan() throws IOException {
         assertTable(
                 "requests",
                 "| heap | connections per port | rows that a query sorts or joins | statements in progress | large frames | unread replies |",
@@ -103,7 +103,7 @@ class SizingDocTest {
     }
 
     @Test
-    void theShippedOptionsChooseTheHeapAsThePageSays() throws Exception {
+    void theShippedOptionsChooseTheHeapAsDocumented() throws Exception {
         assertThat(heapMib("-XX:MaxRAM=1g")).isEqualTo(512);
         assertThat(heapMib("-XX:MaxRAM=64g")).isEqualTo(2_048);
         assertThat(heapMib("-Xmx100m")).isEqualTo(100);

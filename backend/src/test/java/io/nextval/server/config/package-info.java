@@ -1,4 +1,4 @@
-/** Tests of what a node is told before it starts. */
+/** Tests of a node's configuration. */
 @NullMarked
 package io.nextval.server.config;
 

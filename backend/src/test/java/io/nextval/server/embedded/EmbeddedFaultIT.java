@@ -24,8 +24,8 @@ import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * A program with an embedded node ends when its main method has returned, and its log has not a
- * word of the node.
+ * A program with an embedded node exits when its main method returns, and the node writes nothing
+ * to its log.
  */
 @Timeout(180)
 @Tag("thorough")

@@ -39,7 +39,7 @@ class EmbeddedIT {
     }
 
     @Test
-    void goesOnWhereItStoppedWhenADirectoryIsReopened() throws SQLException {
+    void continuesWhenADirectoryIsReopened() throws SQLException {
         String url = "jdbc:nextval:embedded:" + directory.resolve("data");
         try (Connection connection = DriverManager.getConnection(url)) {
             execute(connection, "CREATE SEQUENCE orders");
@@ -112,7 +112,7 @@ class EmbeddedIT {
     }
 
     @Test
-    void saysSqlStateAndDirectoryWhenTheDirectoryCanNotBeUsed() throws Exception {
+    void reportsSqlStateAndPathOfAnUnusableDirectory() throws Exception {
         Path file = java.nio.file.Files.writeString(directory.resolve("a-file"), "not a directory");
         assertThatThrownBy(() -> DriverManager.getConnection("jdbc:nextval:embedded:" + file))
                 .isInstanceOfSatisfying(

@@ -283,7 +283,7 @@ final class ExpressionsIT {
     }
 
     @Test
-    void errorAfterTheDrawSaysWhatWasDrawn() throws SQLException {
+    void errorAfterTheDrawReportsTheDrawnNumbers() throws SQLException {
         run("CREATE SEQUENCE overflowing START 40000");
         assertThatThrownBy(() -> row("SELECT (nextval('overflowing') + 1)::smallint"))
                 .hasMessageContaining("smallint out of range")

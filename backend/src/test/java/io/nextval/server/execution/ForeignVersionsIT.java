@@ -38,7 +38,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/** Clients without the driver: those of version 1, and what else the protocol allows. */
+/** Raw protocol clients: version 1, and requests that the protocol allows besides the driver's. */
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ForeignVersionsIT {

@@ -30,16 +30,16 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Statements that take something from drivers return when no block is good any more. */
+/** Statements that invalidate cached blocks return only after all leases have expired. */
 @Timeout(120)
 @Tag("thorough")
 class HeldStatementsIT {
     private static final long VALID_MILLIS = 1_500;
 
-    /** Longer than others need to be served, on any machine. */
+    /** Longer than it takes to serve other clients, on any machine. */
     private static final long LONG_MILLIS = 6_000;
 
-    /** A stamp and a clock may each be cut off by a millisecond. */
+    /** A log time and a clock reading may each be truncated by a millisecond. */
     private static final long HELD_MILLIS = VALID_MILLIS + VALID_MILLIS / 100 + 50 - 2;
 
     @TempDir private Path directory = Path.of("");
@@ -56,7 +56,7 @@ class HeldStatementsIT {
                 "REVOKE USAGE ON ALL SEQUENCES IN SCHEMA app FROM PUBLIC",
                 "DROP SCHEMA app CASCADE"
             })
-    void returnsWhenTheBlockIsOver(String sql) throws Exception {
+    void returnsWhenTheLeaseHasExpired(String sql) throws Exception {
         try (LiveNode node = new LiveNode(directory);
                 Connection connection = node.connect("held");
                 Statement statement = connection.createStatement()) {
@@ -72,7 +72,7 @@ class HeldStatementsIT {
     /** The caller gives up waiting for its DROP, and tries again in another way. */
     @ParameterizedTest
     @ValueSource(strings = {"DROP SEQUENCE app.a", "DROP SCHEMA app CASCADE"})
-    void returnsWhenTheBlockOfASequenceBeforeIsOver(String drop) throws Exception {
+    void returnsWhenTheLeaseOfADroppedSequenceHasExpired(String drop) throws Exception {
         try (LiveNode node = new LiveNode(directory);
                 Connection connection = node.connect("held");
                 Connection impatient = node.connect("impatient");
@@ -113,7 +113,7 @@ class HeldStatementsIT {
     }
 
     @Test
-    void returnsAtOnceWhatTakesNothingAway() throws Exception {
+    void returnsAtOnceIfNoBlockIsInvalidated() throws Exception {
         try (LiveNode node = new LiveNode(directory);
                 Connection connection = node.connect("held");
                 Statement statement = connection.createStatement()) {

@@ -39,7 +39,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** A node of its own on loopback, with its dispatcher at hand and a count of what it was asked. */
+/** A single node on loopback, with access to its dispatcher and counts of its requests. */
 public final class LiveNode implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
@@ -120,7 +120,7 @@ public final class LiveNode implements AutoCloseable {
         return clusterStatus;
     }
 
-    /** As if a client had asked. */
+    /** Dispatches a request as if a client had sent it. */
     public void ask(Frame request, int requestId, Replies replies) {
         handle(request, requestId, replies);
     }
@@ -130,7 +130,7 @@ public final class LiveNode implements AutoCloseable {
         return dispatcher.parses();
     }
 
-    /** How many frames of this type came so far. */
+    /** How many frames of this type the node has received. */
     public long asked(Class<? extends Frame> type) {
         AtomicLong count = asked.get(type);
         return count == null ? 0 : count.get();

@@ -27,7 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/** Nodes leave a cluster of three by SQL, one that is lost and the one that leads the catalog. */
+/** Removes two of three nodes by SQL: a lost node, and the catalog's leader. */
 @Timeout(240)
 @Tag("thorough")
 class RemoveNodeIT {
@@ -99,7 +99,7 @@ class RemoveNodeIT {
         return "jdbc:nextval://" + String.join(",", addresses) + "/";
     }
 
-    /** As one node sees it, which may be the last to know. */
+    /** Checks the view of one node, which may lag behind the others. */
     private static void awaitRoles(Connection connection, String... roles) {
         await(String.join(", ", roles))
                 .atMost(LIMIT)

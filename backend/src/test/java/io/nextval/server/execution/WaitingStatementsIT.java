@@ -62,8 +62,8 @@ class WaitingStatementsIT {
             };
 
     /**
-     * Sends them all at once and checks that all are answered, that {@code limit} or more are not
-     * refused, that the rest is and why, and that the node answers as usual after it.
+     * Sends all statements at once. Checks that each is answered, that at least {@code limit} are
+     * accepted, that the rest are refused with the reason, and that the node then serves normally.
      */
     private void assertRefusesTooMany(
             int count, int limit, IntFunction<Frame> request, String reason) {

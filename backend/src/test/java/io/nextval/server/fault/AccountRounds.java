@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Callers draw, settle and make void, and a reader checks that no number is issued below the
+ * Callers draw, settle and void numbers, and a reader checks that no number is issued below the
  * settled mark. Thread-safe.
  */
 final class AccountRounds {
@@ -24,10 +24,10 @@ final class AccountRounds {
 
     private final String url;
 
-    /** What was said of a number before the cluster was told. */
+    /** The numbers that a caller is ending or has ended. Each is added before its request. */
     private final Set<Long> ended = ConcurrentHashMap.newKeySet();
 
-    /** How far a reader has read. */
+    /** The settled mark that the reader saw last. */
     private final AtomicLong read = new AtomicLong();
 
     AccountRounds(String url) {
@@ -50,7 +50,7 @@ final class AccountRounds {
         assertThat(Sql.next(url, SEQUENCE)).isEqualTo(ended.size() + 1L);
     }
 
-    /** Each number is drawn once, and ends once, however often the driver had to ask. */
+    /** Each number is drawn once and ended once, however often the driver retries. */
     private void write(String key, int round) throws SQLException {
         try (Connection connection = DriverManager.getConnection(url)) {
             long before = read.get();

@@ -42,9 +42,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A real Prometheus with the alerts that are shipped, and a cluster to which happens what they warn
- * of; and what the dashboard asks is there. {@code .ci/prometheus} brings Prometheus, and tests
- * when the alerts do not fire.
+ * Runs a real Prometheus with the shipped alerts, causes the faults that they warn of, and checks
+ * that the dashboard's queries return data. {@code .ci/prometheus} installs Prometheus, and tests
+ * the cases in which the alerts must not fire.
  */
 @Timeout(600)
 @Tag("thorough")
@@ -88,7 +88,7 @@ class AlertsFaultIT {
     private final Set<String> fired = new TreeSet<>();
     private Optional<SmallDisk> smallDisk = Optional.empty();
 
-    /** What has to happen for an alert; it is done again until the alert fires. */
+    /** Triggers an alert. It is repeated until the alert fires. */
     private interface Cause {
         void happen() throws Exception;
     }
@@ -114,9 +114,9 @@ class AlertsFaultIT {
                 .containsAll(all);
     }
 
-    /** A node is slow, full, asked too much, and out of date. */
+    /** The node has a slow disk, a full disk, too many requests, and an expiring certificate. */
     @Test
-    void whatOneNodeLacksFiresWhenItHappensAndNotBefore() throws Exception {
+    void singleNodeAlertsFireOnlyAfterTheirCause() throws Exception {
         Path programs = programs();
         assumeTrue(FaultyMachine.isPossible(), "no C compiler");
         assumeTrue(SmallDisk.isPossible(clusters.newDirectory()), "this user cannot mount a disk");
@@ -145,7 +145,7 @@ class AlertsFaultIT {
 
     /** The leader changes again and again, one node is cut off and killed, then all are killed. */
     @Test
-    void theLossOfNodesFiresWhenItHappensAndNotBefore() throws Exception {
+    void nodeLossAlertsFireOnlyAfterTheirCause() throws Exception {
         Path programs = programs();
         TestCluster cluster =
                 clusters.start(3, certificate(new TestAuthority(directory, "ca"), "60"));
@@ -175,7 +175,7 @@ class AlertsFaultIT {
     }
 
     @Test
-    void aDifferentReplicaAndAWrongNodeFire() throws Exception {
+    void aDivergedReplicaAndAWrongNodeFireTheirAlerts() throws Exception {
         Path programs = programs();
         TestCluster cluster = clusters.start(3, Inconsistencies.SETTINGS);
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
@@ -208,7 +208,9 @@ class AlertsFaultIT {
         }
     }
 
-    /** A Prometheus that has seen all nodes, with the alerts as they are shipped, but hasty. */
+    /**
+     * Starts a Prometheus with the shipped alerts and shorter delays, which has scraped all nodes.
+     */
     private Prometheus watch(Path programs, TestCluster cluster) throws IOException {
         String rules = Files.readString(RULES);
         Files.writeString(
@@ -234,7 +236,7 @@ class AlertsFaultIT {
     }
 
     @Test
-    void thePagesSettingsHaveItScrapeOverTls() throws Exception {
+    void theDocumentedSettingsScrapeOverTls() throws Exception {
         Path programs = programs();
         String page = Files.readString(OperatingPage.DOCS.resolve("reference/metrics.md"));
         int begin = page.indexOf("```yaml\n") + 8;
@@ -274,7 +276,7 @@ class AlertsFaultIT {
                                 .collect(Collectors.joining(", ")));
     }
 
-    /** A node comes back and speaks TLS with the others, which do not. */
+    /** Restarts a node with TLS between nodes, which the other nodes do not use. */
     private void cutOff(Prometheus prometheus, NodeProcess node, Path ca) throws Exception {
         node.terminate();
         node.startBy(List.of("env", "NEXTVAL_TLS_CA=" + ca));
@@ -368,7 +370,7 @@ class AlertsFaultIT {
         };
     }
 
-    /** Settings of nodes with one certificate for clients, which ends after so many days. */
+    /** Node settings with a certificate for the client port that expires after this many days. */
     private static String[] certificate(TestAuthority authority, String days) {
         Issued own = authority.issue("node", "IP:127.0.0.1", "ec", "prime256v1", days);
         return new String[] {

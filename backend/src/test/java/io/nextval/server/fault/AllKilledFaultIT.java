@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import java.sql.SQLException;
 import java.util.List;
 
-/** All nodes die at the same moment, with calls under way, and come back. */
+/** All nodes are killed at once while calls are in flight, and then restarted. */
 @Timeout(180)
 @Tag("thorough")
 class AllKilledFaultIT {

@@ -19,8 +19,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Servers that must refuse to start: the exit code, and a message that says what to change. One
- * refusal of each kind is that of a process, and the others happen in this JVM.
+ * Servers that must refuse to start, with the right exit code and a message that says what to
+ * change. One refusal of each kind runs as a process, and the others run in this JVM.
  */
 @Timeout(120)
 @Tag("thorough")

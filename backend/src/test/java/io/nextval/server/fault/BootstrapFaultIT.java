@@ -27,7 +27,7 @@ class BootstrapFaultIT {
     @RegisterExtension final Clusters clusters = new Clusters();
 
     @Test
-    void saysWhichNodeItWaitsForAndNeedsOnlyAQuorumOnceItIsReady() throws SQLException {
+    void reportsTheMissingNodeAndNeedsOnlyAQuorumOnceItIsReady() throws SQLException {
         TestCluster cluster = clusters.prepare(3);
         NodeProcess lost = cluster.node("n3");
         List<NodeProcess> others = cluster.nodes().subList(0, 2);

@@ -57,7 +57,8 @@ class ConsistencyFaultIT {
             }
             assertThat(n1.log()).doesNotContain("differs");
 
-            // n3 hears the leaders, and answers them, but cannot use connections of its own.
+            // n3 receives and answers the leaders' requests, but its outgoing connections are
+            // blocked.
             List<Link> outgoing =
                     List.of(network.link(n3, n1), network.link(n3, cluster.node("n2")));
             outgoing.forEach(link -> link.requests().block());
@@ -90,7 +91,7 @@ class ConsistencyFaultIT {
         }
     }
 
-    /** Release 0.2.0 counted such a node twice, and then refused the absent node as stale. */
+    /** Counting such a node twice would get the absent voter refused as stale. */
     @Test
     void aNodeAtTheAddressOfAnAbsentVoterDoesNotCountAsThatVoter() throws Exception {
         TestCluster cluster = clusters.start(3, Inconsistencies.SETTINGS);
@@ -140,7 +141,7 @@ class ConsistencyFaultIT {
         assertThat(Sql.next(cluster.url(List.of(n3)), "orders")).isEqualTo(3);
     }
 
-    /** The status and the page are those of {@code asked}. */
+    /** Reads the status and the web page from {@code asked}. */
     private void assertReported(NodeProcess finder, NodeProcess asked, String kind, String text)
             throws Exception {
         await("the log of " + finder.id())

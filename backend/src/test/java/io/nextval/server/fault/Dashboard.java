@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** The Grafana dashboard that is shipped, as far as Prometheus has to do with it. */
+/** The Prometheus queries of the shipped Grafana dashboard. */
 final class Dashboard {
     private static final Path FILE =
             Path.of(System.getProperty("basedir", "."))
@@ -17,7 +17,7 @@ final class Dashboard {
 
     private Dashboard() {}
 
-    /** What its panels ask Prometheus, for this job and the last seconds. */
+    /** The queries of all panels, for this job and the last few seconds. */
     static List<String> queries(String job) throws IOException {
         // JSON is YAML as well.
         Map<String, Object> dashboard = new Yaml().load(Files.readString(FILE));

@@ -46,15 +46,15 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
- * Data directories that a server must not serve from, or not any longer: it ends with exit code 3
- * and says why.
+ * Data directories that a server must refuse, at startup or later. It exits with code 3 and reports
+ * the reason.
  */
 @Timeout(180)
 @Tag("thorough")
 class DataDirectoryFaultIT {
     private static final int BAD_DATA = 3;
 
-    /** Soon reached by the log of a sequence that is drawn from, and by no other file. */
+    /** The log of a busy sequence soon reaches this size, and no other file does. */
     private static final long LOG_BYTES_MAX = 100_000;
 
     private static final int LOG_HEADER_BYTES = 8;
@@ -150,7 +150,7 @@ class DataDirectoryFaultIT {
         assertRefused(used.arguments(), "group");
     }
 
-    /** Ratis would take the group for a new one. */
+    /** Ratis would treat the group as new. */
     @Test
     void refusesADirectoryInWhichAGroupWasEmptied() throws Exception {
         NodeAddress used = usedDirectory();
@@ -200,7 +200,7 @@ class DataDirectoryFaultIT {
                 .doesNotContain("add it again", "estore it");
     }
 
-    /** Its snapshots hold verifiers of passwords. */
+    /** The snapshots contain password verifiers. */
     @Test
     void restrictsItsDirectoryToItsOwnerAtEachStart() throws Exception {
         TestCluster cluster = clusters.start(1);
@@ -287,7 +287,7 @@ class DataDirectoryFaultIT {
 
     /** This happens when an older version reads the log of a newer one. */
     @Test
-    void stopsAtAnEntryThatItDoesNotKnowAndSaysSoOnce() throws Exception {
+    void stopsAtAnUnknownEntryAndLogsItOnce() throws Exception {
         NodeAddress used = usedDirectory();
         List<Path> logs = files(used.data(), "log_inprogress_");
         addUnknownEntry(logs.get(logs.size() - 1));

@@ -38,7 +38,7 @@ class DirectoryNamesFaultIT {
     }
 
     @Test
-    void saysWhereAnEarlierReleaseLeftTheLogs() throws Exception {
+    void reportsWhereAnEarlierReleaseLeftTheLogs() throws Exception {
         Path data = clusters.newDirectory().resolve("Acme, Inc");
         TestCluster cluster = killedAfterOneNumber(data);
         NodeAddress node = cluster.node("n1").address();

@@ -76,7 +76,7 @@ class DiskFaultIT {
             callers.awaitAnswers(20);
             callers.assertWaitedAtMost(WAIT_MAX);
 
-            // A new client of the sick node needs the catalog, which that node cannot read.
+            // A new client of the faulty node needs the catalog, which that node cannot read.
             String url = cluster.url(List.of(sick)) + "?applicationName=late";
             long begin = System.nanoTime();
             Sql.execute(url, "CREATE SEQUENCE late");
@@ -105,7 +105,7 @@ class DiskFaultIT {
         assertThat(sick.errors()).containsOnlyOnce(OVERDUE).contains("the disk responds again");
     }
 
-    /** The clients are idle during the election, so they still take that node for the leader. */
+    /** The clients are idle during the election, so they still treat that node as the leader. */
     @Test
     @Alone
     void aFormerLeaderWhoseDiskHangsDuringItsRestartHoldsUpNoClient() throws Exception {

@@ -25,7 +25,8 @@ import java.util.List;
 
 /**
  * Runs the blocks of {@link OperatingPage}, from the first installation to the last upgrade, on
- * machines that are directories here. A sequence is drawn from all the way, and misses no number.
+ * machines that are directories here. A client draws from one sequence throughout, and must see no
+ * gap.
  */
 @Timeout(1800)
 @Tag("thorough")
@@ -34,7 +35,7 @@ final class DocumentedOperationsFaultIT {
     private static final String VERSION = "nextval-0.4.0";
     private static final long DUMP_MARGIN = 1000;
 
-    /** Ends a look before it starts a JVM beside the nodes that are still starting. */
+    /** Fails a health check early, before it starts a JVM next to nodes that are still starting. */
     private static final String READY = "curl -fsS http://127.0.0.1:7652/health/ready\n";
 
     private static final Duration PATIENCE = Duration.ofMinutes(5);
@@ -83,7 +84,7 @@ final class DocumentedOperationsFaultIT {
         return machines.get(number - 1);
     }
 
-    /** What "Install" says, up to the start. */
+    /** Follows the section "Install", up to the start of the node. */
     private void install(int number) throws Exception {
         OperatedMachine machine = db(number);
         machine.run(page.block("install"));
@@ -103,7 +104,7 @@ final class DocumentedOperationsFaultIT {
         return page.block("client") + page.block(block);
     }
 
-    /** Draws the next number, through any node; again while none lets the client in. */
+    /** Draws the next number through any node, and retries until one accepts the login. */
     private void draw() throws Exception {
         String sql =
                 """
@@ -117,7 +118,7 @@ final class DocumentedOperationsFaultIT {
         assertThat(db(1).run(page.block("client") + sql)).endsWith("n\n" + ++drawn + "\n");
     }
 
-    /** Waits until a node is well, and the cluster as it sees it; returns what the page shows. */
+    /** Waits until a node and its view of the cluster are healthy; returns the command output. */
     private String awaitWell(int number) throws IOException {
         try {
             await().atMost(PATIENCE)

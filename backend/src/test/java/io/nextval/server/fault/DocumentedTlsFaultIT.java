@@ -17,7 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** Runs the commands of "In five commands" in docs/operate/tls.md, by a shell, as they stand. */
+/** Runs the commands of "In five commands" in docs/operate/tls.md verbatim, in a shell. */
 @Timeout(300)
 @Tag("thorough")
 class DocumentedTlsFaultIT {

@@ -26,7 +26,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.LongStream;
 
-/** A stampede on the last values of a sequence. */
+/** Concurrent callers compete for the last values of a sequence. */
 @Timeout(120)
 @Tag("thorough")
 class ExhaustionFaultIT {

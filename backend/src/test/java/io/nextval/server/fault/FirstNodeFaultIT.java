@@ -63,7 +63,7 @@ class FirstNodeFaultIT {
         replace(data, copy);
         assertExitsWithoutServing(n1, "holds stale data of node n1");
 
-        // While no other node runs, the copy passes for the original.
+        // While no other node runs, the copy cannot be distinguished from the original.
         joined.forEach(NodeProcess::pause);
         replace(data, other);
         n1.start();

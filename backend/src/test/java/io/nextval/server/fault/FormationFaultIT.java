@@ -23,7 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The first start of a cluster needs all nodes once, in whatever order they come. */
+/** The first start of a cluster needs all initial nodes, which may start in any order. */
 @Timeout(240)
 @Tag("thorough")
 class FormationFaultIT {
@@ -33,7 +33,7 @@ class FormationFaultIT {
     @RegisterExtension final Clusters clusters = new Clusters();
 
     @Test
-    void formsWhenTheThirdNodeComesAfterTheOthersSaidThatTheyWaitForIt() throws SQLException {
+    void formsWhenTheThirdNodeStartsWhileTheOthersAreWaiting() throws SQLException {
         TestCluster cluster = clusters.prepare(3);
         NodeProcess third = cluster.nodes().get(2);
         for (NodeProcess early : cluster.nodes().subList(0, 2)) {
@@ -81,7 +81,9 @@ class FormationFaultIT {
         assertThat(Sql.next(cluster.url(), "orders")).isEqualTo(1);
     }
 
-    /** The wrong port is another node's, so that one is never reached, or its own. */
+    /**
+     * The wrong port belongs either to another node, which is then never reached, or to this node.
+     */
     @ParameterizedTest
     @CsvSource({"n1, true", "n3, false"})
     void aNodeWithOtherPeersStopsAndJoinsOnceItHasTheRightOnes(String wrong, boolean together)
@@ -117,7 +119,7 @@ class FormationFaultIT {
 
     /** With two nodes, no majority decides which list is right, so neither node stops. */
     @Test
-    void twoNodesWithDifferentPeersWaitAndSayWhatIsDifferent() {
+    void twoNodesWithDifferentPeersWaitAndReportTheDifference() {
         TestCluster cluster = clusters.prepare(2);
         NodeProcess first = cluster.nodes().get(0);
         NodeAddress second = cluster.nodes().get(1).address();

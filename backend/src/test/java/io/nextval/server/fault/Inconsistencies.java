@@ -30,7 +30,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** Does to a test's nodes what a bug in Raft would do. */
+/** Causes the inconsistencies that a bug in Raft would cause. */
 final class Inconsistencies {
     /** Nodes take snapshots and compare their replicas within seconds. */
     static final String[] SETTINGS = {
@@ -67,7 +67,7 @@ final class Inconsistencies {
         return found;
     }
 
-    /** Sends a node one heartbeat in the name of another, in the current term of a group. */
+    /** Sends a node one heartbeat that claims to be from another node, in the current term. */
     static void heartbeatOf(String sender, NodeProcess node) throws IOException {
         Path vote = files(node, "raft-meta").get(0);
         long term = Long.parseLong(Files.readString(vote).replaceAll("(?s).*term=(\\d+).*", "$1"));

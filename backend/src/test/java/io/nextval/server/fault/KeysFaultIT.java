@@ -36,7 +36,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.LongStream;
 
-/** Keys keep their numbers whatever happens to nodes, and no number is missing then. */
+/** Keys keep their numbers across node failures, and the numbers have no gaps. */
 @Timeout(400)
 @Tag("thorough")
 class KeysFaultIT {
@@ -47,7 +47,7 @@ class KeysFaultIT {
     @RegisterExtension final Clusters clusters = new Clusters();
     @RegisterExtension final ClusterPool pool = new ClusterPool();
 
-    /** Each key is asked for by two callers, and by each of them twice. */
+    /** Two callers request each key, twice each. */
     @Test
     void noNumberIsMissingOrDuplicatedWhenLeadersAreKilledWhileCallersRetry() throws Exception {
         TestCluster cluster = pool.lease();

@@ -181,7 +181,7 @@ class MemoryFaultIT {
         }
     }
 
-    /** The harness's own wait cannot log in. */
+    /** The harness's readiness check cannot log in. */
     private static void start(List<NodeProcess> nodes) {
         nodes.forEach(NodeProcess::start);
         for (NodeProcess node : nodes) {
@@ -249,7 +249,9 @@ class MemoryFaultIT {
                                         .isBetween((double) least, (double) most));
     }
 
-    /** Draws long keys until refusals have come for a second on end; returns the last one. */
+    /**
+     * Draws with long keys until it has been refused for a whole second; returns the last error.
+     */
     private SQLException fill(String url, String sequence) throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(CALLERS);
         try {

@@ -26,7 +26,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Three nodes, of which the third is known by a host name. A file plays the name server. */
+/** Three nodes, of which the third is known by a host name. A hosts file replaces DNS. */
 @Timeout(240)
 @Tag("thorough")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "others have no 127.0.0.2")

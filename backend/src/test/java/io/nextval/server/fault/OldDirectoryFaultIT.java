@@ -25,9 +25,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 
-/**
- * A copy of a node's directory in the place of the directory itself, as after a restored backup.
- */
+/** A node starts from an old copy of its data directory, as after a file-level restore. */
 @Timeout(300)
 @Tag("thorough")
 class OldDirectoryFaultIT {

@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One of the machines that docs/operate/install.md speaks of: a directory for its files and an
- * address of the loopback network, {@code 127.0.0.2} for {@code db2}. What the page writes is
- * translated to these. Its ports are the same on all machines.
+ * Simulates one machine of docs/operate/install.md with a directory and a loopback address, such as
+ * {@code 127.0.0.2} for {@code db2}. The page's paths and addresses are translated to these. All
+ * machines use the same ports.
  */
 final class OperatedMachine implements AutoCloseable {
     private static final List<String> TOOLS =
@@ -35,7 +35,7 @@ final class OperatedMachine implements AutoCloseable {
     }
 
     /**
-     * Makes a machine with nothing but the archive of the distribution.
+     * Creates a machine that has only the distribution archive.
      *
      * @param ports for clients, nodes and health
      */
@@ -61,7 +61,7 @@ final class OperatedMachine implements AutoCloseable {
         return root.resolve(path.substring(1));
     }
 
-    /** What the page writes, with the files and addresses of this machine. */
+    /** Translates the page's paths and addresses to those of this machine. */
     String translate(String text) {
         return text.replaceAll("(?<=//|,)db(\\d)(?=[/,])", "127.0.0.$1:7650")
                 .replaceAll("\\bdb(\\d)\\b", "127.0.0.$1")
@@ -84,12 +84,12 @@ final class OperatedMachine implements AutoCloseable {
         return output();
     }
 
-    /** What the last commands printed. */
+    /** The output of the last commands. */
     String output() throws IOException {
         return Files.readString(root.resolve("output"));
     }
 
-    /** Whether commands of the page do well. */
+    /** Runs commands of the page, and returns whether they succeeded. */
     boolean succeeds(String commands) throws IOException, InterruptedException {
         Path output = root.resolve("output");
         ProcessBuilder builder =
@@ -115,7 +115,7 @@ final class OperatedMachine implements AutoCloseable {
         return process.exitValue() == 0;
     }
 
-    /** Kills the node, as a loss of power does. */
+    /** Kills the node, as a power loss would. */
     void kill() throws IOException {
         Path pid = root.resolve("pid");
         if (Files.exists(pid)) {
@@ -134,7 +134,7 @@ final class OperatedMachine implements AutoCloseable {
         return Files.exists(exit) ? Files.readString(exit).strip() : "";
     }
 
-    /** What the last commands and the node printed, for a person. */
+    /** The output of the last commands and of the node, for a failure message. */
     String report() throws IOException {
         StringBuilder report = new StringBuilder("=== db" + number + "\n");
         for (String each : List.of("output", "journal")) {

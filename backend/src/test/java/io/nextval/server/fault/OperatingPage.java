@@ -76,7 +76,7 @@ public final class OperatingPage {
                 .replace("IP:127.0.0.1", "IP:127.0.0.1," + names);
     }
 
-    /** A block that is run from here on. */
+    /** Returns a block, and records that it was run. */
     public String block(String name) {
         used.add(name);
         return Objects.requireNonNull(blocks.get(name), name);

@@ -37,7 +37,7 @@ final class OperatingPageTest {
     }
 
     @Test
-    void eachMessageIsOneOfTheServer() throws IOException {
+    void eachQuotedMessageExistsInTheServer() throws IOException {
         String page =
                 Files.readString(OperatingPage.DOCS.resolve("incidents/node-does-not-start.md"));
         List<String> messages =
@@ -63,7 +63,7 @@ final class OperatingPageTest {
     }
 
     @Test
-    void systemdStartsNoNodeAgainThatNeedsAPerson() throws IOException {
+    void systemdDoesNotRestartANodeThatNeedsAnOperator() throws IOException {
         assertThat(value("Restart")).isEqualTo("on-failure");
         assertThat(value("RestartPreventExitStatus"))
                 .isEqualTo(StartupException.EXIT_USAGE + " " + StartupException.EXIT_DATA);

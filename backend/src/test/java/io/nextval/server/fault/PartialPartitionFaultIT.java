@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 @Timeout(240)
 @Tag("thorough")
 class PartialPartitionFaultIT {
-    /** Far less than the partition lasts, which is for ever. */
+    /** The partition is permanent, so a call must succeed without waiting for it to heal. */
     private static final String PATIENCE = "?retryTimeout=20000";
 
     @RegisterExtension final Clusters clusters = new Clusters();
@@ -113,7 +113,7 @@ class PartialPartitionFaultIT {
         }
     }
 
-    /** The leaving node never hears that the other group is done with it. */
+    /** The leaving node never learns that the other group has removed it. */
     @Test
     void theOnlyVoterLeavesOverASlowLink() throws SQLException {
         try (Testbed bed = new Testbed(clusters, 1, Equipment.NONE)) {

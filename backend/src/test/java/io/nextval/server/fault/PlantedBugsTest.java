@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The planted bugs still fit the sources, so planted-bugs.sh can run them. */
+/** The planted bugs still apply to the sources, so planted-bugs.sh can run them. */
 @Timeout(60)
 class PlantedBugsTest {
     private static final Path ROOT = OperatingPage.DOCS.resolve("..").toAbsolutePath().normalize();

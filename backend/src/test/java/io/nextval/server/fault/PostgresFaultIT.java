@@ -26,7 +26,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** A failover while psql draws numbers: it waits a moment, and no number is lost. */
+/** During a failover, psql waits briefly and loses no number. */
 @Timeout(240)
 @Tag("thorough")
 class PostgresFaultIT {

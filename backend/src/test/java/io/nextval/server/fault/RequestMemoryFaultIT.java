@@ -35,7 +35,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Clients whose requests, and not their data, would fill a small heap. */
+/** Clients whose requests, rather than their data, would fill a small heap. */
 @Timeout(300)
 @Tag("thorough")
 class RequestMemoryFaultIT {
@@ -68,7 +68,7 @@ class RequestMemoryFaultIT {
     }
 
     @Test
-    void manyLongStatementsAtOnceAreToldToWait() throws IOException {
+    void manyConcurrentLongStatementsAreRefusedWith53000() throws IOException {
         String sql =
                 "SELECT count(*) FROM pg_class WHERE 'ü€' <> '' AND oid IN (1"
                         + ",1".repeat(30_000)

@@ -49,7 +49,7 @@ final class Rounds {
     }
 
     /**
-     * Counts rows of the catalog. During an election a node may list what it last knew, with a
+     * Counts rows of the catalog. During an election a node may return its last known state, with a
      * warning; only an answer without that warning must be up to date.
      */
     static int count(String url, String query) throws SQLException {
@@ -119,7 +119,7 @@ final class Rounds {
         }
     }
 
-    /** Ends the callers, whose rounds must all have been right. */
+    /** Stops the callers, and asserts that all their rounds succeeded. */
     void end() throws InterruptedException {
         stop.set(true);
         for (Thread caller : callers) {

@@ -15,11 +15,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Does in the test's JVM what {@code nextval server} does, for a node that must refuse to run. */
+/** Runs {@code nextval server} in the test's JVM, for a node that must refuse to start. */
 final class StartInJvm {
     private StartInJvm() {}
 
-    /** The exit code and the message with which a process of these arguments would end. */
+    /** The exit code and the message of a process with these arguments. */
     static Refusal refusal(List<String> arguments) {
         try (Node node = Node.start(ConfigLoader.load(options(arguments), Map.of()))) {
             String failure =

@@ -27,7 +27,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What {@code nextval status} and the health checks say of real processes that work, die and
+ * The output of {@code nextval status} and the health checks while real processes run, die and
  * restart.
  */
 @Tag("thorough")

@@ -20,8 +20,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Sends requests straight to one node, whether it leads or not, without waiting for replies; later
- * reads the replies and asks the group again, with the same tickets, for those without an answer.
+ * Sends requests directly to one node, leader or not, without waiting for replies. Later it reads
+ * the replies, and retries the unanswered requests at the group with the same request ids.
  */
 final class StraightClient implements AutoCloseable {
     private static final Duration REPLY_LIMIT = Duration.ofSeconds(10);
@@ -57,7 +57,8 @@ final class StraightClient implements AutoCloseable {
     }
 
     /**
-     * Reads all replies and settles what they leave open; returns how many were grants.
+     * Reads all replies and retries the requests with an unknown outcome; returns how many were
+     * grants.
      *
      * @throws IOException if the node leaves a request without an answer
      */

@@ -8,8 +8,8 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * Statements that drop several things at once or grant privileges on them. Each is all or nothing,
- * is answered once, and holds when it returns.
+ * Statements that drop several objects or grant privileges on them. Each is atomic, is answered
+ * once, and is in effect when it returns.
  */
 final class TaskRounds {
     private static final String UNDEFINED = "42P01";
@@ -27,7 +27,7 @@ final class TaskRounds {
         rounds.repeat("grants", round -> grants(url, round));
     }
 
-    /** A second execution of a statement would find nothing any more and be refused. */
+    /** A second execution would find the objects missing, and fail. */
     private static void several(String url, int round) throws SQLException {
         List<String> names = List.of("left" + round, "right" + round, "third" + round);
         for (String name : names) {

@@ -28,11 +28,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A ticket that is sent again gets its first answer, whatever happened to the nodes since. */
+/** A retried request id gets its first answer, whatever has happened to the nodes since. */
 @Timeout(300)
 @Tag("thorough")
 class TicketFaultIT {
-    /** Three snapshots and more. */
+    /** Enough for more than three snapshots. */
     private static final int ENTRIES = 175;
 
     private static final int UNDER_WAY = 100;
@@ -211,7 +211,7 @@ class TicketFaultIT {
                 group.group(), ticket(registration, call), group.schema(), "orders", 1, false);
     }
 
-    /** As {@link #next}, with all earlier calls settled. */
+    /** Like {@link #next}, but acknowledges all earlier calls. */
     private static NextByName settled(GroupClient group, long registration, int call) {
         Ticket ticket = new Ticket(registration, call, call);
         return new NextByName(group.group(), ticket, group.schema(), "orders", 1, false);

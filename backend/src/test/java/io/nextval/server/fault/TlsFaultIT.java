@@ -36,7 +36,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Nodes that talk to each other over mutual TLS, and those that must not take part. */
+/** Nodes that use mutual TLS, and nodes that must be rejected. */
 @Timeout(240)
 @Tag("thorough")
 class TlsFaultIT {
@@ -60,7 +60,7 @@ class TlsFaultIT {
         Issued own = authority.issue("node", NAMES);
         TestCluster cluster =
                 clusters.start(3, arguments(own, authority.cert()).toArray(new String[0]));
-        // The first handshakes of three new processes take their time on a busy machine.
+        // The first handshakes of three new processes are slow on a busy machine.
         String patient = "?connectTimeout=20000&tls=verify-full&tlsRootCert=";
         String url = cluster.url() + patient + authority.cert();
         Sql.execute(url, "CREATE SEQUENCE orders");

@@ -34,7 +34,7 @@ import java.util.Properties;
 import java.util.stream.IntStream;
 
 /**
- * Nodes of each released version become nodes of this one while callers draw numbers. {@code
+ * Upgrades the nodes from each released version to this one while callers draw numbers. {@code
  * .ci/released} builds the released versions.
  */
 @Timeout(600)
@@ -56,7 +56,7 @@ class UpgradeFaultIT {
             new HistoryRecorder(seed, SEQUENCES.stream().map(SequenceRule::ascending).toList());
 
     @Test
-    void everyNodeGetsThisVersionAndThenAnotherDisk() throws SQLException {
+    void everyNodeIsUpgradedAndThenReplacesItsDisk() throws SQLException {
         upgrade(Distribution.released());
     }
 

@@ -88,7 +88,7 @@ class DocumentedSqlIT {
         return examples;
     }
 
-    /** What came of an example, in the words of what was said; else as much as is known. */
+    /** The outcome of an example, in the same form as its expected result if it has one. */
     private static String outcome(Connection connection, Example example) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             boolean rows = statement.execute(example.sql());

@@ -32,7 +32,7 @@ class GoldenIT {
     }
 
     @Test
-    void thereAreManyStatementsAndEachSaysWhatComesOfIt() {
+    void thereAreManyStatementsAndEachHasAnExpectedOutcome() {
         List<GoldenCase> cases = files().stream().flatMap(f -> f.cases().stream()).toList();
 
         assertThat(cases).hasSizeGreaterThan(STATEMENTS_MIN);

@@ -19,7 +19,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The texts that ORMs and tools send about sequences, as they send them. */
+/** The sequence statements of ORMs and tools, verbatim. */
 @Timeout(60)
 class OrmTextsIT {
     private static final String URL = "jdbc:nextval:mem:OrmTextsIT";
@@ -125,7 +125,7 @@ class OrmTextsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"drop sequence if exists s", "drop sequence s if exists"})
-    void dropOfWhatIsNotThere(String sql) throws SQLException {
+    void dropOfAMissingSequence(String sql) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             assertThat(statement.execute(sql)).isFalse();
             assertThat(String.valueOf(statement.getWarnings()))

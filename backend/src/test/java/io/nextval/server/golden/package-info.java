@@ -1,6 +1,6 @@
 /**
- * What SQL does, as files that a person reads and edits: {@code *.golden} beside this package among
- * the resources. A file is a list of statements, each with what must come of it:
+ * SQL behaviour as readable golden files: {@code *.golden} beside this package among
+ * the resources. A file is a list of statements, each with its expected outcome:
  *
  * <pre>
  * # a comment
@@ -30,7 +30,7 @@
  * <pre>
  * \session NAME [SCHEMA] [as USER]
  *                         from here on, on the connection of this name (the first is "main"),
- *                         which acts as the user, or else as one who may do everything
+ *                         which acts as the user, or else with all privileges
  * \bind 5, 'text', null   as a prepared statement with these parameters
  * \types                  the line below the labels shows the types of the columns
  * </pre>
@@ -38,8 +38,8 @@
  * and how PostgreSQL, whose rules are taken unless a file says otherwise, is compared:
  *
  * <pre>
- * \postgres SQL   PostgreSQL has other words for the same: these
- * \differs WHY    the outcome is another one on purpose
+ * \postgres SQL   the equivalent statement for PostgreSQL
+ * \differs WHY    the outcome differs on purpose
  * \only WHY       PostgreSQL has nothing like it, or the outcome cannot be compared
  * </pre>
  *

@@ -13,7 +13,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 
-/** A program that has all it says to a sequence's accounts in parameters. */
+/** Account functions with all their arguments passed as parameters. */
 @Timeout(60)
 class AccountsIT {
     private static final String URL = "jdbc:nextval:mem:AccountsIT";

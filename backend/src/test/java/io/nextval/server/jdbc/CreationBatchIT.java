@@ -19,12 +19,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Batches that create many sequences: what they leave behind is what one after the other does. */
+/** A batch that creates many sequences has the same effect as creating them one by one. */
 @Timeout(60)
 class CreationBatchIT {
     private static final String URL = "jdbc:nextval:mem:creation-batch";
 
-    /** Each test has its own, since what was dropped in another is remembered. */
+    /** Each test uses its own schema, because the cluster remembers dropped sequences. */
     private static int schemas;
 
     private final String schema = "b" + ++schemas;
@@ -78,7 +78,7 @@ class CreationBatchIT {
         }
     }
 
-    /** At the start, in the middle and at the end; of every kind. */
+    /** Tests each kind of failure at the start, in the middle and at the end. */
     @Test
     void stopsAtTheFirstThatFailsWhereverItIs() throws SQLException {
         statement.execute("CREATE SEQUENCE there");
@@ -110,7 +110,7 @@ class CreationBatchIT {
     }
 
     @Test
-    void runsWhatIsMixedWithThemInOrder() throws SQLException {
+    void runsInterleavedStatementsInOrder() throws SQLException {
         create(3, "", "");
         statement.addBatch("SELECT nextval('s001')");
         statement.addBatch("ALTER SEQUENCE s001 RESTART WITH 70");
@@ -135,7 +135,7 @@ class CreationBatchIT {
         assertThat(names()).containsExactly("s000", "s001", "s002", "t");
     }
 
-    /** What one alone would say is said in a batch too. */
+    /** A statement gives the same warnings in a batch as on its own. */
     @Test
     void keepsTheWarningsOfEach() throws SQLException {
         create(4, "", "");
@@ -164,7 +164,7 @@ class CreationBatchIT {
                 .startsWith("CREATE SEQUENCE takes effect at once");
     }
 
-    /** Two that make the same sequences: each name is made by one of them, and both go on. */
+    /** Two clients create the same sequences: each is created once, and neither client fails. */
     @Test
     void toleratesOtherClientsCreatingTheSameNames() throws Exception {
         int[][] counts = new int[2][];

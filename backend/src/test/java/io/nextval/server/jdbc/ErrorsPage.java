@@ -16,7 +16,7 @@ final class ErrorsPage {
             Path.of(System.getProperty("basedir", ".")).resolve("../docs/develop/jdbc-errors.md");
     private static final String HEAD = "| situation | exception | SQLSTATE | HikariCP |";
 
-    /** A row: what happened, the class, the cell with the states, what the pool does. */
+    /** A row: the situation, the exception class, the SQLSTATEs, and the pool's reaction. */
     record Row(String situation, String type, String states, String pools) {}
 
     private ErrorsPage() {}
@@ -36,7 +36,7 @@ final class ErrorsPage {
         return rows;
     }
 
-    /** There is a row that says so; {@code pools} is how its last cell begins. */
+    /** Asserts that a matching row exists; {@code pools} is the start of its last cell. */
     static void assertSays(Class<? extends SQLException> type, String sqlState, String pools)
             throws IOException {
         assertRow(type, row -> row.states().contains("`" + sqlState + "`"), pools);

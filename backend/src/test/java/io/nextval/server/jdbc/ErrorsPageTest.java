@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
-/** No row of the table of errors is without a test that makes it happen by a real pool. */
+/** Every row of the table of errors has a test that provokes it through a real pool. */
 @Timeout(30)
 class ErrorsPageTest {
     /** By class and state; a row of the page may have several states. */

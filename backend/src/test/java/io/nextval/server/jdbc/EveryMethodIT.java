@@ -39,8 +39,9 @@ import javax.sql.ConnectionPoolDataSource;
 import javax.sql.DataSource;
 
 /**
- * Every method of every interface of JDBC is called, with arguments and with null: it gives a
- * result or an SQLException with a SQLSTATE, and none for which a pool drops the connection.
+ * Calls every method of every JDBC interface, with plausible arguments and with null. Each must
+ * return a result or throw an SQLException with a SQLSTATE, and must not make a pool drop the
+ * connection.
  */
 @Timeout(240)
 class EveryMethodIT {

@@ -35,7 +35,7 @@ import java.sql.SQLTransientException;
 import java.sql.Statement;
 
 /**
- * One test for each row of the table of errors, but for logins and privileges ({@link
+ * One test for each row of the table of errors, except logins and privileges ({@link
  * JdbcLoginErrorsIT}): the exception's class, its SQLSTATE, and whether HikariCP keeps the
  * connection or drops it, each as {@code docs/develop/jdbc-errors.md} says.
  */
@@ -92,7 +92,7 @@ class JdbcErrorsIT {
         return new HikariDataSource(config);
     }
 
-    /** What the application gets is the pool's own error, and the driver's is its cause. */
+    /** The application gets the pool's exception, with the driver's as its cause. */
     static void assertGivesUp(
             HikariDataSource pool, Class<? extends SQLException> type, String sqlState) {
         assertThatThrownBy(() -> pool.getConnection().close())
@@ -118,7 +118,7 @@ class JdbcErrorsIT {
         pool.close();
     }
 
-    /** The work fails so, and the pool does as the page says. */
+    /** Asserts that the work fails with this error, and that the pool reacts as documented. */
     private void check(Class<? extends SQLException> type, String sqlState, String pools, Work work)
             throws SQLException, IOException {
         assertFails(type, sqlState, pools, work);

@@ -33,7 +33,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.Map;
 
-/** The rows of the table of errors about logins and privileges, at a node that asks for both. */
+/** The rows of the table of errors about logins and privileges, on a node that requires both. */
 @Timeout(120)
 @Tag("thorough")
 class JdbcLoginErrorsIT {

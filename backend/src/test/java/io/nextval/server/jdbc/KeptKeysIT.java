@@ -28,7 +28,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** What keeps idempotency keys, what forgets them and says so, and the quotas on them. */
+/** The retention of idempotency keys, the warnings when they are deleted, and their quotas. */
 @Timeout(90)
 @Tag("thorough")
 class KeptKeysIT {
@@ -90,7 +90,8 @@ class KeptKeysIT {
                 "WITH ACCOUNTS | DROP SEQUENCE s | 3 accounts",
                 "WITH ACCOUNTS | ALTER SEQUENCE s WITHOUT ACCOUNTS | 3 accounts"
             })
-    void whatForgetsSaysHowMany(String options, String sql, String count) throws SQLException {
+    void statementsThatDeleteKeysReportTheCount(String options, String sql, String count)
+            throws SQLException {
         createWithKeys("s", options);
         assertThat(warnings(sql)).contains("01NV4", count);
     }
@@ -136,7 +137,7 @@ class KeptKeysIT {
     }
 
     @Test
-    void settledPassesASkippedRangeAndSaysSo() throws SQLException {
+    void settledPassesASkippedRangeAndReportsIt() throws SQLException {
         createWithKeys("s", "WITH ACCOUNTS");
         value("SELECT advance('s', 10, 'paper forms')");
         assertThat(value("SELECT settled('s')")).isEmpty();

@@ -20,7 +20,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** DatabaseMetaData of more sequences than one result of a server has place for. */
+/** DatabaseMetaData with more sequences than fit into one result from the server. */
 @Timeout(300)
 @Tag("thorough")
 class LargeCatalogIT {

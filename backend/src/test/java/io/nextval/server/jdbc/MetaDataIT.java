@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What DatabaseMetaData tells of a real node. */
+/** DatabaseMetaData against a real node. */
 @Timeout(120)
 class MetaDataIT {
     private final Map<String, Boolean> claims = new LinkedHashMap<>();
@@ -173,7 +173,7 @@ class MetaDataIT {
     }
 
     @Test
-    void givesTheColumnsOfJdbcWhereThereIsNothing() throws SQLException {
+    void emptyResultsHaveTheColumnsThatJdbcSpecifies() throws SQLException {
         assertEmpty(told.getPrimaryKeys(null, null, "orders"), 6, "PK_NAME");
         assertEmpty(told.getImportedKeys(null, null, "orders"), 14, "DEFERRABILITY");
         assertEmpty(told.getExportedKeys(null, null, "orders"), 14, "DEFERRABILITY");
@@ -224,7 +224,7 @@ class MetaDataIT {
     }
 
     @Test
-    void claimsJustWhatItCanDo() throws SQLException {
+    void reportsOnlySupportedFeatures() throws SQLException {
         String from = " FROM pg_sequences s ";
         claim(told.supportsGroupBy(), "SELECT schemaname" + from + "GROUP BY schemaname");
         claim(told.supportsGroupByUnrelated(), "SELECT count(*)" + from + "GROUP BY schemaname");

@@ -30,7 +30,7 @@ final class PlausibleArguments {
 
     private PlausibleArguments() {}
 
-    /** One for each parameter; null for references if so wished. */
+    /** One argument per parameter; null for reference types if {@code nulls} is set. */
     static @Nullable Object[] of(Method method, String url, boolean nulls) {
         Class<?>[] types = method.getParameterTypes();
         @Nullable Object[] arguments = new Object[types.length];

@@ -73,7 +73,7 @@ class SearchPathIT {
     }
 
     @Test
-    void leadsAPreparedStatementToASequenceThatComesToHideAnother() throws SQLException {
+    void aPreparedStatementUsesANewSequenceThatShadowsAnother() throws SQLException {
         try (Connection connection =
                         DriverManager.getConnection(NODE + "?currentSchema=depot,public");
                 Statement ddl = connection.createStatement();
@@ -99,7 +99,7 @@ class SearchPathIT {
     @CsvSource(
             delimiter = '|',
             value = {"a,,b", "a,", "\"a", "a b,c"})
-    void isRefusedIfItIsNone(String list) {
+    void refusesAMalformedList(String list) {
         Properties properties = new Properties();
         properties.setProperty("currentSchema", list);
         SQLException failure =

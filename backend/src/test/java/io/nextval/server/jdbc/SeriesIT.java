@@ -33,7 +33,7 @@ import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Series, periods and formats through JDBC. The expected texts were worked out by hand. */
+/** Series, periods and formats through JDBC, compared with fixed expected texts. */
 @Timeout(90)
 class SeriesIT {
     private static final String URL = "jdbc:nextval:mem:SeriesIT";

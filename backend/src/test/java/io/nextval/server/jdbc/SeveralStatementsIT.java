@@ -20,7 +20,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Texts with several statements: what holds when one of them fails, and batches of them. */
+/** Multi-statement strings: their effect when one statement fails, and their use in batches. */
 @Timeout(60)
 class SeveralStatementsIT {
     private Connection connection;
@@ -39,7 +39,7 @@ class SeveralStatementsIT {
     }
 
     @Test
-    void holdUpToTheOneThatFails() throws SQLException {
+    void statementsBeforeTheFailingOneStayInEffect() throws SQLException {
         String text = "SELECT nextval('a'); SELECT nextval('missing'); SELECT nextval('a')";
         SQLException failure =
                 catchThrowableOfType(SQLException.class, () -> statement.execute(text));
@@ -52,7 +52,7 @@ class SeveralStatementsIT {
     }
 
     @Test
-    void saySoToWhereTheDriverItselfRefusesOne() {
+    void aRefusalByTheDriverReportsHowManyWereExecuted() {
         SQLException failure =
                 catchThrowableOfType(
                         SQLException.class,
@@ -65,7 +65,7 @@ class SeveralStatementsIT {
     }
 
     @Test
-    void doNothingIfOneIsNoSql() throws SQLException {
+    void noneRunsIfOneHasASyntaxError() throws SQLException {
         String text = "SELECT nextval('a'); SELEC 2";
         SQLException failure =
                 catchThrowableOfType(SQLException.class, () -> statement.execute(text));

@@ -13,13 +13,13 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 
-/** Callers handle the errors of a text where they execute it, not where they give its values. */
+/** Errors in a statement are thrown when it is executed, not when its parameters are set. */
 @Timeout(60)
 class WrongTextIT {
     private static final String NODE = "jdbc:nextval:mem:wrong-text";
 
     @Test
-    void saysWhatIsWrongWithATextWhenItIsExecuted() throws SQLException {
+    void reportsAnInvalidStatementWhenItIsExecuted() throws SQLException {
         try (Connection connection = DriverManager.getConnection(NODE);
                 PreparedStatement statement =
                         connection.prepareStatement("SELECT a FROM missing WHERE b = ?")) {
@@ -34,7 +34,7 @@ class WrongTextIT {
     }
 
     @Test
-    void keepsTheValuesForATextThatBecomesRight() throws SQLException {
+    void keepsTheParametersOfAStatementThatBecomesValid() throws SQLException {
         try (Connection connection = DriverManager.getConnection(NODE);
                 Statement ddl = connection.createStatement();
                 PreparedStatement statement =
@@ -50,7 +50,7 @@ class WrongTextIT {
     }
 
     @Test
-    void refusesAParameterThatARightTextDoesNotHave() throws SQLException {
+    void refusesAParameterThatAValidStatementDoesNotHave() throws SQLException {
         try (Connection connection = DriverManager.getConnection(NODE);
                 PreparedStatement statement = connection.prepareStatement("SELECT ?")) {
             SQLException refusal =

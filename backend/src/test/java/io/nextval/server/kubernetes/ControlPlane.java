@@ -39,7 +39,7 @@ final class ControlPlane implements AutoCloseable {
         this.directory = directory;
     }
 
-    /** The file that leads kubectl here. */
+    /** The kubeconfig file for this control plane. */
     Path config() {
         return directory.resolve("kubeconfig");
     }
@@ -94,7 +94,7 @@ final class ControlPlane implements AutoCloseable {
                 "--secure-port=0");
     }
 
-    /** Admits only pods that keep to the strictest of Kubernetes' security standards. */
+    /** Admits only pods that meet the strictest Pod Security Standard. */
     private void restrictPods() throws IOException, InterruptedException {
         call(
                 "PATCH",

@@ -30,9 +30,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * Follows what docs/operate/containers.md says of Kubernetes, as it stands, while an application
- * draws numbers and misses none. The application never looks a name up again, so it finds a pod
- * that has another address only through the service.
+ * Follows the Kubernetes instructions of docs/operate/containers.md verbatim, while an application
+ * draws numbers and sees no gap. The application never resolves a name again, so it finds a pod
+ * with a new address only through the service.
  */
 @Timeout(1200)
 @Tag("thorough")

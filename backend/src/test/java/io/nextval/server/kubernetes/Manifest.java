@@ -8,7 +8,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** An object of Kubernetes, or a part of one. A path is keys and places in lists, between dots. */
+/**
+ * A Kubernetes object, or a part of one. A path consists of keys and list indexes, separated by
+ * dots.
+ */
 record Manifest(Object content) {
     static final String CONTAINER = "spec.containers.0";
 
@@ -47,7 +50,7 @@ record Manifest(Object content) {
         return list(path).stream().filter(e -> e.text("name").equals(name)).findAny().orElseThrow();
     }
 
-    /** The variables of this pod, with those that they name put in, as Kubernetes does. */
+    /** The pod's environment variables, with references expanded as Kubernetes does. */
     Map<String, String> variables(String podName) {
         Map<String, String> fields =
                 Map.of("metadata.name", podName, "metadata.namespace", "default");

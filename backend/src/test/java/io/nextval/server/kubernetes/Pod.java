@@ -94,7 +94,7 @@ final class Pod {
                 + ".default.svc.cluster.local";
     }
 
-    /** Starts the process, and again when it has ended, whatever its exit code. */
+    /** Starts the process, and restarts it whenever it exits. */
     void keepRunning() throws IOException {
         if ((process == null || !process.isAlive()) && System.nanoTime() - startNotBefore >= 0) {
             startNotBefore = System.nanoTime() + RESTART_NANOS;
@@ -103,7 +103,7 @@ final class Pod {
         }
     }
 
-    /** What the readiness probe of the manifest finds. */
+    /** The result of the manifest's readiness probe. */
     boolean isReady() {
         Manifest container = manifest.at(Manifest.CONTAINER);
         Manifest probe = container.at("readinessProbe.httpGet");

@@ -18,9 +18,9 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Plays the machines of a Kubernetes cluster: runs the pods that the control plane wants, and has
- * their volumes, their names, and the service before those that are ready. The test's thread calls
- * {@link #tend} whenever it waits.
+ * Simulates the machines of a Kubernetes cluster. It runs the pods that the control plane requests,
+ * and provides their volumes, their DNS names, and the service in front of the ready ones. The
+ * test's thread calls {@link #tend} whenever it waits.
  */
 final class Pods implements AutoCloseable {
     private static final String DELETED = "metadata.deletionTimestamp";
@@ -45,7 +45,7 @@ final class Pods implements AutoCloseable {
         return "nextval:" + service.port();
     }
 
-    /** The option by which a JVM knows the names of this cluster, and no others. */
+    /** The JVM option that resolves the host names of this cluster, and no others. */
     String names() {
         return "-Djdk.net.hosts.file=" + directory.resolve("hosts");
     }
@@ -85,7 +85,7 @@ final class Pods implements AutoCloseable {
         return new Socket(ready.get(turn.getAndIncrement() % ready.size()), Pod.CLIENT_PORT);
     }
 
-    /** Brings each pod a step nearer to what the control plane wants, and tells it how they are. */
+    /** Moves each pod one step towards its desired state, and reports its status. */
     void tend() throws IOException, InterruptedException {
         for (Manifest wanted : api.get("/pods").list("items")) {
             Pod pod = byUid.get(wanted.text("metadata.uid"));

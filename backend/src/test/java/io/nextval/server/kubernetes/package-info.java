@@ -1,7 +1,7 @@
 /**
- * The runbook in Kubernetes. Its API server, its controllers and kubectl are the real ones ({@code
- * ControlPlane}). What needs containers and a network of their own is played by {@code Pods}: each
- * pod is a real node in a process, at a loopback address that no pod had before.
+ * Tests of the Kubernetes runbook. The API server, the controllers and kubectl are real ({@code
+ * ControlPlane}). {@code Pods} simulates containers and their network: each pod is a real node
+ * process at a new loopback address.
  */
 @NullMarked
 package io.nextval.server.kubernetes;

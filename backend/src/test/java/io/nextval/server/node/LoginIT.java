@@ -128,7 +128,7 @@ final class LoginIT {
     }
 
     @Test
-    void makesAPasswordUpAndTellsItOnceInTheLifeOfTheCluster() throws Exception {
+    void generatesAPasswordAndPrintsItOncePerCluster() throws Exception {
         Node first = start(null);
         await().atMost(LIMIT).until(() -> !announced.isEmpty());
         assertThat(announced).hasSize(1);
@@ -179,7 +179,7 @@ final class LoginIT {
     }
 
     @Test
-    void letsUsersInWithTheDriverAndFollowsWhatBecomesOfThem() throws Exception {
+    void loginsFollowCreateAlterAndDropUser() throws Exception {
         Node node = start(passwordFile("secret"));
         try (Connection boss = connect(node, "boss", "secret")) {
             execute(boss, "CREATE USER anna PASSWORD 'first'");
@@ -203,7 +203,7 @@ final class LoginIT {
         assertThat(audit.with("event=START")).isNotEmpty();
     }
 
-    /** The driver refuses to hash more often than it takes for reasonable. */
+    /** The driver rejects an iteration count above its own limit. */
     @Test
     @Alone // the hashing must end within the server's ten seconds for a handshake
     void acceptsAVerifierWithTheMaximumIterations() throws Exception {
@@ -248,7 +248,7 @@ final class LoginIT {
 
     /** One registration must not allow a client to guess another. */
     @Test
-    void leavesTheCallsOfAClientAloneWhenAnotherUserTriesTheRegistrationsAround() throws Exception {
+    void guessingAdjacentSessionNumbersDoesNotAffectAnotherClient() throws Exception {
         Node node = start(passwordFile("secret"));
         try (Connection boss = connect(node, "boss", "secret")) {
             execute(boss, "CREATE USER eve PASSWORD 'guess'");

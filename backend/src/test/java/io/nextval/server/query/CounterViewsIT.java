@@ -129,7 +129,7 @@ final class CounterViewsIT {
     }
 
     @Test
-    void whatASequenceLacksIsNull() throws SQLException {
+    void columnsThatDoNotApplyAreNull() throws SQLException {
         execute(
                 "CREATE SCHEMA lean",
                 "CREATE SEQUENCE lean.formatted WITH ACCOUNTS FORMAT 'F{N:2}'",

@@ -19,7 +19,10 @@ import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.util.List;
 
-/** Two of three nodes are gone: the last one still lists what it knew, and promises nothing. */
+/**
+ * With two of three nodes down, the last one lists its last known state, but refuses queries that
+ * must be current.
+ */
 @Timeout(240)
 @Tag("thorough")
 final class LastKnownIT {
@@ -29,7 +32,7 @@ final class LastKnownIT {
                     "SELECT last_value FROM nextval.sequences WHERE name = 'orders'",
                     "SELECT last_value, sequenceowner FROM pg_sequences");
 
-    /** From these, programs tell where to go on, or what to create. */
+    /** Programs use these results to decide where a sequence continues, or what to create. */
     private static final List<String> PROMISES =
             List.of(
                     "SELECT last_value, is_called FROM orders",
@@ -40,7 +43,7 @@ final class LastKnownIT {
     @TempDir private Path directory = Path.of("");
 
     @Test
-    void listsWhatTheLastNodeKnewWithAWarningAndNothingThatPromisesANumber() throws Exception {
+    void listsTheLastKnownStateWithAWarningButRefusesAuthoritativeQueries() throws Exception {
         try (ThreeNodes nodes = new ThreeNodes(directory)) {
             String url = nodes.url(3);
             Sql.execute(url, "CREATE SEQUENCE orders");

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param always the faults that were in effect throughout; each must have fired in every round
  */
 record SoakReport(long seed, Equipment equipment, List<FaultKind> always, List<Round> rounds) {
-    /** A kind of fault that missed so often, and never fired, is broken. */
+    /** A kind of fault that missed this often, and never fired, is broken. */
     private static final int MISSES_MAX = 3;
 
     Report.Verdict verdict() {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What the console asks the catalog for, on an embedded node. */
+/** The console's catalog queries, on an embedded node. */
 @Timeout(240)
 @Tag("thorough")
 final class ConsoleCatalogIT {
@@ -43,7 +43,7 @@ final class ConsoleCatalogIT {
     }
 
     @Test
-    void completesWhatIsSaidAboutNodes() throws Exception {
+    void completesStatementsAboutNodes() throws Exception {
         try (TypedConsole console = new TypedConsole(MEMORY, null)) {
             console.see(PROMPT).type("EXPLAIN ALTER CLUSTER REM").tabUntil("OVE NODE ");
             console.tabUntil("embedded").type(";\r").see("embedded is the only node");

@@ -24,7 +24,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Map;
 
-/** The console as a person at a terminal has it, on an embedded node. */
+/** Interactive use of the console, on an embedded node. */
 @Timeout(240)
 @Tag("thorough")
 final class ConsoleIT {

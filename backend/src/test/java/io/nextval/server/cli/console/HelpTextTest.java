@@ -14,7 +14,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** {@code \\h} knows whatever the manual shows. */
+/** {@code \\h} covers everything that the manual shows. */
 @Timeout(60)
 final class HelpTextTest {
     /** Forms of other databases, which are accepted for their scripts. */

@@ -8,8 +8,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
 /**
- * Keys as a stream. Unlike Java's pipes it does not mind which threads read and write, nor whether
- * one that did so has ended.
+ * Keystrokes as a stream. Unlike Java's pipes, it works with any reading and writing threads, even
+ * after one of them has ended.
  */
 final class Keyboard extends InputStream {
     private static final int END = -1;

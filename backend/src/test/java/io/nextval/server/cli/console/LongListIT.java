@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
 
-/** The console with more sequences than it asks for at once. */
+/** The console with more sequences than it fetches at once. */
 @Timeout(240)
 @Tag("thorough")
 class LongListIT {
@@ -28,7 +28,7 @@ class LongListIT {
     private static final int SEQUENCES = 1_500;
 
     @Test
-    void listsEachOnceAndCompletesWhatWasBegun() throws Exception {
+    void listsEachSequenceOnceAndCompletesAPrefix() throws Exception {
         List<String> names = new ArrayList<>();
         try (Connection connection = DriverManager.getConnection(URL);
                 Statement statement = connection.createStatement()) {

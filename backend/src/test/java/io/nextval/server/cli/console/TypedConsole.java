@@ -78,7 +78,7 @@ final class TypedConsole implements AutoCloseable {
         return this;
     }
 
-    /** Presses Tab until this text has come: what is completed may come late the first time. */
+    /** Presses Tab until this text appears, because completions may load late the first time. */
     TypedConsole tabUntil(String text) {
         await().atMost(PATIENCE)
                 .until(

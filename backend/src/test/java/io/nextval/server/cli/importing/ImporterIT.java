@@ -27,12 +27,12 @@ import java.util.stream.Stream;
 final class ImporterIT {
     private static final String CLUSTER = "jdbc:nextval:mem:importer";
 
-    /** More than an import does in one step, so that it is overtaken between each two of them. */
+    /** More than an import advances in one step, so that the draws overtake it between steps. */
     private static final int DRAWN_BETWEEN = 10;
 
     private static final int TARGET_MAX = 120;
 
-    /** What happens before each statement of the import. */
+    /** A hook that runs before each statement of the import. */
     private interface Before {
         void statement() throws SQLException;
     }
@@ -61,7 +61,7 @@ final class ImporterIT {
                 .containsExactlyInAnyOrder(Outcome.Kind.LEFT_ALONE, Outcome.Kind.MOVED_ON);
     }
 
-    /** Whatever is tried after that would wait for the whole retry timeout. */
+    /** Any further attempt would wait for the whole retry timeout. */
     @ParameterizedTest
     @CsvSource({"08006, NOT_TRIED", "08007, NOT_TRIED", "NV001, NOT_TRIED", "42501, FAILED"})
     void triesNoFurtherSequenceOnceTheClusterIsLost(String sqlState, Outcome.Kind last)

@@ -32,7 +32,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A cluster under load loses its majority for ever, and goes on from one directory. */
+/** A cluster under load loses its quorum permanently, and is recovered from one directory. */
 @Timeout(300)
 @Tag("thorough")
 final class RecoverFaultIT {
@@ -58,7 +58,7 @@ final class RecoverFaultIT {
     }
 
     @Test
-    void goesOnBehindEveryNumberThatWasSeenWhenAllNodesWereKilledUnderLoad() throws Exception {
+    void continuesAfterEveryIssuedNumberWhenAllNodesWereKilledUnderLoad() throws Exception {
         TestCluster cluster = cluster();
         recorder.plan("all killed");
         try (Workload load = new Workload("caller", cluster.url(), SEQUENCES, 16, seed, recorder)) {
@@ -74,7 +74,7 @@ final class RecoverFaultIT {
         assertGoesOn(alone("n3", left));
     }
 
-    /** The others had handed out hundreds of numbers that it never heard of. */
+    /** The other nodes had issued hundreds of numbers that this directory lacks. */
     @Test
     void goesOnFromADirectoryThatLacksTheNewestNumbersIfTheMarginCoversThem() throws Exception {
         TestCluster cluster = cluster();

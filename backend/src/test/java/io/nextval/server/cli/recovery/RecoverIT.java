@@ -37,7 +37,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** {@code nextval recover} on copies of one directory, that of a node of three which are gone. */
+/** {@code nextval recover} on copies of one node's directory from a lost three-node cluster. */
 @Timeout(240)
 @Tag("thorough")
 final class RecoverIT {
@@ -78,7 +78,7 @@ final class RecoverIT {
 
     @TempDir private Path own = Path.of("");
 
-    /** Where the others found n2. */
+    /** The Raft address of n2 in the old cluster. */
     private static HostPort raft = ANY;
 
     /**
@@ -152,7 +152,7 @@ final class RecoverIT {
     }
 
     @Test
-    void movesEachSequenceOnAndLeavesTheRestAsItWas() throws Exception {
+    void advancesEachSequenceAndChangesNothingElse() throws Exception {
         Path data = left();
 
         RecoverRun.of(data, "--yes").done();
@@ -183,7 +183,7 @@ final class RecoverIT {
         }
     }
 
-    /** Its log begins behind a snapshot, which they have to be sent. */
+    /** The recovered node's log begins after a snapshot, which it must send to the new nodes. */
     @Test
     void othersJoinIt() throws Exception {
         Path data = left();
@@ -207,7 +207,7 @@ final class RecoverIT {
     }
 
     @Test
-    void saysWhatItWouldDoAndChangesNothingWithoutATerminal() throws Exception {
+    void printsThePlanAndChangesNothingWithoutATerminal() throws Exception {
         Path data = left();
 
         RecoverRun run = RecoverRun.of(data);
@@ -231,7 +231,7 @@ final class RecoverIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "\n", "no\n", "y\n"})
-    void changesNothingUnlessThePersonTypesYes(String typed) throws Exception {
+    void changesNothingUnlessTheUserConfirms(String typed) throws Exception {
         Path data = left();
         String before = Files.readString(data.resolve("node.properties"));
 
@@ -245,7 +245,7 @@ final class RecoverIT {
     }
 
     @Test
-    void keepsWhatWasThereWhenThePersonTypesYes() throws Exception {
+    void keepsTheOldDataWhenTheUserConfirms() throws Exception {
         Path data = left();
 
         assertThat(RecoverRun.typed("yes\n", data).done().out())
@@ -261,10 +261,10 @@ final class RecoverIT {
         assertRefused(data, "is a single-node cluster");
     }
 
-    /** The old groups were moved away, and the new ones perhaps moved in, when it was killed. */
+    /** The recovery was killed after moving the old groups away, and perhaps the new ones in. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void goesOnWhereItWasKilled(boolean movedIn) throws Exception {
+    void resumesAfterBeingKilledDuringTheSwap(boolean movedIn) throws Exception {
         Path data = left();
         String identity = Files.readString(data.resolve("node.properties"));
         RecoverRun.of(data, "--yes").done();
@@ -281,9 +281,9 @@ final class RecoverIT {
         assertServes(data);
     }
 
-    /** Everything was written, and nothing exchanged. */
+    /** The recovery was killed after writing the new groups, but before swapping them in. */
     @Test
-    void beginsAnewIfItWasKilledBefore() throws Exception {
+    void startsOverAfterBeingKilledBeforeTheSwap() throws Exception {
         Path data = left();
         Path other = own.resolve("other");
         copy(data, other);
@@ -297,7 +297,7 @@ final class RecoverIT {
     }
 
     @Test
-    void refusesWhatIsNoDirectoryOfAStoppedNodeOfACluster() throws Exception {
+    void refusesAnythingButTheDirectoryOfAStoppedClusterNode() throws Exception {
         assertRefused(own.resolve("absent"), "is not the data directory of a node");
         assertThat(own.resolve("absent")).doesNotExist();
         Path empty = Files.createDirectory(own.resolve("empty"));

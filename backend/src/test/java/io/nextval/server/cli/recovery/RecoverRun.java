@@ -21,7 +21,7 @@ record RecoverRun(int exitCode, String out, String err) {
         return run("", false, data, more);
     }
 
-    /** At a terminal, where a person types this. */
+    /** Runs at a terminal, with this text as the user's input. */
     static RecoverRun typed(String text, Path data, String... more) {
         return run(text, true, data, more);
     }
@@ -43,7 +43,7 @@ record RecoverRun(int exitCode, String out, String err) {
         return new RecoverRun(exitCode, out.toString(), err.toString());
     }
 
-    /** The same run, which must have ended well. */
+    /** Asserts that the run succeeded, and returns it. */
     RecoverRun done() {
         assertThat(exitCode).as(out + err).isZero();
         return this;

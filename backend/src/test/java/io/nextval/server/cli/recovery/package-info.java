@@ -1,4 +1,4 @@
-/** Tests of {@code nextval recover}: what it makes of real directories, and which it refuses. */
+/** Tests of {@code nextval recover}: its results on real directories, and its refusals. */
 @NullMarked
 package io.nextval.server.cli.recovery;
 

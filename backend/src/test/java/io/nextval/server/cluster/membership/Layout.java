@@ -12,8 +12,7 @@ import java.util.UUID;
 import java.util.function.Predicate;
 
 /**
- * What a catalog would say about the only sequencer group, and the steps that the product's layout
- * takes towards it.
+ * The target layout of the only sequencer group, and the product's steps towards it.
  *
  * @param nodes the ids of the nodes that stay
  * @param dead the nodes that have been down for longer than a restart takes

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 public final class ReplicaFreeze {
     private ReplicaFreeze() {}
 
-    /** Returns what ends the pause. */
+    /** Returns the action that ends the pause. */
     public static Runnable begin(GroupReplica replica) {
         RaftServer.Division division = Objects.requireNonNull(replica.division());
         CompletableFuture<Boolean> resumed = new CompletableFuture<>();

@@ -46,7 +46,7 @@ import java.util.Map;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.Stream;
 
-/** One connection on a channel without a socket: what it says, by the version it agreed on. */
+/** The replies of one connection for each negotiated version, on an embedded channel. */
 @Timeout(60)
 class ClientConnectionTest {
     private static final Frame QUERY = new Execute(-1, null, "public", "SELECT 1", List.of());
@@ -72,7 +72,7 @@ class ClientConnectionTest {
         channel.close().awaitUninterruptibly();
     }
 
-    /** Sends a frame and gives the next one that comes back. */
+    /** Sends a frame and returns the next reply. */
     private Frame ask(Frame frame) {
         channel.writeInbound(Unpooled.wrappedBuffer(FrameCodec.encode(5, frame)));
         channel.runPendingTasks();
@@ -194,7 +194,7 @@ class ClientConnectionTest {
     }
 
     @Test
-    void saysSoIfAnAnswerDoesNotFitIntoAFrame() {
+    void reportsAnAnswerThatExceedsTheFrameLimit() {
         hello(1, 2);
         answer = result("x".repeat(WireLimits.FRAME_BYTES_MAX));
         assertThat(ask(QUERY))

@@ -27,9 +27,9 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Whatever a client sends, in whatever pieces, the server cuts the same frames out of it, stops at
- * the same violation, and gives back all memory. The first byte of an input is the size of the
- * pieces; the frames may be long if it is odd.
+ * However the input is split, the server decodes the same frames, stops at the same violation, and
+ * releases all memory. The first byte of an input is the size of the pieces; if it is odd, long
+ * frames are allowed.
  */
 @Timeout(30)
 class FrameDecoderFuzzTest {
@@ -62,7 +62,7 @@ class FrameDecoderFuzzTest {
         FuzzSeeds.damaged(streams(), 2_000, this::piecesDoNotMatter);
     }
 
-    /** What the protocol's page says. */
+    /** The result that the protocol reference specifies. */
     private static List<String> expected(byte[] input, boolean mayBeLong) {
         List<String> found = new ArrayList<>();
         ByteBuffer in = ByteBuffer.wrap(input).position(Math.min(1, input.length));

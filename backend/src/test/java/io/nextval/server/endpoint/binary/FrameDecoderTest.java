@@ -20,7 +20,7 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Large frames: what is taken for them, for how long, and that it is given back. */
+/** The memory for large frames: how much is reserved, for how long, and its release. */
 @Timeout(60)
 class FrameDecoderTest {
     private static final int LENGTH = 1 << 20;
@@ -78,14 +78,14 @@ class FrameDecoderTest {
     }
 
     @Test
-    void givesBackWhatWasTakenForAFrameThatNeverComes() {
+    void releasesTheMemoryOfAFrameThatNeverArrives() {
         beginLargeFrame();
         channel.close().awaitUninterruptibly();
         assertThat(shared.large().taken()).isZero();
     }
 
     @Test
-    void givesBackWhatWasTakenForAFrameThatIsNone() {
+    void releasesTheMemoryOfAMalformedFrame() {
         beginLargeFrame();
         channel.writeInbound(Unpooled.wrappedBuffer(new byte[LENGTH - 1]));
         assertThat(sent()).isInstanceOf(Goodbye.class);

@@ -15,12 +15,12 @@ record GoldenFrame(String name, String text, String hex) {
             Path.of("../jdbc-driver/src/test/resources/io/nextval/wire/frames.golden");
     private static final int TYPE_AT = 4;
 
-    /** Those that clients send. */
+    /** The frames that clients send. */
     static List<GoldenFrame> fromClients() throws IOException {
         return all().stream().filter(frame -> !frame.fromServer()).toList();
     }
 
-    /** Those that servers send. */
+    /** The frames that servers send. */
     static List<GoldenFrame> fromServers() throws IOException {
         return all().stream().filter(GoldenFrame::fromServer).toList();
     }

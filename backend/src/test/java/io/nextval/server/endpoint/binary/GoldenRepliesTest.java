@@ -32,8 +32,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The frames that servers send, as a connection writes them: byte for byte those of the driver's
- * frames.golden. What a server says by itself it is made to say; answers are put into its way back.
+ * The frames that a server connection writes match the driver's frames.golden byte for byte. The
+ * test provokes the frames that a server sends on its own, and injects the replies.
  */
 @Timeout(60)
 class GoldenRepliesTest {

@@ -40,8 +40,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Whatever a client sends, in whatever order, it is let in by the password only, nothing of it
- * reaches the node before, and there is one Goodbye at most, with nothing after it.
+ * For any message sequence, only the correct password logs a client in, no request reaches the node
+ * before the login, and at most one Goodbye is sent, as the last frame.
  *
  * <p>An input is a text, one message a line; {@code $} stands for the true message there.
  *

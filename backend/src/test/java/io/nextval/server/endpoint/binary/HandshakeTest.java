@@ -36,7 +36,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** The states of a login on a channel without a socket, in order and out of it. */
+/** The login state machine on an embedded channel, with messages in and out of order. */
 @Timeout(60)
 class HandshakeTest {
     private static final int REQUEST = 5;
@@ -129,7 +129,7 @@ class HandshakeTest {
     }
 
     @Test
-    void refusesAWrongPasswordAndAStrangerInTheSameWords() {
+    void refusesAWrongPasswordAndAnUnknownUserWithTheSameMessage() {
         try (AuditLines audit = new AuditLines()) {
             assertThat(failing("anna", 100))
                     .containsExactly(
@@ -182,7 +182,7 @@ class HandshakeTest {
         }
     }
 
-    /** Fails, and is told after this time and no sooner. */
+    /** Fails a login, and checks that the reply comes after this delay and no sooner. */
     private List<Frame> failing(String user, long delayMillis) {
         channel.freezeTime();
         assertThat(login(user, "wrong")).isEmpty();
@@ -219,7 +219,7 @@ class HandshakeTest {
 
     @ParameterizedTest
     @MethodSource("framesThatAreNoHello")
-    void takesNothingBeforeTheHello(Frame frame) {
+    void acceptsNoFrameBeforeTheHello(Frame frame) {
         assertThat(send(frame))
                 .containsExactly(new Goodbye("08P01", "the first frame must be Hello"));
         assertThat(clients).isEmpty();
@@ -231,7 +231,7 @@ class HandshakeTest {
 
     @ParameterizedTest
     @MethodSource("framesThatAreNoChoice")
-    void takesNothingButAChoiceWhenItAwaitsOne(Frame frame) {
+    void acceptsOnlyAMechanismChoiceWhenItExpectsOne(Frame frame) {
         send(hello("anna"));
         assertViolation(send(frame));
     }
@@ -242,25 +242,25 @@ class HandshakeTest {
 
     @ParameterizedTest
     @MethodSource("framesThatAreNoProof")
-    void takesNothingButAProofWhenItAwaitsOne(Frame frame) {
+    void acceptsOnlyAProofWhenItExpectsOne(Frame frame) {
         challenge("anna");
         assertViolation(send(frame));
     }
 
     @Test
-    void takesNoFrameOfALoginUnderAnotherRequestId() {
+    void refusesALoginFrameWithAnotherRequestId() {
         send(hello("anna"));
         assertViolation(send(6, new SaslInitial("SCRAM-SHA-256", talk.first())));
     }
 
     @Test
-    void takesNoSecondLogin() {
+    void refusesASecondLogin() {
         login("anna", TestConnections.PASSWORD);
         assertViolation(send(hello("anna")));
     }
 
     @Test
-    void takesNoMechanismThatItDidNotOffer() {
+    void refusesAMechanismThatItDidNotOffer() {
         send(hello("anna"));
         assertViolation(send(new SaslInitial("PLAIN", "anna")));
     }

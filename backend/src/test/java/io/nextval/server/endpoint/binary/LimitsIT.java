@@ -47,7 +47,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** A hostile client on real sockets: each limit of a connection, and what is beyond it. */
+/** A hostile client exceeds each limit of a connection, on real sockets. */
 @Timeout(120)
 @Tag("thorough")
 class LimitsIT {
@@ -232,7 +232,7 @@ class LimitsIT {
     }
 
     @Test
-    void givesTheMemoryBackOfALargeFrameThatNeverCame() throws IOException {
+    void releasesTheMemoryOfALargeFrameThatNeverArrived() throws IOException {
         int each = 16 << 20;
         int fit = Math.toIntExact(HeapPlan.OF_JVM.largeRequestBytes() / each);
         for (int round = 0; round < 3; round++) {
@@ -254,7 +254,7 @@ class LimitsIT {
         return new Result(columns, List.of(List.of("x".repeat(chars))), 0, List.of());
     }
 
-    /** Clients that ask so often each, get their answers, and read nothing. */
+    /** Starts clients that each send this many requests and read none of the replies. */
     private void ask(int askers, int times) throws IOException {
         answering = false;
         for (int i = 0; i < askers; i++) {
@@ -290,7 +290,7 @@ class LimitsIT {
     void disconnectsClientsWhoseUnreadRepliesExceedTheTotalLimit() throws IOException {
         answer = text(8 << 20);
         WireClient reader = loggedIn();
-        // Each leaves about half of what all may leave.
+        // Each client leaves about half of the total limit unread.
         ask(5, (int) (HeapPlan.OF_JVM.unreadReplyBytes() / 2 / (8 << 20)) + 1);
         await().atMost(LIMIT).until(() -> listener.connections() <= 4);
         for (int i = 0; i < 20; i++) {
@@ -309,7 +309,7 @@ class LimitsIT {
     }
 
     @Test
-    void survivesFramesThatAreCutShortOrMakeNoSense() throws IOException {
+    void survivesTruncatedAndMalformedFrames() throws IOException {
         byte[] hello = FrameCodec.encode(1, new Hello(1, 3, "test", Map.of("user", "anna")));
         for (int cut = 0; cut < hello.length; cut++) {
             WireClient client = raw();

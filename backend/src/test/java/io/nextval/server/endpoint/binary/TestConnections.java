@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
-/** What a connection needs around it, without a cluster: one user, anna, with a password. */
+/** Fixtures for a connection without a cluster. There is one user, anna, with a password. */
 final class TestConnections {
     static final String PASSWORD = "secret";
     static final ServerIdentity IDENTITY =
@@ -32,7 +32,7 @@ final class TestConnections {
 
     private TestConnections() {}
 
-    /** The users that are given. */
+    /** A fixed list of users. */
     record Users(List<LoginUser> known) implements LoginUsers {
         @Override
         public CompletableFuture<List<LoginUser>> now() {

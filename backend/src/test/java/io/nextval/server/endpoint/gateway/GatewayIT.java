@@ -30,7 +30,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** A node that connects to itself for others, by each way to log in. */
+/** A node connects to itself on behalf of clients, with each authentication method. */
 @Timeout(120)
 final class GatewayIT {
     private static final HostPort ANY = new HostPort("127.0.0.1", 0);
@@ -74,7 +74,7 @@ final class GatewayIT {
     }
 
     @Test
-    void aPasswordOpensUntilItIsChanged() throws Exception {
+    void aPasswordIsAcceptedUntilItIsChanged() throws Exception {
         with(
                 Auth.SCRAM,
                 TlsConfig.OFF,
@@ -98,7 +98,7 @@ final class GatewayIT {
 
     /** The user's name is not in the certificate, so only a node may act on a user's behalf. */
     @Test
-    void theNodesCertificateSpeaksForAUser() throws Exception {
+    void theNodesCertificateAuthenticatesOnBehalfOfAUser() throws Exception {
         TestAuthority authority = new TestAuthority(directory, "ca");
         Issued own = authority.issue("node", "DNS:node.test");
         with(

@@ -102,14 +102,14 @@ final class HttpCallsIT {
     }
 
     @Test
-    void takesParametersOfTheAddressAndOfAForm() throws IOException {
+    void acceptsQueryAndFormParameters() throws IOException {
         tellWhatIsCalled();
         assertThat(post("/v1/a%2Fb/c+d?key=x%26y", form(10), "key=%C3%BC"))
                 .endsWith("called POST [a/b, c+d] {key=[x&y, ü]}\n");
     }
 
     @Test
-    void saysThatTheNodeIsStartingUntilThereIsSomebodyToAnswer() throws IOException {
+    void reportsThatTheNodeIsStartingUntilTheApiIsAvailable() throws IOException {
         assertThat(post("/v1/any", "", ""))
                 .startsWith("HTTP/1.1 503 ")
                 .contains("Retry-After: 1\r\n", "application/problem+json", "is starting");
@@ -127,9 +127,9 @@ final class HttpCallsIT {
                 "Sec-Fetch-Site: none\r\nSec-Fetch-Site: cross-site",
                 "Origin: http://OWN\r\nOrigin: http://evil.example"
             })
-    void noPageOfOthersCalls(String headers) throws IOException {
+    void refusesCrossOriginCalls(String headers) throws IOException {
         tellWhatIsCalled();
-        // As a plain form of HTML is sent.
+        // The request of a plain HTML form.
         String sent = headers.replace("OWN", own()) + "\r\n" + form(5);
         assertThat(post("/v1/any", sent, "a=%41"))
                 .startsWith("HTTP/1.1 403 ")
@@ -143,14 +143,14 @@ final class HttpCallsIT {
                 "Origin: http://OWN\r\nSec-Fetch-Site: same-origin",
                 "Sec-Fetch-Site: none"
             })
-    void programsAndThePortsOwnPageCall(String headers) throws IOException {
+    void acceptsCallsFromProgramsAndFromTheSameOrigin(String headers) throws IOException {
         tellWhatIsCalled();
         String sent = headers.isEmpty() ? "" : headers.replace("OWN", own()) + "\r\n";
         assertThat(post("/v1/any", sent, "")).startsWith("HTTP/1.1 200 ").contains(ASKED);
     }
 
     @Test
-    void aNameThatAPageCouldLetPointHereDoesNotHelp() throws IOException {
+    void refusesCallsThroughDnsRebinding() throws IOException {
         tellWhatIsCalled();
         String port = ":" + this.port.address().port();
         String request =
@@ -188,7 +188,7 @@ final class HttpCallsIT {
                 .startsWith("HTTP/1.1 415 ");
     }
 
-    /** They would all be the same key. */
+    /** Lenient decoding would map all of these to the same key. */
     @ParameterizedTest
     @ValueSource(strings = {"%FF", "%zz", "%", "%C3"})
     void refusesTextThatIsNotUtf8(String text) throws IOException {
@@ -200,14 +200,14 @@ final class HttpCallsIT {
     }
 
     @Test
-    void tellsACarefulClientToGoOn() throws IOException {
+    void answersExpect100Continue() throws IOException {
         tellWhatIsCalled();
         assertThat(post("/v1/any", "Expect: 100-continue\r\n" + form(3), "a=b"))
                 .startsWith("HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 200 ");
     }
 
     @Test
-    void whoComesLaterEndsNoCall() throws IOException {
+    void newConnectionsDoNotEvictACallInProgress() throws IOException {
         CompletableFuture<HttpReply> late = new CompletableFuture<>();
         port.setApi(call -> late);
         List<Socket> others = new ArrayList<>();

@@ -45,7 +45,7 @@ import java.util.Map;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** Who may see what at the HTTP port, on loopback and when other machines reach it. */
+/** Access control on the HTTP port, on loopback and when other machines can reach it. */
 @Timeout(180)
 final class HttpLoginIT {
     private static final HostPort ANY = new HostPort("127.0.0.1", 0);
@@ -121,7 +121,7 @@ final class HttpLoginIT {
     }
 
     @Test
-    void wantsTheUsersOfTheClientPortAndTls() throws Exception {
+    void requiresTlsAndALoginOfTheClientPort() throws Exception {
         Node node = start(Auth.SCRAM, false, tls);
         assertThat(get("http", "/health/ready").statusCode()).isEqualTo(200);
         HttpResponse<String> plain = get("http", "/");
@@ -183,7 +183,7 @@ final class HttpLoginIT {
 
     @Test
     @Tag("thorough")
-    void showsAllToEverybodyIfThatIsMeant() throws Exception {
+    void needsNoLoginWhenInsecureIsSet() throws Exception {
         start(Auth.TRUST, true, TlsConfig.OFF);
         assertThat(get("http", "/api/cluster").statusCode()).isEqualTo(200);
     }

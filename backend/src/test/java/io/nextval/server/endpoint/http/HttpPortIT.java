@@ -22,7 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** The HTTP port on real sockets, whatever comes to it. */
+/** The HTTP port on real sockets, with valid and invalid requests. */
 @Timeout(60)
 final class HttpPortIT {
     private static final int PATIENCE_MILLIS = 40_000;
@@ -70,7 +70,7 @@ final class HttpPortIT {
         return socket;
     }
 
-    /** Everything until the end of the connection. */
+    /** Sends the request, and reads until the connection closes. */
     private String answer(String request) throws IOException {
         try (Socket socket = say(request)) {
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
@@ -87,7 +87,7 @@ final class HttpPortIT {
     }
 
     @Test
-    void tellsWhetherTheNodeIsReady() throws IOException {
+    void reportsWhetherTheNodeIsReady() throws IOException {
         assertThat(get("/health/live"))
                 .startsWith("HTTP/1.1 200 OK\r\n")
                 .endsWith("\r\n\r\nlive\n");
@@ -170,7 +170,7 @@ final class HttpPortIT {
     }
 
     @Test
-    void showsNothingButHealthToWhoCallsItByAName() throws IOException {
+    void refusesPagesForANonLoopbackHostHeader() throws IOException {
         port.addPage("/", request -> HttpReply.text(200, "shown").now());
         for (String own :
                 List.of("127.0.0.1", "127.0.0.1:7652", "localhost:9", "[::1]", "[::1]:9")) {
@@ -185,7 +185,7 @@ final class HttpPortIT {
     }
 
     @Test
-    void letsNobodysPageUseAnAnswer() throws IOException {
+    void sendsSecurityHeaders() throws IOException {
         assertThat(get("/health/live"))
                 .contains("content-security-policy: default-src 'none'; ")
                 .contains("frame-ancestors 'none'")

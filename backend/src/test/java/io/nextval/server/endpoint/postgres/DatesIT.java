@@ -33,7 +33,7 @@ import java.util.Calendar;
 import java.util.List;
 import java.util.TimeZone;
 
-/** Dates as clients get and give them, through Nextval's driver and through PostgreSQL's. */
+/** Dates as parameters and results, through Nextval's driver and through PostgreSQL's. */
 @Timeout(120)
 final class DatesIT {
     /** The first time is one that Berlin's clocks skip. */

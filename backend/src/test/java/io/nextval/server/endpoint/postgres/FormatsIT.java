@@ -290,7 +290,7 @@ final class FormatsIT {
                 "PER YEAR STARTING MONTH 2 DAY 29 | between 1 and 28",
                 "FORMAT '{N}' FORMAT 'A{N}' FROM '2027-01-01' | requires PER"
             })
-    void refusesADefinitionAndSaysWhy(String options, String words) {
+    void refusesAnInvalidDefinitionWithAReason(String options, String words) {
         assertThat(run("CREATE SEQUENCE s " + options)).startsWith("22023").contains(words);
     }
 

@@ -32,7 +32,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** A value is one key in every type and spelling, by PostgreSQL's driver and by ours. */
+/** A value is the same key in every type and spelling, through both JDBC drivers. */
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class KeyTypesIT {

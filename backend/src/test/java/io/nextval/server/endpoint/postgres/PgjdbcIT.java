@@ -47,7 +47,7 @@ final class PgjdbcIT {
     }
 
     @Test
-    void drawsNumbersAndLivesOnAfterErrors() throws Exception {
+    void drawsNumbersAndStaysUsableAfterErrors() throws Exception {
         TestAuthority authority = new TestAuthority(directory, "ca");
         Issued own = authority.issue("node", "DNS:localhost");
         SecurityConfig security =
@@ -85,7 +85,7 @@ final class PgjdbcIT {
         }
     }
 
-    /** When each login waited for the pause after the previous one, these took 20 seconds. */
+    /** If each login waited for a pause after the previous one, these would take 20 seconds. */
     @Test
     void aConnectionForEachNumberDoesNotWait() throws Exception {
         try (PostgresNode node = PostgresNode.start(directory, SecurityConfig.TRUST);
@@ -103,7 +103,7 @@ final class PgjdbcIT {
         }
     }
 
-    /** The driver cancels it, with a key that is longer since version 3.2. */
+    /** The driver cancels the statement. Its cancel key is longer from protocol version 3.2 on. */
     private static void askForTooLong(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute("CREATE SEQUENCE many");
@@ -140,7 +140,7 @@ final class PgjdbcIT {
     }
 
     /**
-     * With a bound name; after some executions the driver sends it in binary, by a named statement.
+     * Binds the name. After a few executions, the driver uses a named statement and binary format.
      */
     private static List<Long> ten(Connection connection) throws SQLException {
         List<Long> numbers = new ArrayList<>();

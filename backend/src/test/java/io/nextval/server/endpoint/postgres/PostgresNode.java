@@ -50,7 +50,7 @@ final class PostgresNode implements AutoCloseable {
         return "http://" + node.httpAddress();
     }
 
-    /** By PostgreSQL's own driver. */
+    /** Connects with PostgreSQL's driver. */
     Connection connect(String user, String password, String options) throws SQLException {
         Properties properties = new Properties();
         properties.setProperty("user", user);
@@ -59,7 +59,7 @@ final class PostgresNode implements AutoCloseable {
                 "jdbc:postgresql://localhost:" + port() + "/nextval" + options, properties);
     }
 
-    /** By Nextval's driver, without a login. */
+    /** Connects with Nextval's driver, without a login. */
     Connection connectByOwnDriver() throws SQLException {
         return DriverManager.getConnection("jdbc:nextval://" + node.clientAddress() + "/");
     }

@@ -134,7 +134,7 @@ final class SettleDocumentsIT {
     }
 
     @Test
-    void refusesWhatNamesNoSingleDocument() throws SQLException {
+    void refusesArgumentsThatDoNotIdentifyOneDocument() throws SQLException {
         Map<String, String> refusals =
                 Map.of(
                         "settle('inv', key => 'A')", "series",

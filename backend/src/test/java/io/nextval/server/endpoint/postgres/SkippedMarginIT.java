@@ -194,7 +194,7 @@ final class SkippedMarginIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "?count=3"})
-    void httpHasItInAHeaderAndInJson(String query) throws Exception {
+    void httpReturnsTheWarningInAHeaderAndInJson(String query) throws Exception {
         HttpRequest request =
                 HttpRequest.newBuilder(URI.create(node.httpUrl() + "/v1/sequences/w/next" + query))
                         .header("Accept", "application/json")
@@ -209,7 +209,7 @@ final class SkippedMarginIT {
 
     @ParameterizedTest
     @ValueSource(strings = {DRAW, "SELECT 1 / (nextval('w') - 1001)"})
-    void theConsolePrintsItOnce(String sql) {
+    void theConsolePrintsTheWarningOnce(String sql) {
         StringWriter err = new StringWriter();
         Streams streams =
                 new Streams(

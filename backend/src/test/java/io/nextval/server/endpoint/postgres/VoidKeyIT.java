@@ -134,7 +134,7 @@ final class VoidKeyIT {
     }
 
     @Test
-    void theConsolePrintsItBesideTheNumber() {
+    void theConsolePrintsTheWarningWithTheNumber() {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         Streams streams =
@@ -158,7 +158,7 @@ final class VoidKeyIT {
     }
 
     @Test
-    void httpHasItInAHeaderAndInJson() throws Exception {
+    void httpReturnsTheWarningInAHeaderAndInJson() throws Exception {
         String message;
         try (Connection connection = DriverManager.getConnection(node.nativeUrl())) {
             message = warning(connection).getMessage();

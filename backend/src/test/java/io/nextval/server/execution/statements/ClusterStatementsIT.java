@@ -50,7 +50,7 @@ class ClusterStatementsIT {
     }
 
     @Test
-    void saysThatMoreReplicasNeedMoreNodes() throws SQLException {
+    void reportsThatMoreReplicasNeedMoreNodes() throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute("ALTER CLUSTER SET REPLICAS 5");
             assertThat(statement.getWarnings().getMessage())

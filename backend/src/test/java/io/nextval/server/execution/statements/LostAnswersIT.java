@@ -35,7 +35,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Whatever goes wrong in a thread that has a request in hand, its client is answered. */
+/** A client gets an answer even if the thread that handles its request fails. */
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class LostAnswersIT {
@@ -54,7 +54,7 @@ class LostAnswersIT {
         node.close();
     }
 
-    /** The first answer cannot be given, as if there were no memory for it. */
+    /** Fails to send the first answer, as if memory had run out. */
     private static final class FirstFails implements Replies {
         final BlockingQueue<Frame> given = new LinkedBlockingQueue<>();
         private final AtomicBoolean failed = new AtomicBoolean();

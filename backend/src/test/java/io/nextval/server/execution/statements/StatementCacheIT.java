@@ -21,7 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** A text that is executed again and again is compiled once by a client, and parsed once at all. */
+/** A repeated statement is compiled once per client, and parsed only once in total. */
 @Timeout(120)
 @Tag("thorough")
 class StatementCacheIT {

@@ -24,7 +24,7 @@ import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
 
-/** What becomes of statements, from the driver to the log and back. */
+/** Statements end to end, from the driver to the log and back. */
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class StatementRouterIT {
@@ -124,7 +124,7 @@ class StatementRouterIT {
     }
 
     @Test
-    void startsAnewInASchemaThatWasMadeAgain() throws SQLException {
+    void startsOverInARecreatedSchema() throws SQLException {
         execute("CREATE SCHEMA shop");
         execute("CREATE SEQUENCE shop.a START 7");
         assertThat(value("SELECT nextval('shop.a')")).isEqualTo(7);
@@ -148,7 +148,7 @@ class StatementRouterIT {
     }
 
     @Test
-    void saysWhyThereIsNoCurrentValue() throws SQLException {
+    void explainsWhyThereIsNoCurrentValue() throws SQLException {
         SQLException undefined = refused("SELECT currval('orders')");
         assertThat(undefined.getSQLState()).isEqualTo("55000");
         assertThat(undefined.getMessage())
@@ -217,7 +217,7 @@ class StatementRouterIT {
                 "DROP SEQUENCE IF EXISTS a; sequence \"a\"",
                 "DROP SEQUENCE IF EXISTS pg_catalog.a; sequence \"a\""
             })
-    void saysWhetherASchemaOrASequenceIsPassedOver(String sql, String what) throws SQLException {
+    void reportsWhetherASchemaOrASequenceIsSkipped(String sql, String what) throws SQLException {
         execute("CREATE SCHEMA shop");
         try (Statement statement = connection.createStatement()) {
             statement.execute(sql);
@@ -229,7 +229,7 @@ class StatementRouterIT {
     }
 
     @Test
-    void tellsQueriesTheUserThatSessionsKnow() throws SQLException {
+    void catalogQueriesAndSessionsReportTheSameUser() throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery("SELECT current_user FROM pg_sequences")) {
             assertThat(rows.next()).isTrue();

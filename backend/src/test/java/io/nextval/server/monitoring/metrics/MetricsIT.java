@@ -32,7 +32,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 
-/** What a cluster in use shows to Prometheus: what {@link Metric} lists, and so the page. */
+/** A cluster under load exports exactly the metrics that {@link Metric} and the manual list. */
 @Timeout(240)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("thorough")
@@ -103,7 +103,7 @@ class MetricsIT {
     }
 
     @Test
-    void showsEveryFigureAsThePageSaysAndNoOther() throws IOException, InterruptedException {
+    void exportsExactlyTheDocumentedMetrics() throws IOException, InterruptedException {
         String text = all();
         Set<Metric> seen = EnumSet.noneOf(Metric.class);
         for (MatchResult sample : SAMPLE.matcher(text).results().toList()) {

@@ -36,7 +36,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 
-/** A member of pg_monitor sees every figure, and no key. */
+/** A member of pg_monitor sees all statistics, but no idempotency keys. */
 @Timeout(180)
 @Tag("thorough")
 final class MonitorIT {

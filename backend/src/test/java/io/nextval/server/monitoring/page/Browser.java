@@ -31,13 +31,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A headless Chromium of this machine, driven by its chromedriver as the WebDriver standard says.
- * It has a new profile, and ends with {@link #close}.
+ * A local headless Chromium, driven by chromedriver over the WebDriver protocol. It uses a new
+ * profile, and exits on {@link #close}.
  */
 final class Browser implements AutoCloseable {
     private static final Pattern STARTED = Pattern.compile(".* successfully on port (\\d+)\\.");
 
-    /** What of it makes it ask others by itself is off. */
+    /** Disables the browser's background network requests. */
     private static final List<String> OPTIONS =
             List.of(
                     "--headless",
@@ -94,7 +94,7 @@ final class Browser implements AutoCloseable {
         return "http://127.0.0.1:" + port + "/session/" + ((Map<?, ?>) own).get("sessionId");
     }
 
-    /** Whether this machine has both programs. */
+    /** Whether Chromium and chromedriver are installed. */
     static boolean isHere() {
         return find("chromium") != null && find("chromedriver") != null;
     }
@@ -167,13 +167,13 @@ final class Browser implements AutoCloseable {
         command("/url", Map.of("url", address));
     }
 
-    /** What this function body returns, as text. */
+    /** Runs this JavaScript function body, and returns its result as text. */
     String run(String script, Object... arguments) {
         return String.valueOf(
                 command("/execute/sync", Map.of("script", script, "args", List.of(arguments))));
     }
 
-    /** The text that a person sees in the first element that this selector finds. */
+    /** The visible text of the first element that matches the selector. */
     String text(String selector) {
         return run("return document.querySelector(arguments[0])?.innerText ?? ''", selector);
     }
@@ -197,7 +197,7 @@ final class Browser implements AutoCloseable {
         press(TAB);
     }
 
-    /** Pretends a screen, in CSS pixels, and a taste. */
+    /** Emulates a screen size in CSS pixels, and a light or dark colour scheme. */
     void screen(int width, int height, boolean dark) {
         devTools(
                 "Emulation.setDeviceMetricsOverride",
@@ -226,7 +226,7 @@ final class Browser implements AutoCloseable {
         return command("/goog/cdp/execute", Map.of("cmd", name, "params", parameters));
     }
 
-    /** What the browser complained about since it was asked last. */
+    /** The problems that the browser has logged since the previous call. */
     String complaints() {
         return command("/se/log", Map.of("type", "browser")).toString();
     }

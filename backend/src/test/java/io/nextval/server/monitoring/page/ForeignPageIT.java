@@ -28,8 +28,8 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * A page of another site, in a headless Chromium whose user has logged in at the node: what it
- * sends there goes with the user's password.
+ * A cross-site request from a headless Chromium whose user has logged in at the node. The browser
+ * sends the user's password with it.
  */
 @Tag("thorough")
 @Timeout(300)
@@ -55,7 +55,7 @@ final class ForeignPageIT {
         return node;
     }
 
-    /** Two plain forms; the second says nothing of where it comes from. */
+    /** Serves two plain forms; the second does not reveal its origin. */
     private static HttpServer otherSite(String target) throws IOException {
         String form = "<form method=post action='" + target + "'><input name=count value=1></form>";
         byte[] page = ("<!doctype html>" + form).getBytes(StandardCharsets.US_ASCII);

@@ -195,7 +195,7 @@ final class PageAccountsIT {
     }
 
     @Test
-    void theAuditLogSaysWhatAnAlterChangedAndNoSecret() throws SQLException {
+    void theAuditLogRecordsWhatAnAlterChangedButNoSecret() throws SQLException {
         try (AuditLines lines = new AuditLines()) {
             run("boss", "ALTER SEQUENCE secret MAXVALUE 500", "ALTER USER bert PASSWORD 'sesame'");
             await().atMost(LIMIT).until(() -> !lines.with("bert").isEmpty());

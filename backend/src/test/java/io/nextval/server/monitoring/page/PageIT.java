@@ -119,7 +119,7 @@ final class PageIT {
     }
 
     @Test
-    void saysHowTheClusterIsAndWhatToDo() {
+    void showsClusterHealthAndAdvice() {
         awaitText("#verdict", "public.scarce will be exhausted in");
         assertThat(browser.text("#verdict")).contains("raise its MAXVALUE");
         awaitText("#tolerance", "The cluster tolerates 1 more node failure");
@@ -133,7 +133,7 @@ final class PageIT {
     }
 
     @Test
-    void showsWhatUsersNamedAsText() {
+    void showsUserSuppliedNamesAsPlainText() {
         search("public");
         for (String name : NASTY) {
             browser.run("const s = document.getElementById('search'); s.value = ''; s.focus()");
@@ -178,14 +178,14 @@ final class PageIT {
     }
 
     @Test
-    void showsGreatNumbersExactly() {
+    void showsLargeNumbersExactly() {
         search("exact");
         awaitText("#sequences tbody tr", "9,007,199,254,740,993");
         assertThat(browser.text("#sequences tbody tr")).contains("strict");
     }
 
     @Test
-    void isUsedByKeyboardAndKeepsWhatWasTyped() {
+    void supportsTheKeyboardAndKeepsTypedInput() {
         StringBuilder way = new StringBuilder();
         for (int i = 0; i < 20; i++) {
             browser.pressTab();
@@ -213,7 +213,7 @@ final class PageIT {
     }
 
     @Test
-    void fitsAPhoneAndTheNight() {
+    void supportsAPhoneScreenAndDarkMode() {
         browser.screen(390, 844, false);
         String wide = "return document.documentElement.scrollWidth + ' ' + innerWidth";
         assertThat(browser.run(wide)).isEqualTo("390 390");
@@ -225,7 +225,7 @@ final class PageIT {
 
     @Test
     @Order(Integer.MAX_VALUE)
-    void saysThatANodeIsDownAndWhenItsOwnNodeIs() {
+    void reportsWhenAnotherNodeOrItsOwnNodeIsDown() {
         nodes.node(3).close();
         awaitText("#problems", "Node n3 does not answer");
         awaitText("#nodes tbody tr:nth-child(3)", "✕ no answer");

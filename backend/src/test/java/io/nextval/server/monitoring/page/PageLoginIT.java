@@ -24,7 +24,9 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.Map;
 
-/** The page in a headless Chromium, where its port is open to other machines and wants a login. */
+/**
+ * The page in a headless Chromium, when its port is open to other machines and requires a login.
+ */
 @Tag("thorough")
 @Timeout(300)
 final class PageLoginIT {
@@ -57,7 +59,7 @@ final class PageLoginIT {
     }
 
     @Test
-    void saysWhenALoginHasEndedAndHowToComeBack() throws Exception {
+    void reportsAnEndedLoginAndHowToLogInAgain() throws Exception {
         Assumptions.assumeTrue(Browser.isHere(), "PAGE NOT TESTED IN A BROWSER");
         try (Node node = start();
                 Browser browser = new Browser(directory.resolve("profile"));

@@ -40,7 +40,7 @@ import java.util.Map;
 final class ServerTlsIT {
     private static final String NAMES = "DNS:localhost,IP:127.0.0.1";
 
-    /** Half of what a client takes that tries again until its time is over. */
+    /** Half the time that a client would take if it retried until its timeout. */
     private static final long QUICK_MILLIS = 30_000;
 
     @TempDir Path directory;
@@ -128,7 +128,7 @@ final class ServerTlsIT {
         }
     }
 
-    /** The clients see different keys, until the first one looks again. */
+    /** The clients see different server keys until the first one checks again. */
     @Test
     void connectionsFromBeforeAndAfterARenewalTakeCachedNumbersFromOneSet() throws Exception {
         try (TlsNode node = start(TlsNode.tls(Mode.REQUIRE, own, null))) {
@@ -166,7 +166,7 @@ final class ServerTlsIT {
 
     /** A pipe without a writer simulates a file on a hung mount. */
     @Test
-    void servesWhileAFileDoesNotLetItselfBeRead() throws Exception {
+    void servesWhileReadingAFileHangs() throws Exception {
         Path pipe = directory.resolve("pipe");
         assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
         try (TlsNode node = start(TlsNode.tls(Mode.REQUIRE, own, null))) {
@@ -182,7 +182,7 @@ final class ServerTlsIT {
         Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** Through at least two looks at the files, which are a second apart. */
+    /** Covers at least two checks of the certificate files, which are a second apart. */
     private static void assertStays(TlsNode node, String subject) {
         await().during(Duration.ofMillis(2_500))
                 .atMost(Duration.ofSeconds(60))

@@ -25,7 +25,7 @@ import java.util.concurrent.Executor;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 
-/** More handshakes at once than the node computes. */
+/** More concurrent handshakes than the node processes at once. */
 @Timeout(120)
 final class TlsHandshakesTest {
     @TempDir private Path directory = Path.of("");
@@ -52,7 +52,7 @@ final class TlsHandshakesTest {
         }
     }
 
-    /** Else strangers could keep a node from coming back. */
+    /** Otherwise unauthenticated clients could prevent a node from rejoining. */
     @Test
     void handshakesOfNodesDoNotWaitForThoseOfClients() throws Exception {
         TestAuthority authority = new TestAuthority(directory, "ca");

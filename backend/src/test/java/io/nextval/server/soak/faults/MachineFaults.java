@@ -24,7 +24,7 @@ final class MachineFaults {
     private static final int EXIT_DATA = 3;
     private static final Duration EXIT_LIMIT = Duration.ofSeconds(15);
 
-    /** Beyond the retention of tickets, that of keys, and any other. */
+    /** Longer than the retention of request ids, of keys, and of everything else. */
     private static final List<Duration> JUMPS =
             List.of(
                     Duration.ofSeconds(5),

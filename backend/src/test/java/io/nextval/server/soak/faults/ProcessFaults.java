@@ -76,7 +76,7 @@ final class ProcessFaults {
         }
     }
 
-    /** Stops and starts one node after the other, but for those that another fault has hit. */
+    /** Stops and starts one node after the other, except those that another fault has hit. */
     static Optional<Injection> restartInTurn(Testbed bed, Random random) {
         List<NodeProcess> nodes = new ArrayList<>(bed.victims().unclaimed());
         nodes.removeIf(bed.quorum()::isImpaired);

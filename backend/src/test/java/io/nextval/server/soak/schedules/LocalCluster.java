@@ -221,7 +221,7 @@ final class LocalCluster implements AutoCloseable {
                 == 1;
     }
 
-    /** Shows the wire's checks what each node holds to be committed. */
+    /** Passes each node's committed entries to the wire's invariant checks. */
     void reportLogs() {
         running().forEach(node -> wire.holds(node.id(), ReplicaLogs.committed(node.replica())));
     }

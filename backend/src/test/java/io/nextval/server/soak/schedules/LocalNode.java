@@ -49,7 +49,7 @@ final class LocalNode {
     /** The nodes that this one's real directory knows to be admitted. */
     private Set<String> admitted;
 
-    /** What the node starts from in place of its real directory; null for that one. */
+    /** The directory that replaces the node's real one at its next start; null for the real one. */
     private volatile @Nullable Directory substitute;
 
     private volatile boolean refused;

@@ -72,7 +72,7 @@ class ScheduleSoak {
         assertThat(RaftTiming.millis(SPEEDUP))
                 .as("the timeouts; this test needs a JVM of its own")
                 .isOne();
-        // Each schedule has its own trace; the nodes of several would only drown it.
+        // Each schedule has its own trace, which the logs of concurrent nodes would drown out.
         ((Logger) LoggerFactory.getLogger("io.nextval"))
                 .setLevel(Level.toLevel(System.getProperty("nextval.log.level"), Level.ERROR));
         watchAppenders();

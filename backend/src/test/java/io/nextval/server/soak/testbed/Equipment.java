@@ -17,7 +17,7 @@ public enum Equipment {
         this.description = description;
     }
 
-    /** The most that this machine has; tries it in a directory of the test. */
+    /** The highest level that this machine supports, probed in a directory of the test. */
     public static Equipment detect(Path directory) {
         if (!FaultyMachine.isPossible()) {
             return NONE;

@@ -13,9 +13,9 @@ import java.util.Map;
  * Tracks when a quorum is healthy and connected, which is when the liveness bound applies. Used by
  * one thread, the test's.
  *
- * <p>It goes by the faults alone, never by what the nodes say. A fault names nodes without which
- * all others are unharmed and reach each other. A cluster of n nodes must then keep serving as long
- * as at most (n - 1) / 2 are named.
+ * <p>It relies on the injected faults alone, never on what the nodes report. A fault names nodes
+ * without which all others are unharmed and reach each other. A cluster of n nodes must then keep
+ * serving as long as at most (n - 1) / 2 are named.
  */
 public final class Quorum {
     /**
@@ -50,7 +50,7 @@ public final class Quorum {
         update();
     }
 
-    /** Takes one {@link #impair} back. */
+    /** Undoes one {@link #impair}. */
     public void restore(List<NodeProcess> nodes) {
         nodes.forEach(
                 node -> impairments.computeIfPresent(node.id(), (id, n) -> n > 1 ? n - 1 : null));

@@ -18,8 +18,8 @@ import java.util.function.Function;
 
 /**
  * Numbers by idempotency key. Two clients race for each new key, and both ask again for old ones.
- * The key is the operation's ticket, so the checker holds one key to one number, and the other way
- * round.
+ * The key is the operation's request id, so the checker verifies that keys and numbers map one to
+ * one.
  */
 final class KeysLoad implements Load {
     private static final int CLIENTS = 2;

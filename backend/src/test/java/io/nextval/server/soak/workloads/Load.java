@@ -38,7 +38,7 @@ public interface Load {
                 new ManySequencesLoad());
     }
 
-    /** Creates its sequences before the first fault, and says what they promise. */
+    /** Creates the workload's sequences before the first fault, and returns their guarantees. */
     List<SequenceRule> create(Testbed bed) throws SQLException;
 
     /** Its clients, each of which gets a thread. */

@@ -30,9 +30,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * definite no, and tries the other name. It also repeats a call with a key whose outcome is unknown
  * because its reply was lost during a rename.
  *
- * <p>All tries of a draw are one operation on one sequence of the history. So the checker holds the
- * guarantees across the names, a number that was drawn despite a no is a gap, and a sequence that
- * has no name at all is silent.
+ * <p>All tries of a draw are one operation on one sequence of the history. So the checker verifies
+ * the guarantees across the names, a number that was drawn despite a refusal is a gap, and a
+ * sequence that has no name at all is silent.
  */
 final class RenameLoad implements Load {
     private static final Duration SEARCH_LIMIT = Duration.ofSeconds(60);

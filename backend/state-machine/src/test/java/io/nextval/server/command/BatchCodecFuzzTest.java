@@ -10,7 +10,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 
-/** Whatever the bytes are, they are an entry, and then this very one, or the format's exception. */
+/** Any input is either a log entry that round-trips exactly, or is refused with a format error. */
 @Tag("thorough")
 class BatchCodecFuzzTest {
     private static final byte[] ENTRY = BatchCodec.encode(new Batch(9, SampleCommands.all()));

@@ -22,59 +22,59 @@ class BatchCodecTest {
     private static final HexFormat HEX = HexFormat.of();
 
     @Test
-    void givesBackEveryCommand() {
+    void roundTripsEveryCommand() {
         Batch batch = new Batch(1_795_000_000_000L, SampleCommands.all());
 
         assertThat(decode(BatchCodec.encode(batch))).isEqualTo(batch);
     }
 
-    /** The words behind the bytes are for people, and of the time at which they were written. */
+    /** The descriptions after the bytes are only for readers, and may use older wording. */
     @Test
-    void writesAndReadsTheFirstEntriesAsTheyAreKept() throws IOException {
+    void matchesTheGoldenFileOfTheFirstEntries() throws IOException {
         assertKept("entries-1.txt", SampleCommands.early());
     }
 
     @Test
-    void writesAndReadsTheEntriesOfSchemasAndTasksAsTheyAreKept() throws IOException {
+    void matchesTheGoldenFileOfSchemasAndTasks() throws IOException {
         assertKept("entries-1-tasks.txt", SampleCommands.later());
     }
 
     @Test
-    void writesAndReadsTheEntriesOfUsersAndBlocksAsTheyAreKept() throws IOException {
+    void matchesTheGoldenFileOfUsersAndBlocks() throws IOException {
         assertKept("entries-1-access.txt", SampleCommands.access());
     }
 
     @Test
-    void writesAndReadsTheEntriesOfGrantsOnSeveralAsTheyAreKept() throws IOException {
+    void matchesTheGoldenFileOfGrantsOnSeveralObjects() throws IOException {
         assertKept("entries-1-grants.txt", SampleCommands.grants());
     }
 
     @Test
-    void writesAndReadsTheEntriesOfDatabasesAsTheyAreKept() throws IOException {
+    void matchesTheGoldenFileOfDatabases() throws IOException {
         assertKept("entries-1-databases.txt", SampleCommands.databases());
     }
 
     @Test
-    void writesAndReadsTheEntriesOfMembersAsTheyAreKept() throws IOException {
+    void matchesTheGoldenFileOfMembership() throws IOException {
         assertKept("entries-1-members.txt", SampleCommands.members());
     }
 
     @Test
-    void refusesWhatIsNotAskedForADatabase() {
+    void refusesACommandThatForDatabaseDoesNotAllow() {
         assertThatThrownBy(() -> decode(HEX.parseHex("0100010f080161" + "02050101020101")))
                 .isInstanceOf(CommandFormatException.class)
                 .hasMessageContaining("tag 2 is not allowed with FOR DATABASE, at byte 8");
     }
 
     @Test
-    void refusesACommandInTheNamesOfTwoUsers() {
+    void refusesACommandOnBehalfOfTwoUsers() {
         assertThatThrownBy(() -> decode(HEX.parseHex("0100010a080100" + "0a050101020101")))
                 .isInstanceOf(CommandFormatException.class)
                 .hasMessageContaining("a command in the names of two users, at byte 8");
     }
 
     @Test
-    void refusesACommandWithoutATicketInTheNameOfAUser() {
+    void refusesACommandWithoutARequestIdOnBehalfOfAUser() {
         assertThatThrownBy(() -> decode(HEX.parseHex("0100010a060100" + "21020202")))
                 .isInstanceOf(CommandFormatException.class)
                 .hasMessageContaining("a command without a ticket in the name of a user");
@@ -134,7 +134,7 @@ class BatchCodecTest {
     }
 
     @Test
-    void refusesBytesBehindTheEntry() {
+    void refusesTrailingBytes() {
         assertThatThrownBy(() -> decode(HEX.parseHex("01000000")))
                 .isInstanceOf(CommandFormatException.class)
                 .hasMessageContaining("1 bytes too many at byte 3");
@@ -151,7 +151,7 @@ class BatchCodecTest {
     }
 
     @Test
-    void refusesMoreCommandsThanTheBytesCanHoldBeforeMakingRoomForThem() {
+    void refusesAnImpossibleCommandCountBeforeAllocating() {
         assertThatThrownBy(() -> decode(HEX.parseHex("010080800100")))
                 .isInstanceOf(CommandFormatException.class)
                 .hasMessageContaining("command count 16384 is more than 1 bytes can hold");

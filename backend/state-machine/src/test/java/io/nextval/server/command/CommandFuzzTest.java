@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** Whatever the bytes are, they are a log entry, and then this very one, or refused. */
+/** Any input is either a log entry that round-trips exactly, or is refused. */
 @Timeout(30)
 class CommandFuzzTest {
     private static final int BYTES_EACH = 300;

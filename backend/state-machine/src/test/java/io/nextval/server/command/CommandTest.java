@@ -52,7 +52,7 @@ class CommandTest {
     }
 
     @Test
-    void refusesANameThatWouldComeBackFromTheLogAsAnother() {
+    void refusesANameThatDoesNotRoundTrip() {
         assertThat(next("a🙂b").name()).isEqualTo("a🙂b");
         assertThatThrownBy(() -> next("a\uD83D"))
                 .isInstanceOf(CommandFormatException.class)
@@ -70,7 +70,7 @@ class CommandTest {
     }
 
     @Test
-    void refusesWhatNoUserCouldBeGranted() {
+    void refusesInvalidPrivilegesAndGrantees() {
         assertThatThrownBy(() -> grant(0, List.of(1L)))
                 .hasMessage("privileges 0 are none of those within 7");
         assertThatThrownBy(() -> grant(Privileges.CREATE, List.of(1L)))
@@ -84,7 +84,7 @@ class CommandTest {
     }
 
     @Test
-    void refusesABlockThatIsGoodForTooLongOrNotAtAll() {
+    void refusesALeaseThatIsTooLongOrEmpty() {
         assertThat(reserve(60_000).validMillis()).isEqualTo(60_000);
         assertThatThrownBy(() -> reserve(60_001))
                 .isInstanceOf(CommandFormatException.class)

@@ -42,10 +42,10 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** No legal command keeps the applying thread, and with it every other caller, for long. */
+/** No valid command blocks the applying thread, and thus all other callers, for long. */
 @Timeout(300)
 class LargestCommandsTest {
-    /** Processor time, with room for a slow machine and for code that is not compiled yet. */
+    /** CPU time, with a margin for a slow machine and for code that is not compiled yet. */
     private static final Duration LIMIT = Duration.ofSeconds(1);
 
     private static final int DAY = Days.of(LocalDate.of(2050, 1, 1));

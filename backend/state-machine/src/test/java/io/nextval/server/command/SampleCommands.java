@@ -20,7 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/** One or two of every command, with values at the edges of what they can have. */
+/** One or two instances of every command, with boundary values. */
 final class SampleCommands {
     private static final Ticket FIRST = new Ticket(1, 1, 1);
     private static final Ticket EXTREME = new Ticket(Long.MAX_VALUE, Long.MIN_VALUE, -1);
@@ -134,7 +134,7 @@ final class SampleCommands {
         return all;
     }
 
-    /** What came with added groups, slot moves and renames. */
+    /** The commands for added groups, slot moves and renames. */
     private static List<Command> transfers() {
         Task.MoveSlots move = new Task.MoveSlots(0, 4095, 1, 64);
         Task.Transfer rename =
@@ -154,7 +154,7 @@ final class SampleCommands {
                 new SetLeaderZoneCommand(EXTREME, "zürich"));
     }
 
-    /** What came with series, periods and formats. */
+    /** The commands for series, periods and formats. */
     static List<Command> counters() {
         Numbering numbering =
                 new Numbering(true, Numbering.Per.YEAR, 4, "Asia/Kolkata", "ü/{YY}/{N:6}");
@@ -202,7 +202,7 @@ final class SampleCommands {
                                 new AdvanceCounters.Position("", Days.NONE, 41, true))));
     }
 
-    /** What came with keys and accounts. */
+    /** The commands for keys and accounts. */
     static List<Command> keys() {
         SequenceDefinition kept =
                 new SequenceDefinition(
@@ -220,7 +220,7 @@ final class SampleCommands {
                 new ForgetNumbersCommand(FIRST, "public", "orders", 4711));
     }
 
-    /** What came with sequences that are created together. */
+    /** The commands that create several sequences at once. */
     static List<Command> creations() {
         List<NewSequence> several =
                 List.of(
@@ -238,7 +238,7 @@ final class SampleCommands {
                 new CreateStepCommand(Long.MAX_VALUE, true, 7, several));
     }
 
-    /** What the first log entries could hold. */
+    /** The commands of the first log format. */
     static List<Command> early() {
         Ticket first = FIRST;
         Ticket extreme = EXTREME;
@@ -267,7 +267,7 @@ final class SampleCommands {
                         List.of(new SlotRun(0, 1364, 1), new SlotRun(1365, 4095, -7))));
     }
 
-    /** What came with schemas, tasks and barriers. */
+    /** The commands for schemas, tasks and barriers. */
     static List<Command> later() {
         Bound none = new Bound(null);
         SequenceOptions every =
@@ -316,7 +316,7 @@ final class SampleCommands {
                 new CompleteTaskCommand(3));
     }
 
-    /** What came with users, privileges and blocks. */
+    /** The commands for users, privileges and blocks. */
     static List<Command> access() {
         long most = Privileges.USER_ID_MAX;
         List<Target> targets = List.of(new Target("public", "a"), new Target("ü", "数列"));
@@ -354,7 +354,7 @@ final class SampleCommands {
                                 new Finding(0, List.of(), List.of(), 60_650))));
     }
 
-    /** What came with applications of several databases. */
+    /** The commands for applications of several databases. */
     static List<Command> databases() {
         Command.Ticketed drop = new DropSequenceCommand(FIRST, "public", "orders", true);
         Command.Ticketed alter =
@@ -375,7 +375,7 @@ final class SampleCommands {
                                 "a", new SetValueCommand(FIRST, "public", "t", -7, true))));
     }
 
-    /** What came with nodes that join and leave, and with remembered drops. */
+    /** The commands for membership changes and for recording dropped sequences. */
     static List<Command> members() {
         NodeRecord node =
                 new NodeRecord(
@@ -396,7 +396,7 @@ final class SampleCommands {
                 new AsUserCommand(7, true, new ExpectHostCommand(EXTREME, "2001:db8::4")));
     }
 
-    /** What came with grants on several. */
+    /** The commands for grants on several objects. */
     static List<Command> grants() {
         long most = Privileges.USER_ID_MAX;
         List<Target> targets = List.of(new Target("public", "a"), new Target("ü", "数列"));

@@ -86,7 +86,7 @@ class DefinitionTest {
     }
 
     @Test
-    void namesWhatDoesNotExist() {
+    void namesTheMissingObject() {
         Answer next = one(state, next(call(++calls), "none", 1));
         assertThat(messageOf(next)).isEqualTo("relation \"none\" does not exist");
         Answer drop = one(state, dropSequence(call(++calls), "none"));

@@ -209,7 +209,7 @@ class EndedNumbersTest {
     }
 
     @Test
-    void whatIsForgottenStaysSettled() {
+    void forgottenNumbersStaySettled() {
         create();
         draw(1_500);
         for (long number = 1; number <= 1_200; number++) {

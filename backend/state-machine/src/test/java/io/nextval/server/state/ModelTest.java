@@ -54,7 +54,7 @@ final class ModelTest {
     }
 
     @Test
-    void whatTheLastReleaseHasDamagedIsReadIsolatedAndRepaired() {
+    void damageFromTheLastReleaseIsReadIsolatedAndRepaired() {
         Set<Violation.Rule> seen = EnumSet.noneOf(Violation.Rule.class);
         for (long seed = SEED; seed < SEED + HISTORIES; seed++) {
             History history = new History(seed, History.Kind.RELEASED, 1);

@@ -36,7 +36,7 @@ class ReplicaTest {
         replay(GroupState.CATALOG_GROUP, seed);
     }
 
-    /** What a restored replica counts is what the leader counted step by step. */
+    /** A restored replica computes the same memory use that the leader counted incrementally. */
     @Property(tries = 400)
     void replicasAgreeOnTheirMemoryUseUnderSmallBudgets(
             @ForAll long seed, @ForAll boolean catalog) {

@@ -101,7 +101,7 @@ public class SnapshotTest {
     }
 
     @Test
-    void saysWhatIsWrongWithASnapshot() {
+    void reportsTheProblemWithASnapshot() {
         byte[] snapshot = GroupState.empty(3).snapshot();
         assertRefused(new byte[4], "snapshot: 4 bytes are too few");
 

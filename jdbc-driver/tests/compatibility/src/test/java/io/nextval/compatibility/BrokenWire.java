@@ -98,7 +98,7 @@ final class BrokenWire implements AutoCloseable {
                 out.write(buffer, 0, length);
             }
         } catch (IOException e) {
-            // One side has gone; the other follows.
+            // One side has closed, so close the other.
         }
     }
 

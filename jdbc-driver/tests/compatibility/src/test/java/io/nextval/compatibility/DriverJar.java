@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.jar.JarFile;
 import java.util.zip.ZipEntry;
 
-/** The packed driver that these tests run with, and what the build packed beside it. */
+/** The packaged driver that these tests run with, and the artifacts built with it. */
 final class DriverJar {
     private DriverJar() {}
 

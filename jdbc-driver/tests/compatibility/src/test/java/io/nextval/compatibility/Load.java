@@ -23,8 +23,8 @@ import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
 
 /**
- * Threads that do what an application does with a pool: borrow, draw a number, return. Started and
- * read by the test's thread; what they saw is counted for one span after the other.
+ * Threads that use a pool as an application does: borrow, draw a number, return. The test's thread
+ * starts them, and reads their results for one time span after another.
  */
 final class Load implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
@@ -53,14 +53,14 @@ final class Load implements AutoCloseable {
         }
     }
 
-    /** Begins a new span: what is seen from now on. */
+    /** Starts a new span, which counts the results from now on. */
     void beginSpan() {
         spanStart = answers.get();
         longestNanos.set(0);
         errors.clear();
     }
 
-    /** Waits for so many more numbers than there are now. */
+    /** Waits until this many more numbers have been drawn. */
     void awaitAnswers(int more) {
         long goal = answers.get() + more;
         pace.atFullSpeed(
@@ -83,7 +83,7 @@ final class Load implements AutoCloseable {
         return List.copyOf(numbers);
     }
 
-    /** Numbers that a thread got which were not greater than its last. */
+    /** The numbers that were not greater than the same thread's previous one. */
     List<String> disorders() {
         return List.copyOf(disorders);
     }

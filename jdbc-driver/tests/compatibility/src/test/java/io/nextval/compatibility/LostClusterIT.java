@@ -19,10 +19,10 @@ import java.sql.SQLException;
 
 import javax.sql.DataSource;
 
-/** What the borrower of a pool learns when no node can be reached any more. */
+/** The error that a pool's borrower gets when no node is reachable. */
 @Timeout(60)
 final class LostClusterIT {
-    /** For how long HikariCP hands a connection out again without a look at it. */
+    /** How long HikariCP lends a connection again without validating it. */
     private static final String TRUSTED = "com.zaxxer.hikari.aliveBypassWindowMs";
 
     private TestNode node;
@@ -52,7 +52,7 @@ final class LostClusterIT {
     }
 
     @Test
-    void dbcp2SaysItWhenTheDriverHasTriedForLongEnough() throws SQLException {
+    void dbcp2ReportsTheErrorAfterTheDriverTimesOut() throws SQLException {
         try (BasicDataSource pool = new BasicDataSource()) {
             pool.setUrl(node.url() + "?retryTimeout=3000");
             assertSaysWhy(failure(pool));

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /** A program of modules, compiled and run by the JDK of the tests. */
 @Timeout(120)
 final class ModulePathIT {
-    /** It knows the driver as an application does: not at all. */
+    /** Like a typical application, this module does not depend on the driver. */
     private static final String MODULE = "module shop { requires java.sql; }";
 
     private static final String PROGRAM =
@@ -42,7 +42,7 @@ final class ModulePathIT {
             }
             """;
 
-    /** It makes a DataSource of the driver's. */
+    /** This module creates the driver's DataSource. */
     private static final String TYPED_MODULE = "module shop { requires io.nextval.jdbc; }";
 
     private static final String TYPED_PROGRAM =

@@ -10,7 +10,7 @@ import java.time.Duration;
 
 import javax.sql.DataSource;
 
-/** The connection pools that are tested, each with the settings that its documents begin with. */
+/** The connection pools under test, each with the settings of its introductory documentation. */
 enum Pool {
     HIKARI("HikariCP") {
         @Override
@@ -52,14 +52,14 @@ enum Pool {
         this.title = title;
     }
 
-    /** A pool whose borrowers wait so long at most. */
+    /** Opens a pool whose borrowers wait at most this long. */
     abstract Opened open(String url, int size, String user, String password, Duration patience);
 
     Opened open(String url, int size) {
         return open(url, size, "app", "", AS_LONG_AS_THE_DRIVER_RETRIES);
     }
 
-    /** The name that its users know. */
+    /** The pool's product name. */
     String title() {
         return title;
     }

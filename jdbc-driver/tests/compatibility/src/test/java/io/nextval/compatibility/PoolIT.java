@@ -161,7 +161,7 @@ final class PoolIT {
         }
     }
 
-    /** A pool of one hands out the same connection before and after: it knows its last number. */
+    /** A pool of size one must lend the same connection again, as its last drawn number shows. */
     private static void assertKept(Pool.Opened pool, Use use) throws SQLException {
         Sql.execute(pool.dataSource(), "CREATE SEQUENCE IF NOT EXISTS kept");
         long last;

@@ -28,7 +28,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** How many sockets a big pool costs, counted where the system keeps them. */
+/** Counts the sockets of a large pool, as the operating system reports them. */
 @Timeout(180)
 @EnabledOnOs(OS.LINUX)
 final class SharedSocketFaultIT {

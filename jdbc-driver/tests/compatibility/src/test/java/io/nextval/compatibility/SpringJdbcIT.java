@@ -50,7 +50,7 @@ final class SpringJdbcIT {
                 .containsExactly(3L, 4L, 5L);
     }
 
-    /** By default it cuts the script itself; without a separator the driver gets all of it. */
+    /** By default Spring splits the script; without a separator the driver gets all of it. */
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -17,7 +17,7 @@ final class TestNode implements AutoCloseable {
         return start("mem", name);
     }
 
-    /** One that ends when it is closed. */
+    /** Starts a node that stops when it is closed. */
     static TestNode start(Path folder) throws Exception {
         return start("embedded", folder.toString());
     }

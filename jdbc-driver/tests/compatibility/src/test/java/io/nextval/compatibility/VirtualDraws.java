@@ -20,8 +20,8 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A program for a JVM that has virtual threads, which must give their carrier back whenever they
- * wait for a number. Ends with an error if they do not.
+ * A program for a JVM with virtual threads. It fails if a thread pins its carrier while it waits
+ * for a number.
  */
 final class VirtualDraws {
     private static final int THREADS = 10_000;
@@ -30,7 +30,7 @@ final class VirtualDraws {
 
     private VirtualDraws() {}
 
-    /** Lets ten thousand draw; or with an argument, sees whether pinned threads are noticed. */
+    /** Draws on ten thousand threads; with an argument, checks that pinning is detected. */
     public static void main(String[] arguments) throws Exception {
         if (arguments.length == 0) {
             tenThousandDrawNumbersAtOnceWithoutPinning();
@@ -43,12 +43,12 @@ final class VirtualDraws {
         try (TestNode node = TestNode.start("VirtualDraws")) {
             try (Connection connection = DriverManager.getConnection(node.url())) {
                 Sql.execute(connection, "CREATE SEQUENCE virtual");
-                // Classes that are loaded by many threads at once pin them, whosever they are.
+                // Concurrent class loading pins threads, whichever library the classes belong to.
                 assertThat(Sql.next(connection, "virtual")).isEqualTo(1);
             }
             Set<Long> numbers = ConcurrentHashMap.newKeySet();
             ConcurrentLinkedQueue<Throwable> failures = new ConcurrentLinkedQueue<>();
-            // And some only when many are there at once.
+            // Some classes are loaded only under concurrency.
             drawAtOnce(node, WARM_UP_THREADS, numbers, failures);
             List<RecordedEvent> pinned =
                     pinnedDuring(() -> drawAtOnce(node, THREADS, numbers, failures));
@@ -58,9 +58,7 @@ final class VirtualDraws {
         }
     }
 
-    /**
-     * That the measurement finds a thread which waits while it may not be taken off its carrier.
-     */
+    /** Checks that the recording detects a thread that waits while pinned to its carrier. */
     private static void theRecordingShowsAThreadThatIsPinned() throws Exception {
         List<RecordedEvent> pinned =
                 pinnedDuring(

@@ -37,7 +37,7 @@ final class VirtualThreadsIT {
     }
 
     @Test
-    void thisWouldNoticeAThreadThatIsPinned() throws Exception {
+    void detectsAPinnedThread() throws Exception {
         assertSucceeds("pin");
     }
 

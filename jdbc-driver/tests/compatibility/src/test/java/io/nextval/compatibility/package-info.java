@@ -1,6 +1,6 @@
 /**
- * The packed driver in the hands of others: pools, tools, frameworks, the module path, OSGi and
- * virtual threads. Each test does what users of that library do.
+ * Tests of the packaged driver with pools, tools, frameworks, the module path, OSGi and virtual
+ * threads. Each test does what users of that library do.
  */
 @NullMarked
 package io.nextval.compatibility;

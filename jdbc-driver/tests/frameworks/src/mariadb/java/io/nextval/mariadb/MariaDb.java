@@ -51,7 +51,7 @@ public final class MariaDb implements BeforeAllCallback, AfterAllCallback {
                 + "?user=root&sslMode=DISABLED&useInformationSchema=false";
     }
 
-    /** The URL with the wrapping driver before it; these sequences come from the cluster. */
+    /** The URL for the wrapping driver, which takes these sequences from the cluster. */
     public String wrappedUrl(String cluster, String sequences) {
         return wrapped(url(), cluster, sequences);
     }
@@ -79,7 +79,7 @@ public final class MariaDb implements BeforeAllCallback, AfterAllCallback {
         if (ROOT.equals(System.getProperty("user.name"))) {
             configuration.addArg("--user=root");
         }
-        // With TLS it makes an RSA key at each start, for many seconds.
+        // With TLS, MariaDB generates an RSA key at each start, which takes many seconds.
         configuration.addArg("--skip-ssl");
         DB started = DB.newEmbeddedDB(configuration.build());
         server = started;

@@ -35,7 +35,7 @@ public final class PostgresServer {
         return start(PostgresServer::freePort, STARTUP);
     }
 
-    /** Starts one on a port that is proposed, or on the next that is, if something else has it. */
+    /** Starts a server on the first proposed port that is not in use. */
     static EmbeddedPostgres start(IntSupplier ports, Duration startup) throws IOException {
         IOException failure = new IOException("PostgreSQL found no port in " + TRIES + " tries");
         for (int i = 0; i < TRIES; i++) {
@@ -71,7 +71,7 @@ public final class PostgresServer {
                 .start();
     }
 
-    /** Whether it is the one that answers; only its own pg_ctl knows. */
+    /** Whether this server is the one on the port, which only its own pg_ctl can tell. */
     private static boolean isRunning(EmbeddedPostgres server) throws IOException {
         try {
             return server.getProcess().waitFor() == 0;

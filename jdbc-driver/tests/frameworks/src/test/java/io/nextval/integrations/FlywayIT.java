@@ -37,14 +37,14 @@ final class FlywayIT {
     }
 
     @Test
-    void isLedFromAPlainUrlToAWrappingOne() {
+    void aPlainUrlFailsWithAHintAtTheWrappingUrl() {
         assertThatExceptionOfType(FlywayException.class)
                 .isThrownBy(() -> migrate("jdbc:nextval:" + CLUSTER))
                 .withMessageContaining("jdbc:nextval:postgresql://");
     }
 
     @Test
-    void isLedFromAPlainDataSourceToAWrappingOne() {
+    void aPlainDataSourceFailsWithAHintAtTheWrappingOne() {
         try (HikariDataSource pool = Pools.open("jdbc:nextval:" + CLUSTER)) {
             assertThatExceptionOfType(FlywayException.class)
                     .isThrownBy(() -> migrate(configured().dataSource(pool)))

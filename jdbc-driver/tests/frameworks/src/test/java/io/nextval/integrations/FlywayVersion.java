@@ -48,7 +48,7 @@ final class FlywayVersion implements AutoCloseable {
         return jar.getFileName().toString().startsWith("flyway-");
     }
 
-    /** Gives Flyway a URL as text; how many migrations it executed. */
+    /** Passes Flyway a URL string, and returns how many migrations it executed. */
     int migrate(String url) {
         return migration.applyAsInt(url);
     }

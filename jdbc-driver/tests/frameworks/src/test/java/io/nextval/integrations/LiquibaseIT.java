@@ -24,7 +24,7 @@ final class LiquibaseIT {
     @RegisterExtension static final Postgres POSTGRES = new Postgres("liquibase_orders");
 
     static {
-        // Liquibase would report each run to its makers.
+        // Otherwise Liquibase sends telemetry for each run.
         System.setProperty("liquibase.analytics.enabled", "false");
     }
 
@@ -48,7 +48,7 @@ final class LiquibaseIT {
     }
 
     @Test
-    void isLedFromThePlainUrlToTheWrappingOne() {
+    void aPlainUrlFailsWithAHintAtTheWrappingUrl() {
         assertThatExceptionOfType(DatabaseException.class)
                 .isThrownBy(() -> open(NEXTVAL))
                 .withMessageContaining("jdbc:nextval:postgresql://");

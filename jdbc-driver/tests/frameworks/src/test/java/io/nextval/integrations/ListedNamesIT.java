@@ -98,7 +98,7 @@ final class ListedNamesIT {
     }
 
     @Test
-    void whatOnlyLooksLikeItReachesTheDatabase() throws SQLException {
+    void similarNamesReachTheDatabase() throws SQLException {
         assertThat(numbers("SELECT o.nextval FROM t o WHERE o.name = 'orders'"))
                 .containsExactly(17L);
         execute(
@@ -109,7 +109,7 @@ final class ListedNamesIT {
         assertThat(numbers("SELECT next_local('cal')")).containsExactly(10L);
     }
 
-    /** What is sent after rows came in with their ids. */
+    /** The statements that follow an import of rows with their ids. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -117,7 +117,7 @@ final class ListedNamesIT {
                 "ALTER SEQUENCE parcels_id_seq RENAME TO old_ids",
                 "DROP SEQUENCE parcels_id_seq CASCADE"
             })
-    void theSequenceOfASerialColumnIsTheClustersWhateverBecameOfTheDatabases(String before)
+    void aSerialColumnUsesTheClustersSequenceRegardlessOfTheLocalOne(String before)
             throws SQLException {
         POSTGRES.execute(
                 "CREATE TABLE parcels (id serial PRIMARY KEY)",
@@ -138,7 +138,7 @@ final class ListedNamesIT {
     }
 
     @Test
-    void saysOnceWhichSequencesTheDatabaseStillHas() throws SQLException {
+    void reportsOnceWhichSequencesTheDatabaseStillHas() throws SQLException {
         POSTGRES.execute(
                 "CREATE TABLE parcels (id serial PRIMARY KEY)", "CREATE SEQUENCE \"Orders\"");
         String url = POSTGRES.wrappedUrl(CLUSTER, "orders,parcels_id_seq");
@@ -161,7 +161,7 @@ final class ListedNamesIT {
     }
 
     @Test
-    void connectsWhoMayNotLook() throws SQLException {
+    void connectsAUserWhoCannotReadTheCatalog() throws SQLException {
         POSTGRES.execute(
                 "CREATE SEQUENCE orders",
                 "DROP ROLE IF EXISTS clerk",

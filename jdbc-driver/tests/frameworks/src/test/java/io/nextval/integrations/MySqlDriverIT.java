@@ -114,7 +114,7 @@ final class MySqlDriverIT {
                 .containsExactly(100L, 101L, 102L);
     }
 
-    /** The driver counts on from the last row's key, and would give keys of no row. */
+    /** MySQL's driver counts up from the last row's key, and would return keys that no row has. */
     @Test
     void refusesToGiveKeysThatTheDriverGuesses() throws SQLException {
         Sql.execute(NEXTVAL, "CREATE SEQUENCE orders START 100");

@@ -7,7 +7,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.SequenceGenerator;
 import jakarta.persistence.Table;
 
-/** An entity as it stands in applications today: nothing in it knows of Nextval. */
+/** An ordinary entity without any reference to Nextval. */
 @Entity
 @Table(name = "customer_orders")
 public class Order {

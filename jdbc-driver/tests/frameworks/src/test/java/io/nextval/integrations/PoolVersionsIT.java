@@ -67,7 +67,7 @@ final class PoolVersionsIT {
 
     @ParameterizedTest
     @MethodSource("pools")
-    void aTimeoutCostsNoConnectionAndIsKnownForOne(Path jar) throws Exception {
+    void aTimeoutIsReportedAsSuchAndKeepsTheConnection(Path jar) throws Exception {
         relay.mode(ClientRelay.Mode.PASS);
         String url =
                 POSTGRES.wrappedUrl("127.0.0.1:" + relay.port(), "orders")

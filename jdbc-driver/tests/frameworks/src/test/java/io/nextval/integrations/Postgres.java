@@ -33,7 +33,7 @@ public final class Postgres implements BeforeAllCallback {
         return "jdbc:postgresql://localhost:" + port + "/" + database + "?user=postgres";
     }
 
-    /** The same URL with the wrapping driver before it; these sequences come from the cluster. */
+    /** The URL for the wrapping driver, which takes these sequences from the cluster. */
     public String wrappedUrl(String cluster, String sequences) {
         return "jdbc:nextval:"
                 + url().substring("jdbc:".length())

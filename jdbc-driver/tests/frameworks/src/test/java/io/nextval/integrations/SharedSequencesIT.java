@@ -24,9 +24,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/**
- * What the schema tool of one application does to sequences that another database has a part in.
- */
+/** The effect of one application's schema tool on sequences that another database also uses. */
 @Timeout(120)
 final class SharedSequencesIT {
     private static final String CLUSTER = "mem:SharedSequencesIT";
@@ -40,7 +38,7 @@ final class SharedSequencesIT {
     @RegisterExtension static final Postgres EAST = new Postgres("shared_east");
     @RegisterExtension static final Postgres WEST = new Postgres("shared_west");
 
-    /** Names of dropped sequences keep their users, so each test has a cluster's schema. */
+    /** The names of dropped sequences keep their databases, so each test uses its own schema. */
     private static int schemas;
 
     private String east = "";
@@ -67,7 +65,7 @@ final class SharedSequencesIT {
     }
 
     @Test
-    void aSequenceIsNotMadeAnewUnderAnotherDatabase() throws SQLException {
+    void aSequenceIsNotRecreatedWhileAnotherDatabaseUsesIt() throws SQLException {
         assertThat(warnings(east, DROP, CREATE)).isEmpty();
         assertThat(draw(east)).isEqualTo(1);
         assertThat(draw(west)).isEqualTo(51);

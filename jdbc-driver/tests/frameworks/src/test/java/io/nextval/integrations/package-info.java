@@ -1,5 +1,5 @@
 /**
- * The wrapping driver in the hands of frameworks, over real databases. Each test does what users of
+ * Tests of the wrapping driver with frameworks and real databases. Each test does what users of
  * that framework do, and the application's URL is all that is changed.
  */
 @NullMarked

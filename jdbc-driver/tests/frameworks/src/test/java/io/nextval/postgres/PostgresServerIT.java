@@ -18,7 +18,7 @@ import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 
-/** The server of the tests themselves, when something else has its port. */
+/** The tests' PostgreSQL server, when another process has its port. */
 @Timeout(180)
 final class PostgresServerIT {
     private static final Duration SHORT = Duration.ofSeconds(2);

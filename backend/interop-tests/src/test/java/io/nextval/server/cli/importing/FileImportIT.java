@@ -118,7 +118,7 @@ final class FileImportIT {
                 "-- MariaDB dump | lacks the last line of a dump: it may be truncated",
                 "SELECT 1; | There is nothing to import in "
             })
-    void saysWhatIsWrongWithAFile(String text, String message) throws Exception {
+    void reportsTheProblemWithAFile(String text, String message) throws Exception {
         Path file = directory.resolve("wrong.sql");
         Files.write(file, text.getBytes(StandardCharsets.ISO_8859_1));
         ImportRun run = ImportRun.of(file.toString(), TO, "--dry-run");

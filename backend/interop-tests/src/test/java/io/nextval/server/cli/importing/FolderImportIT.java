@@ -303,7 +303,7 @@ final class FolderImportIT {
                 "a.sql | b.sql | --liquibase formatted sql~--include file:c.sql | 1 | b.sql, line 2: the include",
                 "rollback/a.sql | b.sql | --liquibase formatted sql | 1 | these files run: rollback/a.sql"
             })
-    void skipsNothingInSilence(
+    void reportsEverythingThatItSkips(
             String first, String second, @Nullable String text, int exitCode, String message)
             throws Exception {
         write(first, "CREATE SEQUENCE a");

@@ -123,7 +123,7 @@ final class H2ImportIT {
     }
 
     @Test
-    void printsForProgramsToo() throws Exception {
+    void printsMachineReadableOutput() throws Exception {
         in(
                 "formats",
                 (source, cluster, from, to) -> {

@@ -47,12 +47,12 @@ final class MariaDbImportIT {
         if (System.getProperty("user.name", "").equals("root")) {
             config.addArg("--user=root");
         }
-        // With TLS it makes an RSA key at each start, for many seconds.
+        // With TLS, MariaDB generates an RSA key at each start, which takes many seconds.
         config.addArg("--skip-ssl");
         config.addArg("--debug-no-sync");
         config.addArg("--innodb-flush-log-at-trx-commit=0");
         config.addArg("--innodb-file-per-table=0");
-        // Its root logs in by the operating system's user, which a JDBC connection cannot.
+        // MariaDB's root authenticates as the operating system's user, which JDBC cannot do.
         Path users = Files.createTempFile("users", ".sql");
         Files.writeString(
                 users,
@@ -163,7 +163,7 @@ final class MariaDbImportIT {
     }
 
     @Test
-    void saysThatThePasswordIsWrongWithoutShowingIt() throws Exception {
+    void reportsAWrongPasswordWithoutShowingIt() throws Exception {
         Sql.run(source, "CREATE USER strict_one IDENTIFIED BY 'right'");
         Path password = Files.writeString(directory.resolve("wrong"), "mistaken");
         ImportRun run =

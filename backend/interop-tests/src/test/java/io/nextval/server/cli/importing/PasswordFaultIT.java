@@ -197,7 +197,7 @@ final class PasswordFaultIT {
         return new Terminal(builder.start(), screen);
     }
 
-    /** A person at a terminal. */
+    /** An interactive session on a terminal. */
     private record Terminal(Process process, Path file) {
         void awaitText(String text) {
             await(text).atMost(PATIENCE).until(() -> screen().contains(text));

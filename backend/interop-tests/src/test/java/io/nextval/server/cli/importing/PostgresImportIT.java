@@ -224,7 +224,7 @@ final class PostgresImportIT {
     }
 
     @Test
-    void saysWhatIsWrongWithTheConnection() {
+    void reportsConnectionErrors() {
         ImportRun schema = run("nowhere");
         assertThat(schema.exitCode()).isEqualTo(2);
         assertThat(schema.err()).contains("the source has no schema 'nowhere'");

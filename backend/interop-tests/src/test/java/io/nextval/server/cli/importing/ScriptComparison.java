@@ -223,9 +223,7 @@ abstract class ScriptComparison {
                 : finding.source();
     }
 
-    /**
-     * Half of the templates cannot be understood; failing all sequences would be safe and useless.
-     */
+    /** Half of the templates are unsupported, but failing all sequences would be useless. */
     final void assertNeverLess() {
         System.out.printf(
                 "%s: %d scripts; %d sequences the same, %d failed, %d further%n",
@@ -234,7 +232,7 @@ abstract class ScriptComparison {
         assertThat(same).isGreaterThan(failed / 2).isGreaterThan(20 * further);
     }
 
-    /** A complete dump leaves nothing open. */
+    /** For a complete dump, the import of the file equals the import of the database. */
     final void assertAlwaysTheSame() {
         assertNeverLess();
         assertThat(failed + further).isZero();

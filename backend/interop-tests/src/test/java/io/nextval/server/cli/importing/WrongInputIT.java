@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 
-/** What {@code nextval import} answers when it is called wrongly. Nothing is written then. */
+/** The errors of {@code nextval import} for invalid input. It writes nothing in these cases. */
 @Timeout(120)
 final class WrongInputIT {
     private static final String TO = "jdbc:nextval:mem:import-wrong";
@@ -76,7 +76,7 @@ final class WrongInputIT {
     }
 
     @Test
-    void saysThatThePasswordOfTheSourceIsWrong() throws Exception {
+    void reportsAWrongSourcePassword() throws Exception {
         String url = "jdbc:h2:mem:locked";
         try (Connection owner = DriverManager.getConnection(url, "owner", "right one")) {
             assertThat(owner.isValid(5)).isTrue();

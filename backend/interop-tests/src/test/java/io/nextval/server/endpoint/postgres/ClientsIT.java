@@ -35,9 +35,9 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What users of PostgreSQL's clients do, with the real ones: the scripts beside this class print a
- * line for each thing. {@code .ci/clients} installs them; one that is missing is skipped loudly.
- * The table in docs/develop/postgres.md has the results.
+ * Runs real PostgreSQL clients. The scripts beside this class print one line per check. {@code
+ * .ci/clients} installs the clients, and a missing one is reported as skipped. The table in
+ * docs/develop/postgres.md has the results.
  */
 @Timeout(180)
 final class ClientsIT {
@@ -213,9 +213,11 @@ final class ClientsIT {
         }
     }
 
-    /** What some clients ask for themselves, of which not all can be had here. */
+    /**
+     * The queries that some clients send on their own. Not all of those clients are available here.
+     */
     @Test
-    void answersWhatClientsAskFirst() throws Exception {
+    void answersTheStartupQueriesOfClients() throws Exception {
         String all = Files.readString(resource("start-queries.sql"));
         PostgresNode running = Objects.requireNonNull(node);
         try (Connection connection = running.connect("boss", "secret", "?preferQueryMode=simple");

@@ -97,7 +97,7 @@ record Message(char type, byte[] body, String shown) {
         return of('C', kind, name);
     }
 
-    /** The same with a byte too many. */
+    /** Returns this message with one extra byte. */
     Message padded() {
         return new Message(type, Arrays.copyOf(body, body.length + 1), shown + " +1 byte");
     }

@@ -26,7 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Who may call, where there is TLS: by curl, as a script would. */
+/** Authentication of API calls over TLS, with curl as the client. */
 @Tag("thorough")
 @Timeout(180)
 final class CallLoginIT {
@@ -56,7 +56,7 @@ final class CallLoginIT {
         return node;
     }
 
-    /** The body, and the status behind it. */
+    /** Returns the body, followed by the status code. */
     private String curl(Node node, String scheme, String method, String path, String... more) {
         List<String> command = new ArrayList<>(List.of("curl", "-sS", "--max-time", "60"));
         command.addAll(List.of("--cacert", authority.cert().toString(), "-w", "%{http_code}"));
@@ -67,7 +67,7 @@ final class CallLoginIT {
     }
 
     @Test
-    void othersNeedTlsAndAPassword() throws Exception {
+    void remoteClientsNeedTlsAndAPassword() throws Exception {
         try (Node node = start(Auth.SCRAM, "0.0.0.0")) {
             assertThat(curl(node, "https", "PUT", "/s", "-u", "boss:sesame")).endsWith("201");
             assertThat(curl(node, "https", "POST", "/s/next", "-u", "boss:sesame"))
@@ -81,7 +81,7 @@ final class CallLoginIT {
     }
 
     @Test
-    void aCertificateIsWantedOnTheMachineItselfToo() throws Exception {
+    void aCertificateIsRequiredOnLoopbackToo() throws Exception {
         try (Node node = start(Auth.CERT, "127.0.0.1")) {
             Issued boss = authority.issue("boss", "");
             String[] known = {"--cert", boss.cert().toString(), "--key", boss.key().toString()};

@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** An OpenAPI file as the judge of what a server answers. */
+/** Validates a server's responses against an OpenAPI file. */
 final class Description {
     private static final ObjectMapper JSON = JsonMapper.shared();
 
@@ -41,12 +41,12 @@ final class Description {
         }
     }
 
-    /** The paths, with names in braces for what varies. */
+    /** The path templates, with variables in braces. */
     Set<String> paths() {
         return new TreeSet<>(all.get("paths").propertyNames());
     }
 
-    /** What can be done with a path, as GET and POST. */
+    /** The HTTP methods of a path, such as GET and POST. */
     Set<String> methods(String path) {
         Set<String> methods = new TreeSet<>();
         for (String name : at(all, "paths", path).propertyNames()) {
@@ -57,7 +57,7 @@ final class Description {
         return methods;
     }
 
-    /** The names of what may stand behind the question mark, in their order. */
+    /** The names of the query parameters, in order. */
     List<String> parameters(String path, String method) {
         return at(all, "paths", path, method)
                 .path("parameters")
@@ -68,7 +68,7 @@ final class Description {
                 .toList();
     }
 
-    /** Asserts that the file says that such an answer may come. */
+    /** Asserts that the file allows this response. */
     void check(String method, HttpResponse<String> answer) {
         check(
                 method,
@@ -78,7 +78,7 @@ final class Description {
                 answer.body());
     }
 
-    /** The same for an answer that was read from a socket. */
+    /** Validates a response that was read from a socket. */
     void check(String method, String asked, int code, HttpHeaders headers, String text) {
         String path = path(asked);
         String status = String.valueOf(code);
@@ -99,7 +99,7 @@ final class Description {
         unseen.remove(what);
     }
 
-    /** What the file says may be answered, and was not yet. */
+    /** The responses that the file describes and that have not occurred yet. */
     Set<String> unseen() {
         return unseen;
     }
@@ -119,7 +119,7 @@ final class Description {
         throw new AssertionError(asked + " is not in the file");
     }
 
-    /** A part of the file as a schema of its own, with those that it refers to. */
+    /** A part of the file as a standalone schema, including the schemas that it refers to. */
     private Schema schema(JsonNode part) {
         ObjectNode schema = JSON.createObjectNode();
         schema.putArray("allOf").add(part);

@@ -31,8 +31,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Runs the examples of docs/reference/http.md and docs/develop/http.md as they stand, but for the
- * name of the host.
+ * Runs the examples of docs/reference/http.md and docs/develop/http.md verbatim, except for the
+ * host name.
  */
 @Timeout(240)
 final class DocumentedHttpIT {
@@ -46,7 +46,7 @@ final class DocumentedHttpIT {
     @TempDir Path directory;
     private String node = "";
 
-    /** The first block of a language behind a heading. */
+    /** The first code block of this language after the heading. */
     private String block(String heading, String language) throws IOException {
         String page =
                 Files.readString(DOCS.resolve("reference/http.md"))

@@ -33,14 +33,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.IntFunction;
 
-/** Every kind of draw over HTTP gives the same replies with a thread and without. */
+/** Every kind of draw over HTTP gives the same replies with and without a worker thread. */
 @Timeout(180)
 final class DrawOperationIT {
     private static final GatewayUser USER = new GatewayUser(SessionUser.nobody(""), Password.NONE);
     private static final int DRAWS_MAX = 100;
 
     @Test
-    void everyKindOfDrawGoesWithoutAThread(@TempDir Path directory) throws Exception {
+    void everyKindOfDrawRunsWithoutAWorkerThread(@TempDir Path directory) throws Exception {
         HostPort any = new HostPort("127.0.0.1", 0);
         try (Node node =
                         Node.start(

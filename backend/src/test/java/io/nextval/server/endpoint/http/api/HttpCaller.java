@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.concurrent.CompletableFuture;
 
-/** A program that calls one node over HTTP. */
+/** An HTTP client for one node. */
 final class HttpCaller {
     private final HttpClient client;
     private final String node;
@@ -29,12 +29,12 @@ final class HttpCaller {
         this.authorization = authorization;
     }
 
-    /** The same program with another client. */
+    /** Returns a caller that uses another {@link HttpClient}. */
     HttpCaller by(HttpClient other) {
         return new HttpCaller(other, node, authorization);
     }
 
-    /** The same program as a user. */
+    /** Returns a caller that authenticates as this user. */
     HttpCaller as(String user, String password) {
         byte[] both = (user + ":" + password).getBytes(StandardCharsets.UTF_8);
         return new HttpCaller(client, node, "Basic " + Base64.getEncoder().encodeToString(both));

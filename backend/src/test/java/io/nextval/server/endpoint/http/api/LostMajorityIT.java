@@ -20,7 +20,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** Calls at the last of three nodes, when nobody can draw numbers any more. */
+/** HTTP calls to the last of three nodes, after the quorum is lost. */
 @Tag("thorough")
 @Timeout(240)
 final class LostMajorityIT {
@@ -73,7 +73,7 @@ final class LostMajorityIT {
         }
     }
 
-    /** Some of them reach the log of the last node, and wait there for the others. */
+    /** Some of the calls reach the last node's log, and wait there for a quorum. */
     private static List<CompletableFuture<HttpResponse<String>>> callsDuring(
             HttpCaller caller, Runnable work) throws InterruptedException {
         List<CompletableFuture<HttpResponse<String>>> calls = new ArrayList<>();

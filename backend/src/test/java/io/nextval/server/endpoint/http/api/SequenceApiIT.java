@@ -114,8 +114,8 @@ final class SequenceApiIT {
         api.call("PUT", "/v1/sequences/foreign", foreign);
         api.call("POST", "/v1/sequences/few/next", foreign);
         api.call("POST", "/v1/sequences/few/nextcode", foreign);
-        // Where others come from by name, and where nodes are lost: HttpCallsIT, LostMajorityIT.
-        // No request causes 500.
+        // HttpCallsIT and LostMajorityIT cover foreign host names and lost nodes. No request causes
+        // 500.
         assertThat(api.description().unseen())
                 .allMatch(what -> what.matches("GET .* 403|.* 50[034]"), "comes from elsewhere");
     }
@@ -178,7 +178,7 @@ final class SequenceApiIT {
                     new Socket(api.node().httpAddress().host(), api.node().httpAddress().port())) {
                 socket.setSoTimeout(60_000);
                 socket.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));
-                // Every body here is one line. Reading beyond it could meet a reset.
+                // Every body here is one line. Reading past it could hit a connection reset.
                 BufferedReader answer =
                         new BufferedReader(
                                 new InputStreamReader(
@@ -356,7 +356,7 @@ final class SequenceApiIT {
     }
 
     @Test
-    void takesTheMethodsAndParametersOfItsDescriptionAndNoOthers() throws Exception {
+    void acceptsOnlyTheMethodsAndParametersOfTheOpenApiFile() throws Exception {
         for (String path : api.description().paths()) {
             String asked = path.replace("{sequence}", "any");
             HttpResponse<String> refused = api.boss().call("PATCH", asked);
@@ -384,7 +384,7 @@ final class SequenceApiIT {
                 "Größe \u2028 \uD83D\uDE00",
                 "<script>alert(1)</script>"
             })
-    void aNameIsTextWhateverIsInIt(String name) throws Exception {
+    void aNameIsTakenLiterally(String name) throws Exception {
         api.call("PUT", "/v1/sequences/victim");
         String path = "/v1/sequences/" + encoded('"' + name.replace("\"", "\"\"") + '"');
         assertThat(api.call("PUT", path).statusCode()).isEqualTo(201);
@@ -452,7 +452,7 @@ final class SequenceApiIT {
     }
 
     @Test
-    void saysHowToWriteANameWithDots() throws Exception {
+    void explainsHowToWriteANameWithDots() throws Exception {
         assertThat(api.call("PUT", "/v1/sequences/5.10.0").body()).contains("write %225.10.0%22");
         assertThat(api.call("PUT", "/v1/sequences/release%2F5.9").body())
                 .contains("write %22release%2F5.9%22");

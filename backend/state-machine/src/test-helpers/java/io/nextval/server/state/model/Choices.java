@@ -39,7 +39,7 @@ final class Choices {
 
     private static final Secret SECRET = new Secret("5a".repeat(16));
 
-    /** Those that release 0.2.0 lacks. */
+    /** The numberings that release 0.2.0 lacks. */
     private static final List<Numbering> LATER_NUMBERINGS =
             List.of(
                     new Numbering(false, Numbering.Per.NONE, 1, "", "T{X:6}{gs1}")

@@ -31,7 +31,7 @@ class SequenceTest {
     }
 
     @Test
-    void givesWhatIsLeftToCombinedRequestsAndThenSaysThatItIsExhausted() {
+    void givesTheRestToCombinedRequestsAndThenReportsExhaustion() {
         Sequence sequence = sequence(bounded(1, 1, 1, 100, false));
         sequence.next(98, false);
 

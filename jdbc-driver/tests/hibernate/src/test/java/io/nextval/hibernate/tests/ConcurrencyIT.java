@@ -56,7 +56,7 @@ final class ConcurrencyIT {
         HikariConfig config = new HikariConfig();
         config.setDataSource(database);
         config.setMaximumPoolSize(1);
-        // Sixteen threads queue for one connection; on a slow machine longer than its 30 s.
+        // Sixteen threads queue for one connection, which can exceed the default 30 s.
         config.setConnectionTimeout(120_000);
         try (HikariDataSource one = new HikariDataSource(config);
                 SessionFactory factory = open(one)) {
@@ -101,7 +101,7 @@ final class ConcurrencyIT {
     }
 
     @Test
-    void givesTheLastIdsOfABoundedSequenceAndThenSaysSo() throws SQLException {
+    void givesTheLastIdsOfABoundedSequenceAndThenReportsExhaustion() throws SQLException {
         numbers.execute("CREATE SEQUENCE IF NOT EXISTS thousands MAXVALUE 1037");
         Map<String, Object> settings =
                 Map.of(Orm.ENTITIES, database, Orm.URL, numbers.url(), Orm.DDL, "update");
@@ -172,7 +172,7 @@ final class ConcurrencyIT {
         return ids;
     }
 
-    /** Virtual threads since Java 21; before, as many of the usual ones. */
+    /** Virtual threads from Java 21 on; otherwise the same number of platform threads. */
     private static ExecutorService threads() throws ReflectiveOperationException {
         if (Runtime.version().feature() < 21) {
             return Executors.newFixedThreadPool(THREADS);

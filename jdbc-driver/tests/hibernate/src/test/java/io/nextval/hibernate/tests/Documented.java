@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The page of the documentation whose tables the tests hold. With {@code -Dnextval.docs.write=true}
- * they write them first.
+ * The documentation page whose tables the tests check. With {@code -Dnextval.docs.write=true} they
+ * rewrite the tables first.
  */
 final class Documented {
     static final boolean WRITE = Boolean.getBoolean("nextval.docs.write");
@@ -20,7 +20,7 @@ final class Documented {
         return String.join("\n", lines());
     }
 
-    /** The lines of the table whose first line begins so. */
+    /** The lines of the table whose first line has this prefix. */
     static List<String> table(String head) {
         List<String> lines = lines();
         return lines.subList(begin(lines, head), end(lines, head));

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
-/** What goes wrong with an annotation or an id, and what is said of it. */
+/** The error messages for invalid annotations and ids. */
 @Timeout(60)
 @TestInstance(Lifecycle.PER_CLASS)
 final class ErrorsIT {
@@ -53,7 +53,7 @@ final class ErrorsIT {
 
     @ParameterizedTest
     @MethodSource("annotations")
-    void anAnnotationThatCanNotBeRightIsRefusedAtTheStart(Class<?> entity, String message) {
+    void anInvalidAnnotationIsRefusedAtStartup(Class<?> entity, String message) {
         assertThatExceptionOfType(MappingException.class)
                 .isThrownBy(() -> open(Map.of(), entity))
                 .satisfies(e -> assertThat(Messages.of(e)).contains(message, entity.getName()));
@@ -104,7 +104,7 @@ final class ErrorsIT {
     }
 
     @Test
-    void aClusterThatCanNotBeReachedIsNoMatterAtTheStartAndAConnectionErrorAtTheFirstId()
+    void anUnreachableClusterFailsTheFirstIdButNotTheStartup()
             throws IOException {
         open(Map.of(Orm.DDL, "create"), Invoice.class).close();
         Map<String, Object> away =

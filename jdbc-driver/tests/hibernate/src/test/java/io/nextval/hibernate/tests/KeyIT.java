@@ -25,7 +25,7 @@ import java.util.Map;
 
 import javax.sql.DataSource;
 
-/** Numbers that an entity gets again by its key, though it was never inserted. */
+/** An entity gets the same number again by its key, even if it was never inserted. */
 @Timeout(60)
 @TestInstance(Lifecycle.PER_CLASS)
 final class KeyIT {

@@ -33,7 +33,7 @@ final class LoginFaultIT {
     @RegisterExtension final Clusters clusters = new Clusters();
 
     @Test
-    void logsInAsThePropertiesSayAndSaysSoIfThePasswordIsWrong() throws Exception {
+    void logsInWithThePropertiesAndReportsAWrongPassword() throws Exception {
         String url = startWithLogins();
         DataSource database = Postgres.database("login");
         Map<String, Object> settings =

@@ -26,8 +26,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Ids of a cluster for rows in MariaDB, which has sequences of its own that must stay out of it,
- * and into which HQL inserts by another strategy than into PostgreSQL.
+ * Ids from a cluster for rows in MariaDB. MariaDB's own sequences must not be used, and HQL inserts
+ * with another strategy than on PostgreSQL.
  */
 @Timeout(120)
 @EnabledOnOs(value = OS.LINUX, architectures = "amd64")

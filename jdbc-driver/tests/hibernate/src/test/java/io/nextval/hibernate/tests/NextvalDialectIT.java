@@ -89,7 +89,7 @@ final class NextvalDialectIT {
         return Orm.build(all, LocalRow.class);
     }
 
-    /** Given when the entity is persisted, before anything is inserted; and nothing ever is. */
+    /** The ids are assigned on persist, before any insert. No row is ever inserted. */
     private static List<Long> ids(SessionFactory factory, int count) {
         List<Long> ids = new ArrayList<>();
         factory.inSession(

@@ -10,7 +10,7 @@ import jakarta.persistence.Table;
 
 import org.jspecify.annotations.Nullable;
 
-/** The documented entity; only that its id can be null at first is not said there. */
+/** The documented entity. The documentation omits only that its id can be null at first. */
 @SuppressWarnings("UnusedVariable") // Hibernate reads the field
 // begin of the example
 @Entity

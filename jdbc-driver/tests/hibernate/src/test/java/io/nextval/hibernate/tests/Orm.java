@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Builds SessionFactories; what they need that is the same for all is said here. */
+/** Builds SessionFactories with the settings that all tests share. */
 final class Orm {
     static final String DDL = "hibernate.hbm2ddl.auto";
     static final String ENTITIES = "hibernate.connection.datasource";

@@ -37,7 +37,9 @@ import java.util.logging.Logger;
 
 import javax.sql.DataSource;
 
-/** Where a sequence stands when a factory starts: beside rows that are there, and by which step. */
+/**
+ * The position and increment of a sequence at startup, compared with existing rows and the mapping.
+ */
 @Timeout(60)
 @TestInstance(Lifecycle.PER_CLASS)
 final class PlaceIT {
@@ -135,7 +137,7 @@ final class PlaceIT {
     }
 
     @Test
-    void whatOneOfTwoAnnotationsSaysOfASequenceHoldsForBoth() throws SQLException {
+    void optionsOfOneAnnotationApplyToBothUsersOfASequence() throws SQLException {
         try (SessionFactory factory = create("1", Shelf.class, Board.class)) {
             assertThat(persisted(factory)).isEqualTo(1000);
         }

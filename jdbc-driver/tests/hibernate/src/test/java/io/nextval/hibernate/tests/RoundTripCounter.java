@@ -12,11 +12,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Stands before a server, passes bytes on, and counts round trips: how often a client speaks again
- * after the server has spoken. What is sent in one go is one, however many statements are in it.
+ * A proxy that counts round trips: how often a client sends again after the server has replied.
+ * Data sent at once counts as one, however many statements it contains.
  *
- * <p>The count is exact where a client waits for each answer: a direction is noted before the bytes
- * are passed on, so before anything can be said to them.
+ * <p>The count is exact if the client waits for each reply, because the proxy records the direction
+ * before it forwards the bytes.
  */
 final class RoundTripCounter implements Closeable {
     private static final int BUFFER_BYTES = 1 << 16;
@@ -36,12 +36,12 @@ final class RoundTripCounter implements Closeable {
         return listener.getLocalPort();
     }
 
-    /** Must be said before the first client comes. */
+    /** Must be called before the first client connects. */
     void passOnTo(int port) {
         serverPort = port;
     }
 
-    /** Since the last time that it was asked. */
+    /** Returns the round trips since the previous call. */
     long take() {
         return trips.getAndSet(0);
     }

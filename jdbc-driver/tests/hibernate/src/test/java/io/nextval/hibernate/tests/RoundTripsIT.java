@@ -29,8 +29,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * What ten thousand inserts cost, in round trips that a proxy before each server counts; the
- * documentation has the same numbers.
+ * Counts the round trips of ten thousand inserts, with a proxy in front of each server. The
+ * documentation must show the same numbers.
  */
 @Timeout(300)
 @TestInstance(Lifecycle.PER_CLASS)
@@ -52,7 +52,7 @@ final class RoundTripsIT {
     @BeforeAll
     void start(@TempDir Path folder) throws SQLException, InterruptedException {
         HostPort any = new HostPort("127.0.0.1", 0);
-        // Clients are told to come by the proxy; else they would go around it.
+        // The node advertises the proxy's address; otherwise clients would bypass it.
         Advertised proxy = new Advertised("127.0.0.1", cluster.port());
         node = Node.start(new NodeConfig("n1", folder, any, proxy, any, any, Map.of()));
         cluster.passOnTo(node.clientAddress().port());
@@ -112,8 +112,8 @@ final class RoundTripsIT {
     private String row(String generator, Supplier<Object> entity) {
         factory.inTransaction(
                 session -> {
-                    // The pool may first ask whether the connection is good; BEGIN goes with
-                    // the first statement.
+                    // The pool may validate the connection first; BEGIN is sent with the first
+                    // statement.
                     session.doWork(connection -> assertThat(connection.getAutoCommit()).isFalse());
                     entities.take();
                     cluster.take();

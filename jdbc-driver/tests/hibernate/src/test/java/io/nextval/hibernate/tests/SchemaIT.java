@@ -113,7 +113,7 @@ final class SchemaIT {
     }
 
     @Test
-    void refusesSettingsThatCanNotBeRight() {
+    void refusesInvalidSettings() {
         refuses(Map.of(Orm.URL, ""), "neither nextval.url nor nextval.datasource is set");
         refuses(Map.of(Orm.SOURCE, database), "both nextval.url and nextval.datasource are set");
         refuses(Map.of(Orm.URL, "jdbc:postgresql://localhost/x"), "jdbc:nextval:mem:NAME");

@@ -38,7 +38,7 @@ final class TenantIT {
                                 "create-drop"),
                         TenantRow.class,
                         SharedTenantRow.class);
-        // A block lives for some seconds, and what is done for the first time may take them.
+        // A block's lease lasts a few seconds, and a cold first run may take that long.
         as(
                 "first",
                 session -> {

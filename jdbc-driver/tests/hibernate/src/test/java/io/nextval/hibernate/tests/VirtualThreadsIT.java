@@ -36,7 +36,7 @@ final class VirtualThreadsIT {
         HikariConfig config = new HikariConfig();
         config.setDataSource(Postgres.database("virtual_threads_it"));
         config.setMaximumPoolSize(1);
-        // Two hundred threads queue for one connection; on a slow machine longer than its 30 s.
+        // Two hundred threads queue for one connection, which can exceed the default 30 s.
         config.setConnectionTimeout(120_000);
         CountDownLatch together = new CountDownLatch(1);
         try (Numbers numbers = Numbers.start("VirtualThreadsIT");

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** What {@code docs/develop/spring.md} shows is what is tested. */
+/** The code in {@code docs/develop/spring.md} is the code that the tests run. */
 @Timeout(30)
 @Tag("every-version")
 final class DocumentTest {

@@ -30,7 +30,7 @@ class OrderService {
         throw new IllegalStateException("drew " + next());
     }
 
-    /** Numbers of one session: what was drawn last in it. */
+    /** Whether the session remembers the number that it drew last. */
     @Transactional
     public boolean remembersWhatItDrew() {
         return next() == client.sql("SELECT currval('orders')").query(Long.class).single();

@@ -31,7 +31,7 @@ class Orders {
         }
     }
 
-    /** The row goes with the transaction; the number stays drawn. */
+    /** The row is part of the transaction; the number stays drawn after a rollback. */
     @Transactional
     public void placeTwice(String customer) {
         insert(place(customer), customer);

@@ -100,7 +100,7 @@ final class UseIT {
     }
 
     @Test
-    void isNoDatabaseOfSpringBootsLists() throws SQLException {
+    void springBootTreatsItAsAnUnknownNonEmbeddedDatabase() throws SQLException {
         DataSource source = pool;
         assertThat(EmbeddedDatabaseConnection.isEmbedded(source)).isFalse();
         assertThat(DatabaseDriver.fromJdbcUrl(pool.getJdbcUrl())).isSameAs(DatabaseDriver.UNKNOWN);
