@@ -17,9 +17,9 @@ public final class Main {
     }
 
     /**
-     * A container comes back with its name and another address. The JVM would keep the old one for
-     * 30 seconds, and that the name was unknown for 10. What an operator has set stays. The JVM
-     * reads this once, at its first lookup.
+     * Shortens the JVM's DNS cache, because a restarted container keeps its name but gets a new
+     * address. By default the JVM caches an address for 30 seconds and a failed lookup for 10. An
+     * operator's setting takes precedence. The JVM reads the setting once, at its first lookup.
      */
     private static void forgetAddressesSoon() {
         if (Security.getProperty("networkaddress.cache.ttl") == null

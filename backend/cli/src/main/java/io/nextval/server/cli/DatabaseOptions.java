@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** A picocli mixin with what it takes to read documents from a file or a database. */
+/** A picocli mixin with the options for reading documents from a file or a database. */
 final class DatabaseOptions {
     @Option(
             names = "--database-user",

@@ -17,10 +17,10 @@ import java.util.Arrays;
  * the distribution, which the operator may edit; the other commands log to standard error.
  */
 public final class Logging {
-    /** The configuration takes its level from here. */
+    /** The system property from which the configuration reads the log level. */
     private static final String LEVEL_PROPERTY = "nextval.log.level";
 
-    /** What Logback tells of itself; {@link #check} reports it. */
+    /** The system property for the listener of Logback's own messages; see {@link #check}. */
     private static final String STATUS_PROPERTY = "logback.statusListenerClass";
 
     private static final String NO_STATUS = "ch.qos.logback.core.status.NopStatusListener";
@@ -55,9 +55,9 @@ public final class Logging {
     }
 
     /**
-     * Makes sure that the log is written as its configuration says.
+     * Checks that Logback has applied its configuration.
      *
-     * @throws StartupException if something in it is wrong, or a file of it cannot be written
+     * @throws StartupException if the configuration is invalid, or a log file cannot be written
      */
     static void check() {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext log) {

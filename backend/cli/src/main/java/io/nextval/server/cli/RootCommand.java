@@ -30,7 +30,7 @@ final class RootCommand implements Runnable {
     static final String VERBOSE = "--verbose";
     static final List<String> VERSION = List.of("-V", "--version");
 
-    /** What most users need, in the order in which they meet it. */
+    /** The most common commands, in the order in which a new user needs them. */
     private static final List<String> COMMON = List.of("demo", "server", "sql", "status", "dump");
 
     @Spec private CommandSpec spec = CommandSpec.create();

@@ -23,8 +23,8 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 
 /**
- * {@code nextval server}: one node, until it is told to stop (SIGTERM, Ctrl-C) or has to stop by
- * itself. Its options are the {@link Setting}s.
+ * {@code nextval server}: one node, which runs until a signal (SIGTERM, Ctrl-C) or a failure stops
+ * it. Its options are the {@link Setting}s.
  */
 @Command(
         name = ServerCommand.NAME,
@@ -47,7 +47,7 @@ import java.util.concurrent.Callable;
 public final class ServerCommand implements Callable<Integer> {
     public static final String NAME = "server";
 
-    /** How long a node may take to stop in good order; Docker kills it after 10 seconds. */
+    /** How long a node may take for a graceful shutdown; Docker kills it after 10 seconds. */
     private static final long STOP_MILLIS_MAX = 8_000;
 
     private static final Duration FOREVER = Duration.ofDays(36_500);
@@ -105,7 +105,8 @@ public final class ServerCommand implements Callable<Integer> {
                             List.of("TERM", "INT") // a second signal forces the exit
                                     .forEach(name -> Signals.register(name, ServerCommand::halt));
                             node.close();
-                            // A node that was told to stop and did has not failed: 0, not 143.
+                            // A clean shutdown after a signal is not a failure: exit with 0, not
+                            // 143.
                             Runtime.getRuntime().halt(node.exitCode());
                         },
                         "stop");

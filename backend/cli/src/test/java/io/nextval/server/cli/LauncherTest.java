@@ -130,7 +130,7 @@ final class LauncherTest {
     }
 
     @Test
-    void printsTheVersionThatTheBuildWroteDown() {
+    void printsTheVersionOfTheBuild() {
         assertThat(run("version")).isZero();
         assertThat(out.toString()).matches("nextval [0-9]+\\.[0-9]+\\.[0-9]+.* \\(Java .*\\)\\s*");
     }
@@ -152,7 +152,7 @@ final class LauncherTest {
     }
 
     @Test
-    void saysWhichNodesOfAClusterDoNotAnswer() {
+    void reportsWhichNodesAreUnreachable() {
         assertThat(run("status", "jdbc:nextval://127.0.0.1:1")).isEqualTo(1);
         assertThat(err.toString())
                 .startsWith(

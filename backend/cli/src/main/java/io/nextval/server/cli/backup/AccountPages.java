@@ -19,10 +19,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 
-/** Reads the accounts of a cluster's sequences, a page at a time, as another cluster takes them. */
+/**
+ * Reads the accounts of a cluster's sequences, a page at a time, as records for another cluster.
+ */
 public final class AccountPages {
 
-    /** 5b4221f3 lacks the last columns, and shows log times for dates. */
+    /** Release 0.1.0 lacks the last columns, and reports log times instead of dates. */
     private static final int COLUMNS_WITH_DATES = 12;
 
     private final Connection cluster;
@@ -32,7 +34,7 @@ public final class AccountPages {
      * A sequence that keeps accounts.
      *
      * @param next its next number when its position was read; null if it had none left
-     * @param last the last number to read, since the sequence goes on meanwhile; null for all
+     * @param last the last number to read, because clients keep drawing; null for all
      */
     public record Source(
             QualifiedName name, long increment, @Nullable Long next, @Nullable Long last) {}
@@ -42,7 +44,9 @@ public final class AccountPages {
         this.pages = new DumpPages(cluster);
     }
 
-    /** Gives all accounts under another or the same name, and then the margin with this reason. */
+    /**
+     * Sends all accounts to the sink under the name {@code as}, then the margin with its reason.
+     */
     public void read(Source source, QualifiedName as, String reason, RecordSink to)
             throws SQLException, IOException {
         boolean up = source.increment() > 0;
@@ -116,7 +120,7 @@ public final class AccountPages {
         long step = 0;
         if (kind == AccountEntry.Kind.SKIPPED) {
             last = row.getLong("last_number");
-            // The increment may have been another when the range was skipped.
+            // The increment may have been different when the range was skipped.
             BigInteger distance = BigInteger.valueOf(last).subtract(BigInteger.valueOf(number));
             long steps = row.getLong("count") - 1;
             step = steps == 0 ? increment : distance.divide(BigInteger.valueOf(steps)).longValue();

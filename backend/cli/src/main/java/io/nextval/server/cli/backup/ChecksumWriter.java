@@ -10,7 +10,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** Passes text on, and computes the checksum of {@link DumpMarks} over it. */
+/** Forwards text, and computes the checksum of {@link DumpMarks} over it. */
 final class ChecksumWriter extends Writer {
     private final Writer out;
     private final MessageDigest digest;
@@ -35,7 +35,7 @@ final class ChecksumWriter extends Writer {
         digested.write(new String(text, from, length).replace("\r", ""));
     }
 
-    /** Of all that was written, in hexadecimal digits; once. */
+    /** Returns the checksum of everything written, in hexadecimal. Call it only once. */
     String checksum() throws IOException {
         digested.flush();
         return HexFormat.of().formatHex(digest.digest());

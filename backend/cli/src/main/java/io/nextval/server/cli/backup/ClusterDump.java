@@ -27,13 +27,14 @@ import java.util.Set;
 /**
  * Writes a cluster as a script, a page of its sequences at a time.
  *
- * <p>What may name something is read before it: sequences before schemas, and both before users. So
- * the script makes everything before it is named, also what others made while it was written.
+ * <p>An object is read before the objects that it may refer to: sequences before schemas, and both
+ * before users. So the script creates every object before it refers to it, even one that a client
+ * created during the dump.
  *
- * <p>The script sets no sequence. CREATE SEQUENCE says where it goes on, and fails if there is one
- * already; one that is at its end is brought there by skipping its last value. So no load takes a
- * sequence backwards, whatever is there. {@link CounterDump} writes the counters of sequences with
- * series or periods, which only move forward too.
+ * <p>The script never sets a position. CREATE SEQUENCE specifies where a sequence continues, and
+ * fails if it exists; an exhausted sequence then skips its last value. So no load moves a sequence
+ * backward. {@link CounterDump} writes the counters of sequences with series or periods, which only
+ * move forward too.
  *
  * <p>Each sequence is created as LOADING, and its last statement ends that. So an interrupted load
  * leaves no sequence that issues numbers without its counters, keys and accounts.
@@ -96,12 +97,12 @@ public final class ClusterDump {
     }
 
     /**
-     * Writes all of the cluster; nothing at all if it cannot be read.
+     * Writes the whole cluster, or nothing if it cannot be read.
      *
-     * @param margin how many steps further than it is each sequence begins in the script
-     * @return what a person should know of it; empty if there is nothing
-     * @throws SQLException 42501 if the user is no superuser
-     * @throws RenamedException if what was written is void; it then lacks its last line
+     * @param margin how many values each sequence skips in the script
+     * @return advice for the operator; empty if there is none
+     * @throws SQLException 42501 if the user is not a superuser
+     * @throws RenamedException if a rename invalidated the output, which then lacks its last line
      */
     public static String write(Connection cluster, long margin, Writer out)
             throws SQLException, IOException {

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 /**
  * Writes records to a running cluster, for a restore, an import or a reconciliation.
  *
- * @param forgotten takes the cluster's warning that it has not kept all of a record
+ * @param forgotten receives the cluster's warning that it has not kept all of a record
  */
 public record ClusterWriter(Connection cluster, Consumer<String> forgotten) implements RecordSink {
     public ClusterWriter(Connection cluster) {

@@ -18,7 +18,7 @@ import java.sql.Statement;
 import java.util.Objects;
 import java.util.Set;
 
-/** Asks a cluster of any version how a sequence is defined. */
+/** Reads the definition of a sequence from a cluster of any version. */
 public final class Definitions {
     private static final Set<String> MISSING =
             Set.of(SqlState.UNDEFINED_TABLE, SqlState.UNDEFINED_SCHEMA);

@@ -18,7 +18,8 @@ import java.nio.file.Path;
 
 /**
  * The first and the last line of a dump. The last has the SHA-256 of all lines before it. A dump
- * that was cut off or changed is not loaded, because what is missing in it would later start anew.
+ * that was cut off or changed is not loaded, because a sequence that it lacks would later restart
+ * from its first value.
  *
  * <p>The checksum is that of the text in UTF-8 without carriage returns, so it survives a copy that
  * changes the encoding or the line ends. Dumps of earlier releases have none.
@@ -48,7 +49,7 @@ public final class DumpMarks {
     /** No mark is longer, in any encoding. */
     private static final int BYTES_MAX = 512;
 
-    /** What an editor may write before the first line. */
+    /** The maximum length of a byte order mark, which an editor may add. */
     private static final int ORDER_MARK_BYTES_MAX = 3;
 
     private DumpMarks() {}
@@ -56,7 +57,7 @@ public final class DumpMarks {
     /**
      * True if the file is a dump of Nextval.
      *
-     * @throws StartupException if it is one, and not whole
+     * @throws StartupException if it is an incomplete or modified dump
      */
     public static boolean isDump(Path path, @Nullable Charset encoding) throws IOException {
         return Files.isRegularFile(path) && check(path, path.toString(), encoding);
@@ -97,7 +98,7 @@ public final class DumpMarks {
         return at >= 0 && at <= ORDER_MARK_BYTES_MAX;
     }
 
-    /** Of everything before the last line. */
+    /** Returns the checksum of everything before the last line. */
     private static String checksum(Path path, @Nullable Charset encoding) throws IOException {
         ChecksumWriter text = new ChecksumWriter(Writer.nullWriter());
         try (BufferedReader in = TextFile.open(path, encoding)) {
@@ -113,7 +114,10 @@ public final class DumpMarks {
         return text.checksum();
     }
 
-    /** Whether a stream begins as a dump does; it supports {@code mark}, and stays where it is. */
+    /**
+     * Whether a stream begins as a dump does. The stream must support {@code mark}; its position is
+     * unchanged.
+     */
     public static boolean begins(InputStream in) throws IOException {
         in.mark(BYTES_MAX);
         byte[] head = in.readNBytes(BYTES_MAX);
@@ -122,8 +126,9 @@ public final class DumpMarks {
     }
 
     /**
-     * The same for text; null unless it is a dump. A dump is read to its end and checked, since a
-     * stream cannot be read twice. Other text is not waited for.
+     * Spools the text to a file if it is a dump; otherwise returns null. A dump is read to its end
+     * and checked, since a stream cannot be read twice. This method does not wait for the rest of
+     * any other text.
      *
      * @return a temporary file with the dump in UTF-8, which the caller deletes
      */
@@ -137,7 +142,7 @@ public final class DumpMarks {
         return same < FIRST.length() ? null : spool(in, name);
     }
 
-    /** The id of the cluster of which a dump was taken; empty if it does not say. */
+    /** Returns the id of the dumped cluster; empty if the dump does not record it. */
     public static String clusterId(Path dump, @Nullable Charset encoding) throws IOException {
         try (BufferedReader text = TextFile.open(dump, encoding)) {
             for (String line = text.readLine();
@@ -162,7 +167,7 @@ public final class DumpMarks {
         return copy;
     }
 
-    /** The characters of ASCII there, in whatever encoding an editor left the file. */
+    /** Reads the ASCII characters at an offset, in whatever encoding an editor saved the file. */
     private static String read(RandomAccessFile file, long from) throws IOException {
         byte[] read = new byte[(int) Math.min(BYTES_MAX, file.length() - from)];
         file.seek(from);

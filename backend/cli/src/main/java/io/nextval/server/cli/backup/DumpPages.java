@@ -9,7 +9,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads what a cluster tells for its dump, as many rows at a time as one result has place for. */
+/** Reads the data for a cluster's dump in pages, each of which fits into one result. */
 public final class DumpPages {
     private static final String SEQUENCES =
             """
@@ -30,7 +30,7 @@ public final class DumpPages {
     /**
      * A user or a schema.
      *
-     * @param create the statement that makes it; empty if it is always there
+     * @param create the statement that creates it; empty if it always exists
      * @param more statements about it, each with its semicolon
      */
     public record Item(String name, String create, String more) {}
@@ -64,13 +64,13 @@ public final class DumpPages {
         return rowsMax;
     }
 
-    /** Those that come first behind a name; none at the end. */
+    /** Returns the next page of sequences after a name; empty at the end. */
     List<Sequence> sequences(String schema, String name) throws SQLException {
         return page(SEQUENCES, DumpPages::sequence, schema, schema, name);
     }
 
     /**
-     * All of them.
+     * Returns all items of one kind.
      *
      * @param kind {@code user}, {@code schema}, or {@code cluster} for the one item that is named
      *     by the cluster's id; releases up to 0.2.0 lack that

@@ -7,10 +7,10 @@ import java.util.function.Predicate;
 /** The statements of a dump, which can be read repeatedly. */
 public interface DumpSource {
     /**
-     * Gives the statements in order.
+     * Sends the statements to the sink in order.
      *
-     * @param needed tests the SQL of a statement, to spare the parser; one that fails may be left
-     *     out
+     * @param needed tests the SQL of a statement, to avoid parsing it; a statement that fails the
+     *     test may be omitted
      */
     void read(Predicate<String> needed, RecordSink to) throws SQLException, IOException;
 

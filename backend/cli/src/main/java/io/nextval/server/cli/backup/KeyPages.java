@@ -10,7 +10,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 
-/** Reads the keys of a cluster, a part at a time, as statements that give them to another one. */
+/**
+ * Reads the keys of a cluster, a part at a time, as statements that load them into another cluster.
+ */
 public final class KeyPages {
 
     /** Takes the keys of one sequence, some at a time. */
@@ -21,7 +23,7 @@ public final class KeyPages {
     private KeyPages() {}
 
     /**
-     * Gives all keys; none of a cluster that knows none.
+     * Sends all keys to the sink; none if the cluster does not support keys.
      *
      * @throws SQLException 42501 if the user is no superuser
      */

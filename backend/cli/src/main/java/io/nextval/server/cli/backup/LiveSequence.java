@@ -19,7 +19,9 @@ import java.util.Map;
 /** Reads the records of one sequence from a running cluster. Requires a superuser. */
 public record LiveSequence(Connection cluster, QualifiedName name, SequenceDefinition definition) {
 
-    /** Gives the keys, the exact positions and the accounts, and returns the settings. */
+    /**
+     * Sends the keys, the exact positions and the accounts to the sink, and returns the settings.
+     */
     public CounterSettings read(RecordSink to) throws SQLException, IOException {
         KeyPages.read(
                 cluster,

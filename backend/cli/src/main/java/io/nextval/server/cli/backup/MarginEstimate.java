@@ -6,7 +6,7 @@ import java.util.Locale;
 /**
  * How many values a restored sequence should skip, to cover those that it issued after the dump.
  *
- * @param calculation how the count comes about, for the operator
+ * @param calculation how the count was derived, for the operator
  */
 public record MarginEstimate(long values, String calculation) {
     public static final long VALUES_MIN = 1_000;

@@ -5,16 +5,16 @@ import io.nextval.sql.SequenceDefinition;
 import java.math.BigInteger;
 
 /**
- * Where a sequence goes on when it is made again, a margin further than it was.
+ * The position at which a recreated sequence continues, after a margin.
  *
- * @param value the first value to be drawn, or the last one there is if {@code ended}
- * @param ended whether nothing is left to be drawn behind {@code value}, which is drawn too
- * @param cut whether something was left, and less than the margin
+ * @param value the first value to be drawn, or the sequence's last value if {@code ended}
+ * @param ended whether the sequence is exhausted, so that {@code value} counts as drawn too
+ * @param cut whether some values were left, but fewer than the margin
  */
 public record Position(long value, boolean ended, boolean cut) {
 
     /**
-     * Goes on behind a place by so many steps, over the end if the sequence cycles.
+     * Returns the position after skipping {@code margin} values, wrapping around with CYCLE.
      *
      * @param lastValue the value drawn last, or the next one unless {@code called}
      * @param margin 0 or more

@@ -14,8 +14,8 @@ import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
 
 /**
- * A file for its owner alone that is there whole or not at all: it is written beside its place, and
- * takes it when it is on the disk.
+ * Atomically writes a file that only its owner can read. The content goes to a temporary file in
+ * the same directory, which is renamed after an fsync.
  */
 public final class PrivateFile {
     private PrivateFile() {}
@@ -25,11 +25,11 @@ public final class PrivateFile {
         void to(Writer out) throws SQLException, IOException;
     }
 
-    /** Replaces the file that is there, or leaves it as it is if anything goes wrong. */
+    /** Replaces any existing file, or leaves it unchanged on failure. */
     public static void write(Path file, Content content) throws SQLException, IOException {
         Path place = Files.exists(file) ? file.toRealPath() : file.toAbsolutePath();
         Path directory = place.resolveSibling("");
-        // For its owner alone, as all temporary files are.
+        // Like every temporary file, it is accessible only to its owner.
         Path beside = Files.createTempFile(directory, "." + place.getFileName() + ".", ".part");
         beside.toFile().deleteOnExit();
         try {
@@ -49,7 +49,7 @@ public final class PrivateFile {
         }
     }
 
-    /** Why nothing can be written there; empty if it can. */
+    /** Returns why the file cannot be written; empty if it can. */
     public static String problem(Path file) {
         if (Files.exists(file) && !Files.isRegularFile(file)) {
             return "it is not a regular file";

@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 
 /**
  * Holds statements in a temporary file. Keys and accounts, which are most of a dump, are read back
- * without the SQL parser. One thread.
+ * without the SQL parser. Not thread-safe.
  */
 public final class RecordSpool implements RecordSink, DumpSource, Closeable {
     private static final String KEYS = "keys";

@@ -40,7 +40,7 @@ public final class TransferMark {
         this.moves = moves;
     }
 
-    /** Asks a cluster of any version. */
+    /** Reads the mark from a cluster of any version. */
     public static TransferMark read(Connection cluster) throws SQLException {
         try (Statement statement = cluster.createStatement();
                 ResultSet rows = statement.executeQuery(QUERY)) {

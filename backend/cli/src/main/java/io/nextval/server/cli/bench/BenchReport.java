@@ -7,7 +7,7 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
 
-/** Prints what {@code nextval bench} measured, as a table for people. */
+/** Prints the results of {@code nextval bench} as a human-readable table. */
 public final class BenchReport {
     private final PrintWriter out;
 
@@ -41,10 +41,10 @@ public final class BenchReport {
     }
 
     /**
-     * One number of threads: the first seconds of each database with each number of sequences, then
-     * each when warm, then ratios.
+     * Prints the results for one thread count: the first seconds of each database and sequence
+     * count, then the warm results, then the ratios.
      *
-     * @param databases so many outcomes in a row are of the same number of sequences
+     * @param databases the number of consecutive outcomes that share a sequence count
      */
     public void print(List<Outcome> outcomes, int databases, Machine machine, int rows) {
         for (Outcome outcome : outcomes) {
@@ -103,7 +103,7 @@ public final class BenchReport {
         out.flush();
     }
 
-    /** The check of all values; true if none came twice. */
+    /** Prints the check of all values; returns true if none is a duplicate or out of range. */
     public boolean print(Database database, Verdict verdict) {
         print(
                 "%s: %,d values, %d duplicates, %d gaps%s%n",

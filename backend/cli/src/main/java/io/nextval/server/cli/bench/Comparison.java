@@ -9,11 +9,10 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
- * Puts the same load on one or more databases, with one or more numbers of sequences. For each
- * number of threads: every contestant from its first call to the end of its warm-up, then all of
- * them in turns, a few seconds each, so that whatever else happens on the machine hits them alike.
- * The first one's first seconds are also those of this JVM; a later one finds the load generator
- * compiled.
+ * Runs the same load against one or more databases, with one or more sequence counts. For each
+ * thread count, every contestant first warms up. They then take turns of a few seconds, so that
+ * other activity on the machine affects them equally. Only the first contestant's first seconds
+ * include this JVM's own warm-up; later ones run with a compiled load generator.
  */
 public final class Comparison {
     private static final long TURN_MILLIS = 5_000;
@@ -24,11 +23,11 @@ public final class Comparison {
     private final Map<Database, List<ValueCheck>> checks = new LinkedHashMap<>();
 
     /**
-     * How much load.
+     * The parameters of the load.
      *
-     * @param sequences numbers of sequences that the threads share
-     * @param rows numbers in one call
-     * @param firstMillis the beginning, measured by itself; a part of the warm-up
+     * @param sequences the sequence counts to measure; the threads share the sequences
+     * @param rows the numbers drawn per call
+     * @param firstMillis the initial part of the warm-up, which is reported separately
      */
     public record Load(
             List<Integer> sequences,
@@ -37,7 +36,7 @@ public final class Comparison {
             long warmUpMillis,
             long runMillis) {}
 
-    /** What one database did with a number of threads and of sequences. */
+    /** The result of one database for one thread count and one sequence count. */
     public record Outcome(
             Database database,
             int threads,
@@ -46,7 +45,7 @@ public final class Comparison {
             Window warm,
             ClusterUsage usage) {}
 
-    /** How the values of all runs on one database looked, over all sequences. */
+    /** The totals of the value checks for all runs and sequences of one database. */
     public record Verdict(long values, long duplicates, long gaps, long strangers) {}
 
     public Comparison(List<Database> databases, Load load, Consumer<String> progress) {
@@ -55,10 +54,7 @@ public final class Comparison {
         this.progress = progress;
     }
 
-    /**
-     * Runs with so many threads; for each number of sequences one outcome for each database, in
-     * order.
-     */
+    /** Measures one thread count. The outcomes are ordered by sequence count, then by database. */
     public List<Outcome> run(int threads) throws SQLException, InterruptedException {
         List<Contestant> contestants = new ArrayList<>();
         try {
@@ -89,7 +85,7 @@ public final class Comparison {
         }
     }
 
-    /** What the values of everything that ran were like. */
+    /** Sums the value checks of all runs on a database. */
     public Verdict verdict(Database database) {
         long values = 0;
         long duplicates = 0;

@@ -9,20 +9,20 @@ import java.util.function.Supplier;
 /**
  * A database under load.
  *
- * @param name how the table calls it
+ * @param name its name in the report
  * @param connections opens a connection to it
- * @param query SQL of one call; {@code {sequence}} and {@code {rows}} stand for what they say
+ * @param query SQL of one call; {@code {sequence}} and {@code {rows}} are placeholders
  * @param usage reads the work that its nodes have done so far
  */
 public record Database(
         String name, Connections connections, String query, Supplier<ClusterUsage> usage) {
-    /** The query of Nextval for the number of a key. Each call passes a new key. */
+    /** Nextval's query with an idempotency key. Each call passes a new key. */
     public static final String WITH_KEY = "SELECT number_for('{sequence}', ?)";
 
-    /** The query of Nextval and PostgreSQL for one number a call. */
+    /** The query for one number per call, on Nextval and PostgreSQL. */
     public static final String ONE_ROW = "SELECT NEXTVAL('{sequence}')";
 
-    /** The query of both for several numbers a call. */
+    /** The query for several numbers per call, on Nextval and PostgreSQL. */
     public static final String ROWS = ONE_ROW + " FROM generate_series(1, {rows})";
 
     /** A database whose nodes cannot be observed. */
@@ -30,7 +30,7 @@ public record Database(
         this(name, connections, query, () -> ClusterUsage.NONE);
     }
 
-    /** Opens connections; may be called by any thread. */
+    /** Opens connections. Implementations must be thread-safe. */
     public interface Connections {
         Connection open() throws SQLException;
     }
@@ -56,12 +56,10 @@ public record Database(
         return query.replace("{sequence}", sequence).replace("{rows}", Integer.toString(rows));
     }
 
-    /** Makes the sequences of a run. */
     public void createSequences(Iterable<String> names) throws SQLException {
         execute("CREATE SEQUENCE ", names);
     }
 
-    /** Takes them away again. */
     public void dropSequences(Iterable<String> names) throws SQLException {
         execute("DROP SEQUENCE ", names);
     }

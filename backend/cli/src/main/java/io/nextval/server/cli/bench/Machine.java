@@ -16,12 +16,12 @@ import java.nio.file.StandardOpenOption;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What one durable write and one message take on this machine, without any database: the floor
- * under the time of a call.
+ * The latency of one durable write and of one network round trip on this machine, without a
+ * database. They give a lower bound for the latency of a call.
  *
- * @param fsyncNanos median time to append 4 KiB to a file and force it to the disk
- * @param roundTripNanos median time of one byte to another thread and back over a loopback socket
- * @param fileSystem kind of the file system that was measured
+ * @param fsyncNanos the median time to append 4 KiB to a file and fsync it
+ * @param roundTripNanos the median round trip of one byte between threads over a loopback socket
+ * @param fileSystem the type of the file system that was measured
  */
 public record Machine(long fsyncNanos, long roundTripNanos, String fileSystem) {
     private static final int BLOCK_BYTES = 4096;
@@ -30,13 +30,13 @@ public record Machine(long fsyncNanos, long roundTripNanos, String fileSystem) {
     private static final int WARM_UP_PARTS = 2;
     private static final long PART_NANOS_MAX = TimeUnit.SECONDS.toNanos(3);
 
-    /** Measures both; takes a few seconds. The file is made in {@code directory} and deleted. */
+    /** Measures both latencies in a few seconds, with a temporary file in {@code directory}. */
     public static Machine measure(Path directory) throws IOException {
         return new Machine(
                 measureFsync(directory), measureRoundTrip(), Files.getFileStore(directory).type());
     }
 
-    /** The least that a call can take: one fsync on a majority, client to leader to follower. */
+    /** The minimum latency of a call: one fsync, and round trips to the leader and a follower. */
     public long floorNanos() {
         return fsyncNanos + 2 * roundTripNanos;
     }
@@ -97,7 +97,7 @@ public record Machine(long fsyncNanos, long roundTripNanos, String fileSystem) {
         void run() throws IOException;
     }
 
-    /** The median of the last of some equal parts; the ones before warm the code up. */
+    /** Returns a step's median time in the last of several rounds; the earlier ones are warm-up. */
     private static long median(int times, Step step) throws IOException {
         Histogram histogram = new Histogram(3);
         for (int part = 0; part <= WARM_UP_PARTS; part++) {

@@ -3,8 +3,8 @@ package io.nextval.server.cli.bench;
 import java.util.BitSet;
 
 /**
- * Checks the values of one sequence that starts at 1 and counts by 1: each came once, and none is
- * missing. Not thread-safe.
+ * Checks the values of a sequence that starts at 1 and increments by 1 for duplicates and gaps. Not
+ * thread-safe.
  */
 public final class ValueCheck {
     private final BitSet seen = new BitSet();
@@ -12,7 +12,7 @@ public final class ValueCheck {
     private long duplicates;
     private long strangers;
 
-    /** Takes the values {@code first} to {@code last}. */
+    /** Records the values from {@code first} to {@code last}, inclusive. */
     void add(long first, long last) {
         for (long value = first; value <= last; value++) {
             values++;
@@ -26,22 +26,24 @@ public final class ValueCheck {
         }
     }
 
-    /** How many values came. */
+    /** The number of values recorded. */
     public long values() {
         return values;
     }
 
-    /** How many of them had come before. */
+    /** The number of values that had been recorded before. */
     public long duplicates() {
         return duplicates;
     }
 
-    /** How many numbers between 1 and the greatest value did not come. */
+    /** The number of missing values between 1 and the highest value. */
     public long gaps() {
         return seen.length() - (long) seen.cardinality();
     }
 
-    /** How many values the sequence cannot have given, or that are too great to be checked. */
+    /**
+     * The number of values that the sequence cannot have issued, or that are too large to check.
+     */
     public long strangers() {
         return strangers;
     }

@@ -22,7 +22,7 @@ final class ValueLog {
         runs++;
     }
 
-    /** Moves everything to {@code check} and is empty then. */
+    /** Moves all values to {@code check}, and leaves this log empty. */
     void drainTo(ValueCheck check) {
         for (int i = 0; i < runs; i++) {
             check.add(bounds[2 * i], bounds[2 * i + 1]);

@@ -3,26 +3,24 @@ package io.nextval.server.cli.bench;
 import org.HdrHistogram.Histogram;
 
 /**
- * What was measured in some time, or in several pieces of time taken together.
+ * The measurements of one time interval, or the sum of several.
  *
- * @param values numbers handed out
- * @param nanos how long it took
- * @param latencies time of each call in nanoseconds
+ * @param values the count of numbers issued
+ * @param nanos the duration
+ * @param latencies the latency of each call in nanoseconds
  */
 public record Window(long values, long nanos, Histogram latencies) {
     private static final int DIGITS = 3;
 
-    /** Nothing, in no time. */
+    /** A window with no calls and no duration. */
     public static final Window EMPTY = new Window(0, 0, new Histogram(DIGITS));
 
-    /** Numbers handed out in a second. */
+    /** The throughput in numbers per second. */
     public double rate() {
         return nanos == 0 ? 0 : values * 1e9 / nanos;
     }
 
-    /**
-     * Time of a call in milliseconds that {@code percentile} percent of the calls did not exceed.
-     */
+    /** The latency at a percentile, in milliseconds. */
     public double millis(double percentile) {
         return latencies.getValueAtPercentile(percentile) / 1e6;
     }
@@ -31,7 +29,7 @@ public record Window(long values, long nanos, Histogram latencies) {
         return latencies.getMaxValue() / 1e6;
     }
 
-    /** Both together. */
+    /** Returns the sum of both windows. */
     public Window plus(Window other) {
         Histogram sum = new Histogram(DIGITS);
         sum.add(latencies);

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Threads that call one database as fast as it answers, each over its own connection with its own
- * prepared statements. {@link #run} may be called again and again, by one thread.
+ * prepared statements. One thread may call {@link #run} repeatedly.
  */
 public final class Workers implements AutoCloseable {
     private static final long LATENCY_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
@@ -24,10 +24,10 @@ public final class Workers implements AutoCloseable {
     private final List<ValueCheck> checks;
 
     /**
-     * Opens the connections. All sequences are used: where there are more than threads, each thread
-     * draws from its share of them in turn.
+     * Opens the connections. All sequences are used: if there are more sequences than threads, each
+     * thread draws from its share of them in turn.
      *
-     * @param checks one for each sequence, told of every value
+     * @param checks one for each sequence, which receives every value
      */
     public Workers(
             Database database,
@@ -55,7 +55,7 @@ public final class Workers implements AutoCloseable {
         }
     }
 
-    /** Calls for so long, and gives what was measured. A call that fails ends it. */
+    /** Runs the load for the given time and returns the measurements; throws if a call fails. */
     public Window run(long millis) throws SQLException, InterruptedException {
         CountDownLatch start = new CountDownLatch(1);
         List<Thread> threads = new ArrayList<>();
@@ -87,7 +87,7 @@ public final class Workers implements AutoCloseable {
         }
     }
 
-    /** How one thread draws from one sequence, and what it got. */
+    /** One thread's statement for one sequence, and the values that it returned. */
     private record Draw(int sequence, PreparedStatement statement, ValueLog log) {}
 
     private static final class Worker implements Runnable {

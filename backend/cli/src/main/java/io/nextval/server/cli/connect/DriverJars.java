@@ -12,18 +12,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.ServiceLoader;
 
-/** JDBC drivers in jars that a person names on the command line; nothing else names a jar. */
+/** Loads JDBC drivers from jars. Only the command line may name such a jar. */
 public final class DriverJars {
     private DriverJars() {}
 
-    /** The first driver of a jar. */
+    /** Returns the first driver in a jar. */
     public static Driver first(Path jar) throws IOException {
         return load(List.of(jar)).get(0);
     }
 
     /**
-     * The drivers in jars that see each other and nothing of ours. Their class loader stays open as
-     * long as the process: a driver loads classes at any time.
+     * Loads the drivers in the jars, which can see each other's classes but not Nextval's. The
+     * class loader is never closed, because a driver may load classes at any time.
      */
     public static List<Driver> load(List<Path> jars) throws IOException {
         List<URL> urls = new ArrayList<>();

@@ -11,18 +11,18 @@ import io.nextval.wire.Welcome;
 import java.io.IOException;
 
 /**
- * Asks one node over the wire who it is and how it sees the cluster, by the driver's own way to
- * connect and log in.
+ * One node's identity and its view of the cluster, read over the wire protocol with the driver's
+ * connection and login code.
  *
- * @param welcome who it is
- * @param topology how it sees the cluster
+ * @param welcome the node's identity
+ * @param topology its view of the cluster
  */
 public record NodeProbe(Welcome welcome, Topology topology) {
 
     /**
-     * Connects, logs in and asks.
+     * Connects to a node, logs in and reads its topology.
      *
-     * @throws IOException if nobody answers in time, or does not let this user in
+     * @throws IOException if the node does not respond in time, or rejects the login
      */
     public static NodeProbe of(HostPort address, ClientSettings settings) throws IOException {
         try {
@@ -34,7 +34,7 @@ public record NodeProbe(Welcome welcome, Topology topology) {
         }
     }
 
-    /** The topology as a node of this machine sees it that wants no login. */
+    /** Reads the topology from a local node that requires no login. */
     public static Topology topology(HostPort address) throws IOException {
         return of(address, ProbeSettings.of(Target.of(null, null, null))).topology();
     }

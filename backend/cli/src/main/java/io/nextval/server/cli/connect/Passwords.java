@@ -10,13 +10,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** Where a command gets a password from: never from its arguments, which others can see. */
+/** Obtains a command's password. It is never an argument, because other users can see those. */
 public final class Passwords {
     private Passwords() {}
 
     /**
-     * What a person types, else what a file says, else the environment; null if there is none. A
-     * Java that always has a console is not asked without a terminal.
+     * Prompts for the password if {@code ask} is set; otherwise reads the file or, without one, the
+     * environment variable. Returns null if there is no password. Some Java versions always provide
+     * a console, so this method also checks for a terminal.
      */
     @SuppressWarnings("SystemConsoleNull")
     public static @Nullable String get(
@@ -39,7 +40,6 @@ public final class Passwords {
         return new String(typed);
     }
 
-    /** The first line. */
     private static String read(Path file) {
         try {
             return TextFile.firstLine(file);

@@ -20,9 +20,9 @@ import java.util.regex.Pattern;
  * A database that a command reads.
  *
  * @param url its JDBC URL
- * @param user null if the URL says it
- * @param password null if the URL says it; it is given to the driver and to nothing else
- * @param jars where its driver is, if that does not come with us
+ * @param user null if the URL contains it
+ * @param password null if the URL contains it; passed only to the driver
+ * @param jars the jars of its driver, if the distribution does not include one
  */
 public record SourceDatabase(
         String url, @Nullable String user, @Nullable String password, List<Path> jars) {
@@ -33,13 +33,10 @@ public record SourceDatabase(
 
     private static final Pattern PASSWORD = Pattern.compile("(?i)(?:password|pwd)\\d?=([^&;,)]+)");
 
-    /**
-     * What hosts, ports and names of databases consist of. Vendors put properties after anything
-     * else.
-     */
+    /** The characters of hosts, ports and database names. Any other may start properties. */
     private static final Pattern PLAIN = Pattern.compile("[\\p{L}\\p{N}_.:/,~\\\\\\[\\] -]*");
 
-    /** A URL of the wrapping driver means two databases. */
+    /** Matches a URL of the wrapping driver, which names two databases. */
     private static final Pattern WRAPPING =
             Pattern.compile("jdbc:nextval:(?!//|mem:|embedded:).*", Pattern.DOTALL);
 
@@ -92,7 +89,7 @@ public record SourceDatabase(
         return drivers;
     }
 
-    /** The URL without what may be a password: parameters, and a user before an at sign. */
+    /** Returns the URL without the parts that may hold a password: parameters and user info. */
     public String shown() {
         Matcher login = LOGIN.matcher(url);
         String rest = login.lookingAt() ? login.group(1) + url.substring(login.end()) : url;
@@ -102,7 +99,7 @@ public record SourceDatabase(
         return rest.startsWith("=", shown.length()) ? shown.replaceFirst("[^:/,]*$", "") : shown;
     }
 
-    /** What a driver says, without a URL or a password in it. */
+    /** Returns the driver's error message, with the URL shortened and passwords masked. */
     public String words(SQLException e) {
         String message = String.valueOf(e.getMessage()).strip().replaceAll("\\s*\\R\\s*", " ");
         message = message.replace(url, shown());

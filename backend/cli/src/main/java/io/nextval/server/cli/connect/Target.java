@@ -13,24 +13,24 @@ import java.util.Properties;
 import java.util.regex.Pattern;
 
 /**
- * Where to connect, and as whom.
+ * The URL and the credentials of a connection to a cluster.
  *
- * @param url a JDBC URL of ours
- * @param user null if the URL says it, or nobody does
- * @param password null for none; it is given to the driver and to nothing else
+ * @param url a Nextval JDBC URL
+ * @param user null if the URL contains it, or if there is none
+ * @param password null for none; passed only to the driver
  */
 public record Target(String url, @Nullable String user, @Nullable String password) {
-    /** What is connected to when neither the command line nor the environment names a server. */
+    /** The URL to use when neither the command line nor the environment names a server. */
     public static final String DEFAULT_URL = "jdbc:nextval://127.0.0.1:7650";
 
     private static final String PREFIX = "jdbc:nextval:";
 
-    /** {@code host:port,host:port/schema?key=value}, the part of a URL that a person types. */
+    /** The short form of a URL: {@code host:port,host:port/schema?key=value}. */
     private static final Pattern SHORT =
             Pattern.compile("[A-Za-z0-9.\\-_\\[\\]]+(:[0-9A-Fa-f:\\]]+)?(,[^/?\\s]+)?([/?]\\S*)?");
 
     /**
-     * Makes a target of what a person gave.
+     * Creates a target from the user's input.
      *
      * @param text a URL, or {@code host:port}; null for the default
      * @param user replaces another user in the URL, whose password is then ignored too
@@ -69,7 +69,7 @@ public record Target(String url, @Nullable String user, @Nullable String passwor
     }
 
     /**
-     * Opens a connection. The driver is asked directly: to search for it would load every JDBC
+     * Opens a connection. It calls the driver directly, because a lookup would load every JDBC
      * driver on the class path, which takes longer than the statement.
      */
     public Connection connect() throws SQLException {
@@ -102,7 +102,7 @@ public record Target(String url, @Nullable String user, @Nullable String passwor
                 : "";
     }
 
-    /** The URL without what follows the question mark, where a password may be. */
+    /** Returns the URL without its query string, which may contain a password. */
     public String shownUrl() {
         return withoutQuery(url);
     }

@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What a statement without rows answers with: {@code CREATE SEQUENCE}. */
+/** Derives the tag printed for a statement without rows, such as {@code CREATE SEQUENCE}. */
 final class CommandTag {
     /** Space and comments, then one or two words. */
     private static final Pattern WORDS =

@@ -19,12 +19,12 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** The prompt of {@code nextval sql}: statements from a person at a terminal. */
+/** The interactive console of {@code nextval sql}. */
 public final class Console {
     private static final String PROMPT = "nextval=> ";
     private static final int HISTORY_ENTRIES_MAX = 10_000;
 
-    /** Of a terminal that does not know its own. */
+    /** Used if the terminal does not report its size. */
     private static final Size DEFAULT_SIZE = new Size(80, 24);
 
     private final Terminal terminal;
@@ -45,9 +45,9 @@ public final class Console {
     }
 
     /**
-     * Reads and runs statements on this process's terminal, until the person ends it.
+     * Reads and runs statements on this process's terminal, until the user quits.
      *
-     * @param errorsToTerminal false if standard error goes elsewhere
+     * @param errorsToTerminal false if standard error is redirected
      */
     public static void run(SqlSession session, boolean errorsToTerminal) throws IOException {
         Path history = StateDirectory.history(System.getenv(), System.getProperty("user.home"));
@@ -134,7 +134,7 @@ public final class Console {
         }
     }
 
-    /** Runs what was typed; true if it ends the console. */
+    /** Runs the input; returns true if the console should exit. */
     private boolean runAll(String text) throws InterruptedException {
         ScriptRun run = new ScriptRun(session, commands);
         AtomicBoolean ended = new AtomicBoolean();

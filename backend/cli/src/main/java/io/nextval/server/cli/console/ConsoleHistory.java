@@ -7,9 +7,7 @@ import org.jline.reader.impl.history.DefaultHistory;
 import java.time.Instant;
 import java.util.Locale;
 
-/**
- * What a person has typed; nothing that could hold a password or the secret of a sequence is kept.
- */
+/** The console's history. It omits lines that may contain a password or a sequence's secret. */
 final class ConsoleHistory extends DefaultHistory {
     private static final int CHARS_MAX = 100_000;
 

@@ -30,7 +30,7 @@ final class ConsoleParser implements Parser {
             return words.size() - 1;
         }
 
-        /** A name stands in the line as it is: what SQL quotes, the candidate has quoted. */
+        /** Escapes nothing: a candidate already has the quotes that SQL needs. */
         @Override
         public CharSequence escape(CharSequence candidate, boolean complete) {
             return candidate;
@@ -63,7 +63,7 @@ final class ConsoleParser implements Parser {
         return WORDS.contains(word(line));
     }
 
-    /** The line as one of those words. */
+    /** Normalizes a line for comparison with those words. */
     static String word(String line) {
         return line.strip().replaceFirst(";$", "").toLowerCase(Locale.ROOT);
     }

@@ -67,7 +67,7 @@ final class Describe {
                 "");
     }
 
-    /** Each sequence that fits the pattern, in a table of its own. */
+    /** Prints a table for each sequence that matches the pattern. */
     boolean sequence(String pattern) throws SQLException {
         NamePattern names = NamePattern.parse(pattern);
         List<List<String>> found = find(names);
@@ -112,7 +112,7 @@ final class Describe {
         }
     }
 
-    /** Schema and name of each. */
+    /** Returns the schema and name of each matching sequence. */
     private List<List<String>> find(NamePattern names) throws SQLException {
         String sql =
                 "SELECT schemaname, sequencename"

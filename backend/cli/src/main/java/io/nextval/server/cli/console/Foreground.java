@@ -7,11 +7,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Runs what a person has asked for so that Ctrl-C can end it: on a thread of its own, while the
- * console's thread waits. What does not end soon after Ctrl-C is left behind with its connection.
+ * Runs the user's input on a worker thread while the console's thread waits, so that Ctrl-C can
+ * cancel it. A statement that does not end soon after Ctrl-C is abandoned with its connection.
  */
 final class Foreground {
-    /** What a cancelled statement is given to end by itself. */
+    /** How long a cancelled statement may take to end before it is abandoned. */
     private static final long CANCEL_MILLIS = 1_000;
 
     private final SqlSession session;
@@ -21,7 +21,7 @@ final class Foreground {
         this.session = session;
     }
 
-    /** Ctrl-C. Thread-safe. */
+    /** Handles Ctrl-C. Thread-safe. */
     void interrupt() {
         interrupted.complete(null);
     }

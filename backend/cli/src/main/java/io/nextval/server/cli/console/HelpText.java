@@ -53,7 +53,7 @@ final class HelpText {
         return COMMANDS;
     }
 
-    /** The syntax of the statements whose name begins so; without a name, the names. */
+    /** Returns the help for a statement prefix or a view; an empty name lists the topics. */
     static String statement(String name) {
         String wanted = name.toUpperCase(Locale.ROOT).replaceAll("[\\s;]+", " ").strip();
         if (wanted.isEmpty()) {
@@ -79,12 +79,12 @@ final class HelpText {
                 : found;
     }
 
-    /** The names of the statements, as a user begins them. */
+    /** The help topics, most of which are the leading keywords of statements. */
     static List<String> topics() {
         return List.copyOf(STATEMENTS.keySet());
     }
 
-    /** The columns of the catalog views of this name, with a schema or without. */
+    /** Lists the columns of the catalog views with this name, which may be schema-qualified. */
     private static String views(String name) {
         return Stream.of(CatalogView.values())
                 .filter(

@@ -27,7 +27,7 @@ final class Keywords {
                                     + " PEEKCODE PER PERIOD SERIES SKIP STARTING YEAR GROUPS LEADER RENAME")
                             .split(" ", -1));
 
-    /** After these a person types a parenthesis, not a blank. */
+    /** Function names, which are completed without a trailing space. */
     static final Set<String> FUNCTIONS =
             Set.of(
                     "ADVANCE",

@@ -20,12 +20,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * The names of the sequences and of the nodes, for completion. They are asked for when they are
- * wanted, over a connection of their own, and kept for a few seconds. A caller waits a moment at
- * most; what comes later is there the next time.
+ * A cache of sequence names and node ids for completion. They are fetched on demand over a separate
+ * connection, and kept for a few seconds. A caller waits only briefly; a late result is available
+ * to the next call.
  */
 final class KnownNames implements AutoCloseable {
-    /** The time for which typing may stand still. */
+    /** The longest time for which completion may block typing. */
     private static final long WAIT_MILLIS = 300;
 
     private static final long KEEP_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -55,7 +55,7 @@ final class KnownNames implements AutoCloseable {
     private volatile long knownAt;
     private volatile boolean asked;
 
-    /** What the known names begin with; empty if that is all names, or the first of them. */
+    /** The prefix by which the cached names were filtered; empty if they were not. */
     private volatile String begun = "";
 
     private CompletableFuture<Void> fetch = CompletableFuture.completedFuture(null);
@@ -66,15 +66,15 @@ final class KnownNames implements AutoCloseable {
     }
 
     /**
-     * Names, and {@code schema.name} for those outside the schema "public"; of very many, the first
-     * that begin so.
+     * Returns the sequence names, schema-qualified outside "public". If there are too many, returns
+     * only the first ones that start with {@code typed}.
      */
     List<String> get(String typed) {
         await(typed);
         return known;
     }
 
-    /** Ids of the nodes, in quotes if need be. */
+    /** Returns the node ids, quoted where necessary. */
     List<String> nodes() {
         await("");
         return nodes;
@@ -92,13 +92,13 @@ final class KnownNames implements AutoCloseable {
         try {
             fetch.get(WAIT_MILLIS, TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException e) {
-            // Completion does without, or with the names of last time.
+            // Completion uses the previous names, if there are any.
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** Asks again the next time: a statement may have changed the names. */
+    /** Invalidates the cache, because a statement may have changed the names. */
     void forget() {
         asked = false;
     }
@@ -176,7 +176,7 @@ final class KnownNames implements AutoCloseable {
             try {
                 open.close();
             } catch (SQLException e) {
-                // It ends with the process.
+                // The connection closes when the process exits.
             }
         }
     }

@@ -15,7 +15,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
 
-/** The commands with a backslash, named and behaving as psql's. One thread at a time. */
+/** The backslash commands, which have the names and behaviour of psql's. Not thread-safe. */
 final class MetaCommands {
     private static final int INCLUDE_DEPTH_MAX = 16;
 
@@ -50,12 +50,12 @@ final class MetaCommands {
         return stopAtError;
     }
 
-    /** What {@code \s} does; only a console has a history. */
+    /** Sets the action of {@code \s}; only an interactive console has a history. */
     void history(Runnable printHistory) {
         history = printHistory;
     }
 
-    /** The statement that {@code \watch} repeats. */
+    /** Sets the statement that {@code \watch} repeats. */
     void remember(String sql) {
         last = sql;
     }
@@ -63,7 +63,7 @@ final class MetaCommands {
     /**
      * Runs one command.
      *
-     * @param line with its backslash
+     * @param line the command, including its backslash
      * @param where printed before an error, may be empty
      */
     Outcome run(String line, String where) {

@@ -42,7 +42,7 @@ final class MetaWords {
         return words;
     }
 
-    /** What a word says of a switch; an empty one turns it over. */
+    /** Parses an on/off argument; an empty one toggles the current value. */
     static boolean flag(String word, boolean current) {
         return switch (word.toLowerCase(Locale.ROOT)) {
             case "" -> !current;

@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A pattern of {@code \ds} or {@code \d} as psql reads it: {@code *} any text, {@code ?} any
- * character, a dot behind the schema; letters fold to lower case, but not in double quotes, where
- * nothing has a meaning.
+ * A pattern of {@code \ds} or {@code \d}, in psql's syntax: {@code *} matches any text, {@code ?}
+ * matches any character, and a dot follows the schema. Letters fold to lower case. In double
+ * quotes, every character is literal.
  *
- * @param schema as SQL's LIKE wants it with {@link #ESCAPE}; empty for every schema
- * @param name likewise
+ * @param schema a LIKE pattern that uses {@link #ESCAPE}; empty for all schemas
+ * @param name a LIKE pattern of the same form; empty for all names
  */
 record NamePattern(String schema, String name) {
-    /** Stands before a wild card of LIKE that stands for itself. */
+    /** The escape character of the LIKE patterns. */
     static final char ESCAPE = '!';
 
     static NamePattern parse(String text) {

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Where results and messages go. One thread at a time. */
+/** The destinations of the console's results and messages. Not thread-safe. */
 public final class Output implements AutoCloseable {
     private static final String RED = "\033[31m";
     private static final String YELLOW = "\033[33m";
@@ -21,7 +21,7 @@ public final class Output implements AutoCloseable {
     private Runnable beforePrinting = () -> {};
 
     /**
-     * An output.
+     * Creates an output.
      *
      * @param colours true if {@code err} is a terminal that shows colours
      */
@@ -36,13 +36,13 @@ public final class Output implements AutoCloseable {
         return colours;
     }
 
-    /** Results and answers: the file of {@code \o}, else standard output. */
+    /** Returns the writer for results: the file of {@code \o}, or else standard output. */
     PrintWriter results() {
         beforePrinting.run();
         return file == null ? out : file;
     }
 
-    /** Whatever is not the result of a statement. */
+    /** Returns the writer for output other than results. */
     PrintWriter out() {
         beforePrinting.run();
         return out;
@@ -62,12 +62,12 @@ public final class Output implements AutoCloseable {
         err.flush();
     }
 
-    /** What has to be done before anything is printed: a progress bar takes itself away. */
+    /** Sets an action to run before any output, such as clearing a progress bar. */
     void beforePrinting(Runnable action) {
         beforePrinting = action;
     }
 
-    /** From here on, everything goes to a terminal. */
+    /** Sends further output to a terminal; errors too, unless {@code terminalErr} is null. */
     void attach(PrintWriter terminalOut, @Nullable PrintWriter terminalErr) {
         out = terminalOut;
         if (terminalErr != null) {
@@ -75,7 +75,7 @@ public final class Output implements AutoCloseable {
         }
     }
 
-    /** Sends results to a file, null for back to standard output. */
+    /** Sends results to a file, or to standard output if the path is null. */
     void redirect(@Nullable Path path) throws IOException {
         PrintWriter next =
                 path == null

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The rows of a query that begin with a schema and a name, in their order and asked for page by
- * page: the first is there at once, and no list is too long. One thread.
+ * Reads a query with keyset pagination on its first two columns, a schema and a name. The first
+ * rows arrive quickly, and the total number of rows is unlimited. Not thread-safe.
  */
 final class PagedRows implements InvocationHandler, AutoCloseable {
     private static final int FIRST_ROWS = 1_000;
@@ -32,12 +32,12 @@ final class PagedRows implements InvocationHandler, AutoCloseable {
     private String name = "";
 
     /**
-     * Asks for the first page.
+     * Fetches the first page.
      *
-     * @param sql ends with a condition
-     * @param schemaColumn name of the first column where the rows come from
-     * @param nameColumn that of the second
-     * @param running is told of each statement before it runs
+     * @param sql a query that ends with a WHERE condition
+     * @param schemaColumn the name of the first column in the queried view
+     * @param nameColumn the name of the second column in that view
+     * @param running receives each statement before it runs
      */
     PagedRows(
             Connection connection,

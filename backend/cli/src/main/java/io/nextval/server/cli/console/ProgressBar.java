@@ -6,8 +6,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Shows on a terminal how many statements of a script have been run. It is one line that takes
- * itself away before anything else is printed.
+ * A one-line progress bar on a terminal, by default for the statements of a script. The caller
+ * clears it before printing anything else.
  */
 public final class ProgressBar {
     private static final int CELLS = 30;
@@ -24,15 +24,15 @@ public final class ProgressBar {
     private boolean cleared;
 
     /**
-     * A bar.
+     * Creates a bar that counts statements.
      *
-     * @param total how many statements there are; negative if nobody knows
+     * @param total the number of statements; negative if unknown
      */
     public ProgressBar(PrintWriter terminal, long total) {
         this(terminal, "statements", total, System::nanoTime);
     }
 
-    /** A bar that counts something else than statements. */
+    /** Creates a bar that counts another unit. */
     public ProgressBar(PrintWriter terminal, String unit, long total) {
         this(terminal, unit, total, System::nanoTime);
     }
@@ -51,8 +51,8 @@ public final class ProgressBar {
     }
 
     /**
-     * Shows the new count: ten times a second, and whenever the bar was taken away for something to
-     * be printed, since nobody would see it otherwise.
+     * Shows the new count. The bar is redrawn at most ten times a second, but immediately after
+     * {@link #clear}, because frequent output would otherwise keep it hidden.
      */
     public void update(long done) {
         long now = nanoTime.getAsLong();
@@ -81,7 +81,7 @@ public final class ProgressBar {
         terminal.flush();
     }
 
-    /** Takes the bar away; the next update brings it back. */
+    /** Erases the bar until the next update. */
     public void clear() {
         if (shown) {
             shown = false;

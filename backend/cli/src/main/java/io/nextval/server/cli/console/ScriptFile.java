@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 
-/** A file of {@code nextval sql -f}: shows a person how far it is, and how it ended. */
+/** Runs a file of {@code nextval sql -f}, and reports its progress and outcome. */
 public final class ScriptFile {
     private static final Path STANDARD_INPUT = Path.of("-");
     private static final int BLOCK_CHARS = 1 << 13;
@@ -45,14 +45,14 @@ public final class ScriptFile {
                 try (BufferedReader reader = TextFile.open(file, encoding)) {
                     char[] block = new char[BLOCK_CHARS];
                     while (reader.read(block) >= 0) {
-                        // Its encoding is looked at, and nothing else.
+                        // Reading only validates the encoding.
                     }
                 }
             }
         }
     }
 
-    /** Runs all of the file; false if no more is to be run. */
+    /** Runs the whole file; returns false if no further input should run. */
     public boolean run(SqlSession session, ScriptRun run) throws IOException {
         long started = System.nanoTime();
         ProgressBar bar = null;

@@ -16,19 +16,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/**
- * Runs statements and console commands from text. It counts them, so that a person can be told how
- * far it is and how it ended.
- */
+/** Runs the statements and console commands of a text, and counts them for progress reports. */
 public final class ScriptRun {
     private static final int CREATIONS_MAX = 5_000;
 
-    /** What only a script for Nextval has. */
+    /** Matches text that only a script for Nextval contains. */
     private static final Pattern OWN_WORDS =
             Pattern.compile(
                     "(?i)-- Nextval dump|\\b(number_for|advance|settled?)\\s*\\(|\\bWITH ACCOUNTS\\b");
 
-    /** A statement, and what is printed before its error. */
+    /** A statement, and the location that prefixes its error message. */
     record Placed(String sql, String where) {}
 
     private final SqlSession session;
@@ -42,9 +39,9 @@ public final class ScriptRun {
     private boolean countersSkip;
 
     /**
-     * A run.
+     * Creates a run.
      *
-     * @param stopAtError false if the statements behind one that fails are run too
+     * @param stopAtError false to continue after a statement fails
      */
     public ScriptRun(SqlSession session, boolean stopAtError) {
         this.session = session;
@@ -53,7 +50,8 @@ public final class ScriptRun {
     }
 
     /**
-     * A run whose console commands go on where others stopped: {@code \watch} knows the last one.
+     * Creates a run that shares console state with earlier runs, such as the statement that {@code
+     * \watch} repeats.
      */
     ScriptRun(SqlSession session, MetaCommands commands) {
         this.session = session;
@@ -71,7 +69,7 @@ public final class ScriptRun {
         return count;
     }
 
-    /** Called behind each statement. */
+    /** Sets an action to run after each statement. */
     public void afterEach(Runnable action) {
         afterEach = action;
     }
@@ -148,10 +146,10 @@ public final class ScriptRun {
     }
 
     /**
-     * Runs all of the text.
+     * Runs the whole text.
      *
-     * @param name of the file, printed with the line before each error; null for none
-     * @return false if no more is to be run: a statement failed, or {@code \q} came
+     * @param name the file name, printed with the line number before each error; null for none
+     * @return false if no further input should run, because of {@code \q} or a failed statement
      */
     public boolean run(BufferedReader text, @Nullable String name) throws IOException {
         StatementReader statements = new StatementReader(text);
@@ -176,7 +174,7 @@ public final class ScriptRun {
         return !ended;
     }
 
-    /** The first statement that is not ours tells whether the text is another database's. */
+    /** After the first failure, suggests an import if the text seems to be for another database. */
     private void advise(String beginning, @Nullable String name) {
         List<Dialect> dialects = Dialect.of(beginning);
         if (dialects.size() == 1 && !OWN_WORDS.matcher(beginning).find()) {
@@ -190,7 +188,7 @@ public final class ScriptRun {
         }
     }
 
-    /** Those in a row are created together, which is much quicker; not if each is to be timed. */
+    /** Whether this is a CREATE SEQUENCE that may be batched for speed. Timing disables that. */
     private boolean isCreation(String sql) {
         return !session.display().timing()
                 && !sql.startsWith("\\")

@@ -13,10 +13,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * {@code SHOW SEQUENCES} of a whole schema, as a query for {@link PagedRows}: the server gives all
- * rows of the statement itself at once, and a hundred thousand take a second.
+ * Rewrites {@code SHOW SEQUENCES} of a whole schema as a query for {@link PagedRows}. The server
+ * returns all rows of the original statement at once, which takes a second for 100,000 rows.
  *
- * @param schema null for the session's
+ * @param schema null for the session's current schema
  */
 record ShowSequences(@Nullable String schema) {
     private static final Pattern TEXT =
@@ -35,9 +35,10 @@ record ShowSequences(@Nullable String schema) {
     }
 
     /**
-     * Asks for the columns that the server shows, which may be older or newer than this console.
+     * Builds the query from the columns that the server reports, because the server may be older or
+     * newer than this console.
      *
-     * @return ends with a condition on the schema
+     * @return a query that ends with a condition on the schema
      */
     String query(Statement statement) throws SQLException {
         StringJoiner columns = new StringJoiner(", ");

@@ -15,7 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Completes console commands, keywords in the case that was begun, and names of sequences. */
+/** Completes console commands, sequence names, and keywords in the letter case being typed. */
 final class SqlCompleter implements Completer {
     private static final List<String> FIRST =
             HelpText.topics().stream()
@@ -23,7 +23,7 @@ final class SqlCompleter implements Completer {
                     .map(topic -> topic.equals("COMMENT") ? "COMMENT ON SEQUENCE" : topic)
                     .toList();
 
-    /** Those of pg_catalog need no schema. */
+    /** The catalog views. Those in pg_catalog are also listed without their schema. */
     private static final List<String> VIEWS =
             CatalogView.names().stream()
                     .flatMap(name -> Stream.of(name, name.replace("pg_catalog.", "")).distinct())
@@ -161,7 +161,7 @@ final class SqlCompleter implements Completer {
         }
     }
 
-    /** Whether the last word, which is being typed, stands behind these two. */
+    /** Whether the last word, which is being typed, follows these two. */
     private static boolean isNext(List<String> words, String first, String second) {
         int last = words.size() - 1;
         return last >= 2
@@ -188,18 +188,18 @@ final class SqlCompleter implements Completer {
         return before.equals("EXPANDED") ? SWITCH : List.of("expanded", "format");
     }
 
-    /** True if the word stands behind an open single quote. */
+    /** Whether the word directly follows a single quote. */
     private static boolean quoted(ParsedLine line) {
         int start = line.cursor() - line.wordCursor();
         return start > 0 && line.line().charAt(start - 1) == '\'';
     }
 
-    /** A word that no blank follows. */
+    /** Returns a candidate that is completed without a trailing space. */
     private static Candidate open(String name) {
         return new Candidate(name, name, null, null, null, null, false);
     }
 
-    /** Words; keywords in lower case if what was typed is. */
+    /** Adds the words as candidates, in lower case if the typed prefix is in lower case. */
     private static void add(List<Candidate> candidates, List<String> words, String typed) {
         boolean lower = !typed.isEmpty() && typed.equals(typed.toLowerCase(Locale.ROOT));
         for (String word : words) {

@@ -9,19 +9,19 @@ import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.util.regex.Pattern;
 
-/** Puts what JDBC reports into words, the way psql does. */
+/** Formats JDBC errors and warnings as psql does. */
 public final class SqlErrors {
     private static final int CAUSES_MAX = 8;
 
-    /** Of a statement's line so much is shown; around the position if there is one. */
+    /** The longest excerpt of a statement's line that is shown around the error position. */
     private static final int LINE_CHARS_MAX = 72;
 
-    /** What the driver adds to the message for those who print nothing else. */
+    /** Matches the fields that the driver appends for applications that print only the message. */
     private static final Pattern ADDED = Pattern.compile("\n  (Detail|Hint|Position): ");
 
     private SqlErrors() {}
 
-    /** An error that belongs to no statement. */
+    /** Formats an error that belongs to no statement. */
     public static String describe(SQLException e) {
         return describe(e, null);
     }
@@ -49,8 +49,8 @@ public final class SqlErrors {
     }
 
     /**
-     * {@code WARNING: …}, or {@code NOTICE: …} for what only tells what was left out. Classes 01
-     * and 25 are warnings, as in PostgreSQL.
+     * Formats a warning. SQLSTATE classes 01 and 25 get {@code WARNING:}, as in PostgreSQL; all
+     * others get {@code NOTICE:}.
      */
     static String describe(SQLWarning warning) {
         String state = warning.getSQLState();

@@ -22,8 +22,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One JDBC connection whose statements come as text and whose results are printed. One thread at a
- * time runs statements; {@link #cancel} and {@link #abandon} may come from another.
+ * Runs statements on one JDBC connection and prints their results. One thread at a time runs
+ * statements; another thread may call {@link #cancel} and {@link #abandon}.
  */
 public final class SqlSession implements AutoCloseable {
     private static final String CANCELLED = "canceling statement due to user request";
@@ -35,7 +35,7 @@ public final class SqlSession implements AutoCloseable {
     private volatile @Nullable Charset encoding;
     private volatile Run current = new Run();
 
-    /** What is being run between two resets: statements, or pauses between them. */
+    /** The cancellation state of the statements and pauses between two resets. */
     private static final class Run {
         final CountDownLatch cancelled = new CountDownLatch(1);
         volatile boolean abandoned;
@@ -52,7 +52,7 @@ public final class SqlSession implements AutoCloseable {
         this.display = display;
     }
 
-    /** Connects; an SQLException says why that failed. */
+    /** Connects to the target and returns the session. */
     public static SqlSession open(Target target, Output output, Display display)
             throws SQLException {
         SqlSession session = new SqlSession(target, output, display);
@@ -60,12 +60,12 @@ public final class SqlSession implements AutoCloseable {
         return session;
     }
 
-    /** What has to be done before anything is printed. */
+    /** Sets an action to run before any output. */
     public void beforePrinting(Runnable action) {
         output.beforePrinting(action);
     }
 
-    /** What the files that are run are written in; null to find that out of each. */
+    /** Sets the encoding of script files; null to detect it for each file. */
     public void encoding(@Nullable Charset charset) {
         encoding = charset;
     }
@@ -86,7 +86,7 @@ public final class SqlSession implements AutoCloseable {
         return display;
     }
 
-    /** The connection; a new one if the last was given up. */
+    /** Returns the connection, and reconnects if the previous one was abandoned. */
     Connection connection() throws SQLException {
         Connection open = connection;
         if (open == null) {
@@ -96,30 +96,30 @@ public final class SqlSession implements AutoCloseable {
         return open;
     }
 
-    /** Runs one statement and prints what it gives; false if that is an error. */
+    /** Runs one statement and prints its result; returns false if it fails. */
     boolean run(String sql) {
         return run(sql, List.of(), "", "");
     }
 
     /**
-     * Runs one statement and prints what it gives.
+     * Runs one statement and prints its result.
      *
-     * @param parameters values of its question marks
+     * @param parameters the values of its placeholders
      * @param title printed above a table, may be empty; a statement with one is the console's own,
      *     and is not shown when it fails
      * @param where printed before an error, may be empty
-     * @return false if it gave an error
+     * @return false if it failed
      */
     boolean run(String sql, List<String> parameters, String title, String where) {
         return run(title.isEmpty() ? sql : "", where, run -> execute(run, sql, parameters, title));
     }
 
     /**
-     * Runs a query of the console's own that begins with a schema and a name, and prints all rows
-     * in their order, however many there are.
+     * Runs an internal query whose first columns are a schema and a name, and prints all rows in
+     * that order, however many there are.
      *
-     * @param sql ends with a condition
-     * @param columns those of the schema and the name where the rows come from
+     * @param sql a query that ends with a WHERE condition
+     * @param columns the names of those two columns in the queried view
      */
     boolean list(String sql, List<String> parameters, List<String> columns, String title) {
         return run("", "", run -> list(run, sql, parameters, columns, title));
@@ -143,15 +143,15 @@ public final class SqlSession implements AutoCloseable {
         run.statement = null;
     }
 
-    /** Something that is run, timed, and may be cancelled. */
+    /** A unit of work that is timed and can be cancelled. */
     private interface Work {
         void run(Run run) throws SQLException;
     }
 
     /**
-     * Runs it.
+     * Runs the work, and prints any error and the timing.
      *
-     * @param shown the statement that is shown if it fails, empty for none
+     * @param shown the statement to show if it fails; empty for none
      */
     private boolean run(String shown, String where, Work work) {
         Run run = current;
@@ -174,8 +174,8 @@ public final class SqlSession implements AutoCloseable {
     }
 
     /**
-     * Runs statements that give no rows, one after the other up to the first that fails, and prints
-     * what they give; how many were run before that one.
+     * Runs CREATE SEQUENCE statements as one batch, up to the first failure, and prints their
+     * command tags. Returns the number of statements that succeeded.
      */
     int runRow(List<ScriptRun.Placed> statements) {
         Run run = current;
@@ -303,12 +303,12 @@ public final class SqlSession implements AutoCloseable {
         }
     }
 
-    /** Forgets that something was cancelled; before anything is run for a person. */
+    /** Clears any earlier cancellation. Call it before running new input. */
     void reset() {
         current = new Run();
     }
 
-    /** Ends what is running, as far as the driver can. Thread-safe; returns at once. */
+    /** Cancels the running statement, if the driver can. Thread-safe; returns immediately. */
     void cancel() {
         Run run = current;
         run.cancelled.countDown();
@@ -317,12 +317,12 @@ public final class SqlSession implements AutoCloseable {
             try {
                 statement.cancel();
             } catch (SQLException e) {
-                // A driver that cannot cancel: the caller waits for the end, or abandons it.
+                // The cancel failed: the caller waits for the statement, or abandons it.
             }
         }
     }
 
-    /** True if it was cancelled within this time. */
+    /** Waits for a cancellation; returns false on timeout. */
     boolean awaitCancel(long millis) throws InterruptedException {
         return current.cancelled.await(millis, TimeUnit.MILLISECONDS);
     }
@@ -332,8 +332,8 @@ public final class SqlSession implements AutoCloseable {
     }
 
     /**
-     * Leaves a statement that does not answer to itself, together with its connection: it prints
-     * nothing any more, and the next statement gets a new connection.
+     * Abandons an unresponsive statement and its connection. The statement prints nothing more, and
+     * the next statement gets a new connection.
      */
     void abandon() {
         current.abandoned = true;
@@ -351,7 +351,7 @@ public final class SqlSession implements AutoCloseable {
         try {
             left.close();
         } catch (SQLException e) {
-            // Nobody waits for it any more.
+            // The connection is already abandoned.
         }
     }
 

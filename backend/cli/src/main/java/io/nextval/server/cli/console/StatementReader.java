@@ -14,19 +14,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads statements, separated by semicolons, from lines of text, and gives each as soon as its
- * semicolon has come. Semicolons in quotes and comments do not count. Where a statement could
- * begin, a line with a backslash in front is a command of the console: it ends with its line and is
- * given with its backslash.
+ * Reads semicolon-separated statements line by line, and returns each as soon as its semicolon
+ * arrives. Semicolons in quotes and comments are ignored. Between statements, a backslash starts a
+ * console command, which ends with its line and is returned with the backslash.
  */
 public final class StatementReader {
-    /** Longer than any legal statement; what is longer still is missing its semicolon. */
+    /** Longer than any valid statement, so longer input must lack a semicolon. */
     private static final int PENDING_CHARS_MAX = 1 << 20;
 
-    /** So much of a text tells a dump from a script of ours. */
+    /** The length of the prefix that is kept to tell a foreign dump from a Nextval script. */
     private static final int BEGINNING_CHARS = 1 << 14;
 
-    /** Statements in which there is nothing to divide. */
+    /** Matches the statements in which a slash cannot be a division. */
     private static final Pattern DEFINITION =
             Pattern.compile(
                     "(create|alter|drop|grant|revoke|comment)\\b", Pattern.CASE_INSENSITIVE);
@@ -60,8 +59,8 @@ public final class StatementReader {
     }
 
     /**
-     * The first line shows how lines end. If by a line feed alone, as in a dump, a carriage return
-     * is a character like others: a name that has one is another name without it.
+     * Reads a line; the first line determines the line ending. If that is a bare line feed, as in a
+     * dump, carriage returns are ordinary characters, because removing one would change a name.
      */
     private @Nullable String readLine() throws IOException {
         StringBuilder line = new StringBuilder();
@@ -80,7 +79,7 @@ public final class StatementReader {
         return line.isEmpty() ? null : line.toString();
     }
 
-    /** Takes one line; the statements that it ends are in {@link #poll}. */
+    /** Adds one line. {@link #poll} returns the statements that it completes. */
     void add(String line) throws IOException {
         lines++;
         if (beginning.length() < BEGINNING_CHARS) {
@@ -121,7 +120,7 @@ public final class StatementReader {
         return DEFINITION.matcher(last).lookingAt() && endsOutsideQuotes(text, "");
     }
 
-    /** What the text begins with, to tell where it comes from. */
+    /** Returns the start of the text, from which the caller can detect its dialect. */
     String beginning() {
         return beginning.toString();
     }
@@ -136,15 +135,15 @@ public final class StatementReader {
         return !Script.split(pending.toString()).isEmpty();
     }
 
-    /** How many lines have been read: the number of the line that came last. */
+    /** Returns the number of lines read so far. */
     public int lines() {
         return lines;
     }
 
     /**
-     * What a prompt shows when {@code text} has not ended: {@code =} nothing has begun, {@code -}
-     * in a statement, else the quote that is open: {@code '}, {@code "}, {@code *} for a comment,
-     * {@code $} for a dollar quote. Empty if it has ended.
+     * Returns the prompt marker for incomplete {@code text}: {@code =} before a statement, {@code
+     * -} within one, {@code '} or {@code "} in quotes, {@code *} in a comment and {@code $} in a
+     * dollar quote. Returns an empty string if the text is complete.
      */
     static String mark(String text) {
         if (endsAtSemicolon(text) || endsAtCommand(text)) {
@@ -162,13 +161,13 @@ public final class StatementReader {
         return endsOutsideQuotes(text, "*/") ? "*" : "$";
     }
 
-    /** True if, with {@code closing} behind it, a semicolon would end the statement. */
+    /** Whether a semicolon would end the statement after {@code closing} is appended. */
     private static boolean endsOutsideQuotes(String text, String closing) {
         String closed = text + "\n" + closing + "x";
         return Script.split(closed + ";x").size() == Script.split(closed).size() + 1;
     }
 
-    /** A word behind the text is a statement of its own only where the last one has ended. */
+    /** Whether the last statement has ended, in which case an appended word starts a new one. */
     private static boolean endsAtSemicolon(String text) {
         List<String> statements = Script.split(text);
         return !statements.isEmpty() && Script.split(text + "\nx").size() == statements.size() + 1;

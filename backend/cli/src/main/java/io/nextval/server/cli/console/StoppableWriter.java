@@ -5,11 +5,11 @@ import java.io.Writer;
 import java.util.function.BooleanSupplier;
 
 /**
- * Passes text on until it is stopped, or until nobody reads it any more, as behind {@code | head};
- * then writes fail. Closing only flushes.
+ * A writer that fails once it is stopped or its reader has closed the pipe, as {@code | head} does.
+ * Closing it only flushes.
  */
 final class StoppableWriter extends Writer {
-    /** Checking for a closed reader flushes the target. */
+    /** The check for a closed pipe flushes the target, so it runs only once in this many writes. */
     private static final int WRITES_A_LOOK = 1_000;
 
     private final PrintWriter target;

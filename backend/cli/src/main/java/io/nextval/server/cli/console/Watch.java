@@ -7,7 +7,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 
-/** {@code \watch [SECONDS] [c=TIMES]}: runs a statement again and again until it is cancelled. */
+/** {@code \watch [SECONDS] [c=TIMES]}: runs a statement repeatedly until it is cancelled. */
 final class Watch {
     private static final String DEFAULT_SECONDS = "2";
     private static final long MILLIS_MAX = 86_400_000;
@@ -21,7 +21,7 @@ final class Watch {
         this.session = session;
     }
 
-    /** False if the statement failed, which ends the watch. */
+    /** Repeats the statement; returns false if it fails, which ends the watch. */
     boolean run(String sql, List<String> arguments) {
         if (sql.isEmpty()) {
             throw new IllegalArgumentException("there is no previous statement to repeat");

@@ -30,11 +30,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 
-/** What an import takes from another Nextval cluster besides the positions of its sequences. */
+/**
+ * The records that an import reads from another Nextval cluster besides the positions of its
+ * sequences.
+ */
 final class ClusterRecords implements Records, AutoCloseable {
     private static final String REASON = "margin of an import from another cluster";
 
-    /** A sequence there, and its name here. */
+    /** A sequence of the source, and its name in the target cluster. */
     private record Pair(
             QualifiedName here, SourceSequence sequence, SequenceDefinition definition) {
         boolean hasCounters() {
@@ -45,7 +48,7 @@ final class ClusterRecords implements Records, AutoCloseable {
     private final Connection source;
     private final TransferMark start;
 
-    /** By the names there. */
+    /** Keyed by the name in the source. */
     private final Map<QualifiedName, Pair> pairs = new LinkedHashMap<>();
 
     private boolean keysDenied;
@@ -77,7 +80,7 @@ final class ClusterRecords implements Records, AutoCloseable {
         }
     }
 
-    /** Reads the counters and quotas of the source, and returns the loads by the names here. */
+    /** Reads the counters and quotas of the source, and returns the loads by target name. */
     Map<String, SequenceLoad> loads(ImportOptions options) throws SQLException, IOException {
         Map<QualifiedName, DumpedCounters> counters = readCounters();
         Map<String, SequenceLoad> loads = new LinkedHashMap<>();
@@ -165,7 +168,7 @@ final class ClusterRecords implements Records, AutoCloseable {
         }
     }
 
-    /** Why sequences cannot be imported, by their names here; complete after {@link #loads}. */
+    /** Why sequences cannot be imported, by target name; complete after {@link #loads}. */
     Map<String, String> refusals() {
         return refusals;
     }
@@ -175,7 +178,9 @@ final class ClusterRecords implements Records, AutoCloseable {
         counterDump.close();
     }
 
-    /** Whether the source's user may not read its keys; those of accounts come all the same. */
+    /**
+     * Whether the source's user may not read its keys; the keys in accounts are imported anyway.
+     */
     boolean keysDenied() {
         return keysDenied;
     }

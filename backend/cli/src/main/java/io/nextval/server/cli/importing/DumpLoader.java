@@ -35,13 +35,13 @@ import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 
 /**
- * Loads what {@code nextval dump} wrote into a cluster that may be in use. What is missing is made
- * as the dump says. A sequence that is there is moved on if it is behind, and keeps its options,
- * owner, privileges and comment; if its keys or accounts conflict with the dump's, it is not
- * touched. Users and schemas that are there stay as they are, see {@link DumpedAccess}.
+ * Loads the output of {@code nextval dump} into a cluster that may be in use. Missing objects are
+ * created. An existing sequence is advanced if it is behind, and keeps its options, owner,
+ * privileges and comment; if its keys or accounts conflict with the dump's, it is not touched.
+ * Existing users and schemas stay as they are, see {@link DumpedAccess}.
  *
- * <p>Sequences are brought side by side, each by one connection, since a cluster does many things
- * at once in little more time than one. What is no sequence waits for all that came before it.
+ * <p>Sequences are loaded in parallel, each over one connection, because a cluster executes many
+ * concurrent statements almost as fast as one. Any other statement waits for all earlier ones.
  */
 public final class DumpLoader implements AutoCloseable {
     private static final int CONNECTIONS = 16;
@@ -60,7 +60,7 @@ public final class DumpLoader implements AutoCloseable {
     /** The loads that wait for their keys and accounts. */
     private final List<SequenceLoad> waiting = new ArrayList<>();
 
-    /** Why sequences that are here must be left alone. */
+    /** Why existing sequences must be left unchanged. */
     private final Map<QualifiedName, String> refusals;
 
     private final DumpRecords.Survey survey;
@@ -223,7 +223,7 @@ public final class DumpLoader implements AutoCloseable {
         }
     }
 
-    /** Waits until no more than so many are under way. */
+    /** Waits until at most {@code most} loads are in flight. */
     private void settle(int most) {
         while (underWay.size() > most) {
             outcomes.add(underWay.remove().join());

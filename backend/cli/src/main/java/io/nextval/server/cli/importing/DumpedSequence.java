@@ -36,7 +36,7 @@ final class DumpedSequence {
                 Objects.requireNonNullElse(create.name().schema(), "public"), create.name().name());
     }
 
-    /** Takes a statement about it. To draw from it or advance it says that it is exhausted. */
+    /** Adds a statement about this sequence. A draw or an advance marks it as exhausted. */
     void add(Statement statement) {
         if (statement instanceof Select || statement instanceof AccountCall) {
             exhausted = true;

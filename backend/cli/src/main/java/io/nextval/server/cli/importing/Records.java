@@ -7,12 +7,12 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.util.function.Predicate;
 
-/** The idempotency keys and accounts that an import brings; they can be read again and again. */
+/** The idempotency keys and accounts that an import brings; they can be read repeatedly. */
 interface Records {
 
     /**
-     * Gives those of the wanted sequences, by their names in the target cluster. A sequence's
-     * accounts come in order: after its keys, or before them if it has counters.
+     * Sends the records of the wanted sequences to the sink, by their names in the target cluster.
+     * A sequence's accounts come in order: after its keys, or before them if it has counters.
      */
     void read(Predicate<QualifiedName> wanted, RecordSink to) throws SQLException, IOException;
 }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Prints what an import did: a table for a person, CSV (RFC 4180) or JSON for a program. */
+/** Prints what an import did: as a table, as CSV (RFC 4180) or as JSON. */
 public final class Report {
     private static final List<String> TITLES =
             List.of(

@@ -28,7 +28,7 @@ import java.util.Objects;
  * <p>The sequence is created as LOADING, so it refuses draws until it is complete. That option is
  * also the mark of an unfinished load: an import that finds it continues where the last one ended.
  * Any other sequence that exists only moves forward. Its owner, privileges, quotas and comment come
- * last, so nobody can have revoked what a second import grants.
+ * last, so a second import cannot grant a privilege that was revoked in between.
  */
 final class SequenceLoad {
 
@@ -110,7 +110,7 @@ final class SequenceLoad {
     }
 
     /**
-     * Creates the sequence, or moves the one that exists as far as the source and the margin say.
+     * Creates the sequence, or advances an existing one to the source's position plus the margin.
      */
     Outcome bring(Connection cluster) throws SQLException {
         Outcome outcome = counters == null ? bringPlain(cluster) : bringCounters(cluster, counters);

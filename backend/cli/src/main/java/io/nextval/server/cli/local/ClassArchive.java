@@ -17,14 +17,14 @@ import java.util.concurrent.TimeUnit;
  * needs to start. It is valid for one build and one Java version; any other JVM ignores it.
  */
 public final class ClassArchive {
-    /** Set by bin/nextval: where the file is or would be. */
+    /** The system property with the archive's path, set by bin/nextval. The file may not exist. */
     private static final String PROPERTY = "nextval.classes";
 
     private static final long MINUTES_MAX = 3;
 
     private ClassArchive() {}
 
-    /** What a JVM is told that is to use the file; nothing if there is none. */
+    /** Returns the JVM options that enable the archive; none if there is no archive. */
     static List<String> options() {
         String file = System.getProperty(PROPERTY, "");
         return file.isEmpty() || !Files.isReadable(Path.of(file))
@@ -84,7 +84,7 @@ public final class ClassArchive {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("@" + Path.of(home, "conf", "server.jvm.options"));
-        command.add("-XX:TieredStopAtLevel=1"); // it ends before better code would pay
+        command.add("-XX:TieredStopAtLevel=1"); // the run is too short for C2 to pay off
         command.addAll(List.of("-XX:ArchiveClassesAtExit=" + to, "-Xlog:cds=error"));
         command.addAll(List.of("-cp", System.getProperty("java.class.path")));
         command.add(training.getName());

@@ -10,9 +10,9 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * Finds ports of the loopback address that nobody listens on. They are below the range from which
- * systems take the ports of outgoing connections: else a node that is restarted could find its port
- * taken by a connection, even by another node's attempt to reach it.
+ * Finds free loopback ports below the ephemeral port range. With an ephemeral port, a restarting
+ * node could find its port taken by an outgoing connection, even by another node's attempt to reach
+ * it.
  */
 final class FreePorts {
     private static final int FIRST = 10_240;

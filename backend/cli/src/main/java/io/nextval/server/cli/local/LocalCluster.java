@@ -158,7 +158,7 @@ public final class LocalCluster implements AutoCloseable {
                 return;
             }
         }
-        // Ctrl-C stopped the servers; this process is ending, and has nothing more to say.
+        // Ctrl-C stopped the servers and this process is exiting, so do not report the failure.
         while (true) {
             LockSupport.park();
         }
@@ -214,7 +214,7 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
-    /** Throws if a server has ended: its exit code, and the end of what it printed. */
+    /** Throws if a server has exited, with its exit code and the end of its log. */
     private void checkAlive() throws IOException {
         for (ServerProcess server : servers) {
             if (!server.isAlive()) {
@@ -249,7 +249,7 @@ public final class LocalCluster implements AutoCloseable {
         return List.copyOf(servers);
     }
 
-    /** Stops every server and deletes a temporary directory; once, however often it is called. */
+    /** Stops every server and deletes a temporary directory. Idempotent. */
     @Override
     public void close() {
         stop();

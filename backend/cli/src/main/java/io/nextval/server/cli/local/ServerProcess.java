@@ -18,8 +18,8 @@ import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One {@code nextval server} process on this machine, a child of this one: same Java, same class
- * path. It stops when this process ends, even by SIGKILL. What it prints goes to a file.
+ * A {@code nextval server} child process with the same Java and class path as this one. It stops
+ * when this process ends, even by SIGKILL. Its output goes to a log file.
  */
 public final class ServerProcess {
     private static final String OPTIONS_VARIABLE = "NEXTVAL_JAVA_OPTS";
@@ -27,8 +27,8 @@ public final class ServerProcess {
     private static final String CONFIG_SUFFIX = ".properties";
 
     /**
-     * Ctrl-C reaches every process of the terminal, but is meant for the prompt. What is ignored
-     * stays so across exec, and a JVM leaves alone what is ignored when it starts.
+     * Ctrl-C reaches every process of the terminal, but is meant for the console. An ignored signal
+     * stays ignored across exec, and the JVM installs no handler for it.
      */
     private static final List<String> IGNORE_CTRL_C =
             List.of("/bin/sh", "-c", "trap '' INT; exec \"$@\"", "sh");
@@ -125,7 +125,7 @@ public final class ServerProcess {
         return member;
     }
 
-    /** Where PostgreSQL's clients may connect; null for nowhere. */
+    /** The address for PostgreSQL clients; null if that endpoint is disabled. */
     public @Nullable HostPort postgres() {
         return postgres;
     }
@@ -154,7 +154,7 @@ public final class ServerProcess {
         return process.exitValue();
     }
 
-    /** The end of what the process printed, to be shown when it failed. */
+    /** Returns the last lines of the log, for error messages. */
     String lastLines() throws IOException {
         List<String> lines =
                 new String(Files.readAllBytes(log), StandardCharsets.UTF_8).lines().toList();

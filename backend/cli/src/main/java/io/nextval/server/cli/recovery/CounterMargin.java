@@ -126,7 +126,7 @@ final class CounterMargin {
         skip = 0;
     }
 
-    /** What was done, for the operator. */
+    /** Describes the changes for the operator. */
     String remark() {
         boolean newOnesEnd =
                 new PositionRule(definition, settings.withSkip(skip), 0).exhaustsNewCounters();

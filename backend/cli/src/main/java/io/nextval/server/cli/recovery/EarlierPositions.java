@@ -152,8 +152,9 @@ final class EarlierPositions {
         private final Set<Long> renamedIds = new HashSet<>();
 
         /**
-         * Those that may be of this sequence. Another id in a former group of the slot is not: that
-         * sequence was dropped or renamed, perhaps in entries that a snapshot hides.
+         * Returns the positions that may belong to this sequence. One with another id in a former
+         * group of the slot does not: that sequence was dropped or renamed, perhaps in entries that
+         * a snapshot hides.
          */
         Positions of(SequenceInfo now, int group) {
             Positions own = new Positions();

@@ -12,7 +12,7 @@ import io.nextval.wire.Ticket;
 import java.util.List;
 import java.util.UUID;
 
-/** The state of a group that no node runs. It changes only by commands, as through its log. */
+/** The state of a group outside a running node. Commands change it as if they came from its log. */
 final class OfflineGroup {
     private final GroupState state;
     private final long registration;
@@ -51,7 +51,7 @@ final class OfflineGroup {
         apply(new BarrierCommand(0, 0));
     }
 
-    /** For the next command; the answers to all before it are not needed any more. */
+    /** Returns the request id for the next command, which releases all earlier answers. */
     Ticket ticket() {
         call++;
         return new Ticket(registration, call, call);

@@ -28,7 +28,7 @@ import java.util.TreeSet;
 
 /**
  * The groups of the new cluster: the replayed states, made consistent with each other and advanced
- * by the margin. It touches no files. One thread.
+ * by the margin. It touches no files. Not thread-safe.
  */
 final class RecoveredGroups {
     private static final String REASON = "margin of nextval recover";
@@ -256,17 +256,19 @@ final class RecoveredGroups {
         return moves;
     }
 
-    /** Sequences that one of the last entries dropped, so that it may not have counted. */
+    /**
+     * Sequences that were dropped by one of the last entries, which may not have been committed.
+     */
     Set<String> dropped() {
         return dropped;
     }
 
-    /** Schemas that were made again for the sequences in them. */
+    /** Schemas that were recreated because they contain sequences. */
     Set<String> schemas() {
         return schemas;
     }
 
-    /** What was done about unfinished moves and renames, and about damaged sequences. */
+    /** Notes on the repairs of unfinished moves, renames and damaged sequences. */
     List<String> notes() {
         return notes;
     }

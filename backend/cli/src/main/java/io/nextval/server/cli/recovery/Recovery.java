@@ -21,8 +21,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * The newest state that the surviving nodes have of each group, made ready to go on as a cluster of
- * one of them. No directory changes before {@link #write}. One thread.
+ * Prepares a single-node cluster from the newest state that the surviving nodes have of each group.
+ * No directory changes before {@link #write}. Not thread-safe.
  */
 public final class Recovery {
     private final StoppedNode node;
@@ -36,11 +36,11 @@ public final class Recovery {
     private final Map<Integer, Written> lastWritten = new TreeMap<>();
 
     /**
-     * Reads all groups, and moves their sequences on.
+     * Reads all groups, and advances their sequences.
      *
-     * @param node whose directory becomes that of the new cluster
+     * @param node the node whose directory becomes that of the new cluster
      * @param retired the other survivors, or copies of their directories; only read
-     * @param margin how many numbers of each sequence none of these nodes may have heard of
+     * @param margin how many numbers of each sequence may be missing from these nodes' logs
      * @throws StartupException if a directory is damaged, not retired, or of another cluster, or if
      *     none has the state of some slot
      */
@@ -48,7 +48,7 @@ public final class Recovery {
         this(node, retired, margin, DocumentSources.NONE);
     }
 
-    /** The same, but the sequences with documents continue directly after those. */
+    /** Like the other constructor, but a sequence with documents continues directly after them. */
     public Recovery(
             StoppedNode node, List<StoppedNode> retired, long margin, DocumentSources documents) {
         this.node = node;
@@ -62,7 +62,7 @@ public final class Recovery {
                         .map(NodeRecord::id)
                         .filter(id -> !id.equals(node.id()))
                         .toList();
-        HostPort address = node.address(); // each start tells the catalog anew
+        HostPort address = node.address(); // re-registered at each start
         NodeRecord survivor =
                 new NodeRecord(
                         node.id(),
@@ -148,7 +148,7 @@ public final class Recovery {
         }
     }
 
-    /** The other nodes that the cluster had; none if this one was alone. */
+    /** The other nodes of the old cluster; empty if it had only this one. */
     public List<String> others() {
         return others;
     }
@@ -172,7 +172,7 @@ public final class Recovery {
         return groups;
     }
 
-    /** Groups of which nothing is known behind a snapshot. */
+    /** The groups that have a snapshot but no log, so that all later entries are lost. */
     List<Integer> onlySnapshots() {
         return onlySnapshots;
     }
@@ -183,7 +183,7 @@ public final class Recovery {
     }
 
     /**
-     * Makes the directory that of a cluster of one node.
+     * Converts the data directory to that of a single-node cluster.
      *
      * @return where the old groups are kept
      */

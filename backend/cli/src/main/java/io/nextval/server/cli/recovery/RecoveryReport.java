@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 
-/** What a recovery is about to do, for the person who has to decide. */
+/** Describes a planned recovery to the operator, who must confirm it. */
 public final class RecoveryReport {
     private static final int EXAMPLES = 10;
     private static final String ROW = "  %-40s %20s %20s%n";
@@ -20,7 +20,7 @@ public final class RecoveryReport {
         this.recovery = recovery;
     }
 
-    /** How old the directory is, some sequences with their numbers, and all that are special. */
+    /** Prints the age of the logs, sample sequences with their next numbers, and all warnings. */
     public void print(PrintWriter out) {
         Instant now = Instant.now();
         recovery.groups().verdict().headline().forEach(out::println);

@@ -16,14 +16,14 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * What one directory knows of a group: its state after every entry of its log.
+ * The state of a group after replaying the whole log in one data directory.
  *
  * <p><b>Entries that may be uncommitted.</b> A leader has only a few entries in flight, so all but
  * the last few of a log are committed. If one of those moves a sequence back, the cluster may have
  * continued without it. {@link #earlier} therefore has the positions before each such entry.
  */
 final class Replay {
-    /** A leader's proposer has two under way, and each node some of its own. */
+    /** A leader's proposer has two entries in flight, and each node adds a few of its own. */
     private static final int UNSURE_ENTRIES = 64;
 
     /** A group's log, see {@link StoredGroup#read}. */
@@ -47,7 +47,7 @@ final class Replay {
      * Reads the group.
      *
      * @param history receives the transfers that a sequencer group's log shows
-     * @throws IOException if its files are damaged or not whole
+     * @throws IOException if its files are damaged or incomplete
      */
     static Replay of(Log log, int group, TransferHistory history) throws IOException {
         Replay replay = new Replay(group, history);
@@ -103,12 +103,12 @@ final class Replay {
         return state;
     }
 
-    /** The tasks that had their turn in the catalog's log, each as it was last seen. */
+    /** The tasks that became current in the catalog's log, each in its last known state. */
     Collection<TaskInfo> tasks() {
         return tasks.values();
     }
 
-    /** Whether each task was carried out that the log decided on, by the task's id. */
+    /** Whether each decided task was committed, by task id. */
     Map<Long, Boolean> decisions() {
         return tasks().stream()
                 .filter(TaskInfo::decided)

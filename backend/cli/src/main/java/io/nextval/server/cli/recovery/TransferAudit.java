@@ -63,7 +63,7 @@ final class TransferAudit {
         complete = history.covers(balanced ? behindSince : Math.min(first, behindSince), last);
     }
 
-    /** Notes who misses a transfer, and returns what it adds to the balances if it is committed. */
+    /** Records which groups lack a transfer, and returns what its commit adds to the balances. */
     private long inspect(TransferHistory.Entry entry) {
         long task = entry.task();
         SlotCopy source;

@@ -8,12 +8,14 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.stream.Stream;
 
-/** A stable external merge sort: add all items, then read them in order. One thread. */
+/** A stable external merge sort: add all items, then read them in order. Not thread-safe. */
 public final class SortedSpill<T> implements Iterable<T>, Closeable {
     /** An item has a few kilobytes at most, and the command a heap of 256 MiB. */
     private static final int RUN_ITEMS = 16_384;
 
-    /** So many runs of one level are merged into a run of the next, which limits the open files. */
+    /**
+     * This many runs of one level are merged into a run of the next, which limits the open files.
+     */
     private static final int FAN_IN = 128;
 
     private final Codec<T> codec;

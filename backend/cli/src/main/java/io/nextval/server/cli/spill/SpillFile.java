@@ -24,7 +24,7 @@ import java.util.NoSuchElementException;
 
 /**
  * A list that is written once, and then read in order. A short one stays in memory; a longer one
- * goes to a temporary file that only the user can read. One thread.
+ * goes to a temporary file that only the user can read. Not thread-safe.
  */
 public final class SpillFile<T> implements Iterable<T>, Closeable {
     private static final int MEMORY_BYTES_MAX = 1 << 18;

@@ -28,22 +28,21 @@ import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
 /**
- * What every node of a cluster says when it is asked itself, from where the clients are. One node
- * alone may believe in a leader that is gone; who leads says so, and has heard a majority lately.
+ * Probes every node of a cluster directly, from the client's side of the network. A node may still
+ * name a leader that has failed, so a node counts as the leader only if it reports that itself,
+ * which it does only if a quorum has responded to it recently.
  */
 final class ClusterCheck {
     private final Map<String, NodeProbe> answers = new TreeMap<>();
     private final Map<String, String> silences = new TreeMap<>();
     private final List<Problem> rivals = new ArrayList<>();
 
-    /** What an address answered, or else why it did not. */
+    /** The result of probing an address: the response, or the reason why there was none. */
     private record Heard(@Nullable NodeProbe answer, String silence) {}
 
     private ClusterCheck() {}
 
-    /**
-     * Asks all nodes of a status and all hosts of the URL at the same time, and adds what they say.
-     */
+    /** Probes the status's nodes and the URL's hosts in parallel, and adds the results. */
     static ClusterStatus complete(
             ClusterStatus status, List<HostPort> hosts, ClientSettings settings) {
         ExecutorService threads = Executors.newCachedThreadPool(DaemonThreads.named("status"));
@@ -226,7 +225,7 @@ final class ClusterCheck {
         }
     }
 
-    /** Id of the node that leads a group, empty if none says so of itself. */
+    /** Returns the id of the node that reports itself as the group's leader; empty if none does. */
     private String leader(int group) {
         for (Map.Entry<String, NodeProbe> answer : answers.entrySet()) {
             if (believed(answer.getValue(), group).equals(answer.getKey())) {

@@ -11,13 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How a cluster is. Lists are as the nodes give them: nodes by id, groups by number.
+ * The status of a cluster. Nodes are ordered by id and groups by number.
  *
- * @param cluster its identity, empty if nobody answers
- * @param seenBy the node that answered, empty if none did
- * @param endings sequences that end soon, the fullest first
- * @param events what happened lately, the newest first
- * @param history what was done in each second, from the last one back; empty if nobody says
+ * @param cluster the cluster id; empty if no node has responded
+ * @param seenBy the node that responded; empty if none did
+ * @param endings the nearly exhausted sequences, the most used first
+ * @param events recent events, the newest first
+ * @param history the activity in each second, the newest first; empty if no node reports it
  */
 public record ClusterStatus(
         String cluster,
@@ -40,7 +40,7 @@ public record ClusterStatus(
         problems = List.copyOf(problems);
     }
 
-    /** That of a cluster without slot moves or actions. */
+    /** Creates a status without slot moves or actions. */
     public ClusterStatus(
             String cluster,
             String seenBy,
@@ -63,7 +63,7 @@ public record ClusterStatus(
                 PlannerStatus.NONE);
     }
 
-    /** The same with the sequences that end soon, and what is not well about them. */
+    /** Returns a copy with these nearly exhausted sequences, and with their problems added. */
     public ClusterStatus with(List<Ending> found) {
         List<Problem> all = new ArrayList<>(problems);
         all.addAll(ExhaustionReport.problems(found));
@@ -71,7 +71,7 @@ public record ClusterStatus(
                 cluster, seenBy, nodes, groups, history, found, events, all, moves, planner);
     }
 
-    /** True if nothing is the matter. */
+    /** Whether the cluster is healthy. */
     public boolean well() {
         return problems.isEmpty();
     }
@@ -96,11 +96,11 @@ public record ClusterStatus(
     }
 
     /**
-     * A node.
+     * The status of a node.
      *
-     * @param silence why it does not answer, empty if it does
-     * @param behind entries of a log that it lacks, null if not known
-     * @param activity null if it does not say
+     * @param silence why it is unreachable; empty if it is reachable
+     * @param behind its replication lag in log entries; null if unknown
+     * @param activity null if the node reports none
      */
     public record Node(
             String id,
@@ -117,9 +117,9 @@ public record ClusterStatus(
     }
 
     /**
-     * What a node says of itself.
+     * The metrics that a node reports about itself.
      *
-     * @param rates null if it is of an older version, which says nothing but that
+     * @param rates null for a node of an older release, which reports only its version
      */
     public record Activity(
             String version,
@@ -130,10 +130,10 @@ public record ClusterStatus(
             @Nullable Instant certificateEnds) {}
 
     /**
-     * What is done for callers at the moment, in a second.
+     * A node's current throughput per second, and its latency.
      *
-     * @param median of the calls' milliseconds, null if there were none
-     * @param p99 what 99 of 100 calls did not exceed, null if there were none
+     * @param median the median latency in milliseconds; null if there were no calls
+     * @param p99 the 99th percentile in milliseconds; null if there were no calls
      */
     public record Rates(
             BigDecimal numbers,
@@ -142,10 +142,10 @@ public record ClusterStatus(
             @Nullable BigDecimal p99) {}
 
     /**
-     * A group.
+     * The status of a Raft group.
      *
      * @param leader empty if it has none
-     * @param numbers that it hands out in a second, null if not known
+     * @param numbers the numbers that it issues per second; null if unknown
      */
     public record Group(
             int id, int slots, String leader, @Nullable BigDecimal numbers, List<Member> members) {
@@ -163,11 +163,11 @@ public record ClusterStatus(
     }
 
     /**
-     * A node's part in a group.
+     * One node's replica of a group.
      *
-     * @param role leader, member or learner
-     * @param behind entries that it lacks, null if not known
-     * @param behindSeconds for how long it has lacked any, null if not known
+     * @param role leader, member (another voter) or learner
+     * @param behind its replication lag in log entries; null if unknown
+     * @param behindSeconds how long it has been lagging; null if unknown
      */
     public record Member(
             String node, String role, @Nullable Long behind, @Nullable Long behindSeconds) {}
@@ -182,15 +182,15 @@ public record ClusterStatus(
         static final Moves NONE = new Moves(0, "");
     }
 
-    /** What all nodes did in one second. */
+    /** The throughput and latency of the whole cluster in one second. */
     public record Tick(
             long numbers, long calls, @Nullable BigDecimal median, @Nullable BigDecimal p99) {}
 
     /**
-     * A sequence that ends soon.
+     * A nearly exhausted sequence.
      *
-     * @param seconds that are left at the rate of the last day, null if not known
-     * @param endsIn the same in words, null if not known
+     * @param seconds the time left at the last day's rate; null if unknown
+     * @param endsIn that time as text; null if unknown
      * @param hasCounters whether the percentage is that of its furthest counter
      */
     public record Ending(
@@ -202,19 +202,19 @@ public record ClusterStatus(
             boolean hasCounters) {}
 
     /**
-     * Something that happened.
+     * An entry of the cluster's event log.
      *
-     * @param user who did it, empty if nobody did or nobody logged in
+     * @param user the user who caused it; empty if no authenticated user did
      */
     public record Event(Instant happened, String text, String user) {}
 
     /**
-     * What is not well.
+     * A health problem.
      *
-     * @param kind what programs tell problems apart by
-     * @param subject the node or the group that it is about
-     * @param text the problem in a few words
-     * @param advice what to do, empty if the text says it all
+     * @param kind a label by which programs identify the type of problem
+     * @param subject what is affected, such as a node or a group
+     * @param text a short description
+     * @param advice what the operator should do; empty if the description is enough
      */
     public record Problem(String kind, String subject, String text, String advice) {}
 }

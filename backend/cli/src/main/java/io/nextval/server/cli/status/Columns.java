@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Aligned columns of text. A row may end early with a text that is as long as it likes. Where there
- * is too little room, the columns that matter least are left out.
+ * A text table with aligned columns. A row with fewer values than columns may end in a value of any
+ * length. If the table is too wide, the least important columns are omitted.
  */
 final class Columns {
     private static final int GAP = 2;
@@ -14,10 +14,10 @@ final class Columns {
     private final List<List<String>> rows = new ArrayList<>();
 
     /**
-     * One of them.
+     * A column's title and layout.
      *
-     * @param right whether its values are aligned to the right, as numbers are
-     * @param rank those with the greatest are left out first; 0 for never
+     * @param right whether its values are right-aligned
+     * @param rank columns with the highest rank are omitted first; 0 means never
      */
     private record Column(String title, boolean right, int rank) {}
 
@@ -67,7 +67,7 @@ final class Columns {
         return shown.stream().mapToInt(i -> width(i) + GAP).sum() - GAP;
     }
 
-    /** The last value of a short row needs no room of its own. */
+    /** Returns a column's width, ignoring the last value of each short row. */
     private int width(int column) {
         int width = columns.get(column).title.length();
         for (List<String> row : rows) {

@@ -18,9 +18,9 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Supplier;
 
 /**
- * The terminal of a person who watches a cluster: a screen of its own, which is drawn over and not
- * cleared, so that it does not flicker, and which is gone at the end. One thread draws; others look
- * at the cluster, read keys and hear of signals, and tell it.
+ * The full-screen display of {@code status --watch}. It uses the terminal's alternate screen, and
+ * overwrites each frame without clearing it, to avoid flicker. One thread draws; the threads that
+ * poll the cluster, read keys and handle signals send it events.
  */
 public final class LiveScreen implements AutoCloseable {
     private static final String ENTER = "\033[?1049h\033[?25l";
@@ -31,7 +31,7 @@ public final class LiveScreen implements AutoCloseable {
     private static final String RED = "\033[31m";
     private static final String PLAIN = "\033[0m";
 
-    /** Of a terminal that does not know its own. */
+    /** Used if the terminal does not report its size. */
     private static final Size DEFAULT_SIZE = new Size(80, 24);
 
     private final Terminal terminal;
@@ -59,7 +59,7 @@ public final class LiveScreen implements AutoCloseable {
         print(ENTER);
     }
 
-    /** Takes the terminal of this process. */
+    /** Takes over the terminal of this process. */
     public static LiveScreen open(boolean colours) throws IOException {
         return new LiveScreen(
                 TerminalBuilder.builder()
@@ -76,10 +76,10 @@ public final class LiveScreen implements AutoCloseable {
     }
 
     /**
-     * Shows what {@code looks} gives until the person ends it. Returns the last status; null if
-     * there was none yet.
+     * Displays each status from {@code looks} until the user quits. Returns the last status, or
+     * null if none has arrived.
      *
-     * @param looks called by a thread of its own, again and again
+     * @param looks called repeatedly on a separate thread
      */
     public @Nullable ClusterStatus show(Supplier<ClusterStatus> looks, long pauseMillis)
             throws InterruptedException {

@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A small plot in text characters: time goes to the right, the newest value is the last. Each place
- * is the mean of some seconds, so that all of them fit.
+ * A small bar chart in text characters, with the newest value on the right. Each bar shows the mean
+ * of as many seconds as are needed to fit the whole period.
  */
 final class Plot {
-    /** From an eighth of a character's height to all of it. */
+    /** Bars from one eighth of a character's height to its full height. */
     private static final String BARS = "▁▂▃▄▅▆▇█";
 
     private static final int LABEL = 9;
 
-    /** What stands to the left of the values. */
+    /** The width of the axis labels to the left of the bars. */
     static final int MARGIN = LABEL + 1;
 
     private static final int PLACES_MIN = 10;
@@ -60,7 +60,7 @@ final class Plot {
         return sum / count;
     }
 
-    /** How much of a row is filled; whatever is more than nothing shows. */
+    /** Returns the character for a partly filled cell; never a blank if {@code some} is set. */
     private static char bar(double filled, boolean some) {
         int eighths = (int) Math.round(Math.min(1, filled) * BARS.length());
         if (eighths <= 0) {

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A status for a screen of a given size. What is not well always has a place; the plot gets the
- * lines that nothing else needs.
+ * Lays out a status for a screen of a given size. Space for the problems is reserved first; the
+ * plot gets the lines that are left over.
  */
 final class ScreenText {
     private static final int HISTORY_SECONDS = 300;
@@ -30,9 +30,9 @@ final class ScreenText {
     }
 
     /**
-     * The lines, none longer than {@code width} and not more than {@code height}.
+     * Returns at most {@code height} lines, none longer than {@code width}.
      *
-     * @param clock what time it is
+     * @param clock the current time, as it is displayed
      */
     static List<String> of(ClusterStatus status, String clock, int width, int height) {
         return new ScreenText(status, width, height).lines(clock);
@@ -97,7 +97,7 @@ final class ScreenText {
         return lines;
     }
 
-    /** A line for each problem, and one for what to do as long as half of the screen is left. */
+    /** Lists the problems in at most half of the screen, with their advice if it fits. */
     private List<String> problems() {
         List<String> lines = new ArrayList<>();
         if (status.well()) {
@@ -122,7 +122,7 @@ final class ScreenText {
         return lines;
     }
 
-    /** Breaks a text between words; what goes on is indented. */
+    /** Wraps a text at word boundaries, and indents the continuation lines. */
     private void wrap(String text, List<String> lines) {
         String rest = text;
         while (Columns.length(rest) > width && width > WRAPPED_MIN) {

@@ -28,14 +28,14 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What a node tells of the cluster by SQL. It needs no majority for that. Nodes of older versions
- * have fewer views, and these fewer columns.
+ * Reads the cluster status from one node's system views, which needs no quorum. Nodes of older
+ * releases have fewer views and columns.
  */
 public final class StatusQueries {
-    /** A node that is well answers within a second, whatever the others do. */
+    /** A healthy node responds within a second, regardless of the other nodes. */
     private static final int TIMEOUT_SECONDS = 3;
 
-    /** Why a node does not answer others; a client that asks itself may know better. */
+    /** The reason shown for a node that its peers cannot reach. A direct probe may replace it. */
     private static final String SILENT = "the other nodes cannot reach it";
 
     private final Connection connection;
@@ -44,16 +44,16 @@ public final class StatusQueries {
         this.connection = connection;
     }
 
-    /** Takes a row, and is asked for the next one. */
+    /** A callback for each row of a result. */
     private interface Row {
         void read(ResultSet row) throws SQLException;
     }
 
     /**
-     * Asks.
+     * Reads the status.
      *
-     * @param cluster its identity, which no query tells
-     * @throws SQLException if there is no answer
+     * @param cluster the cluster id, which these queries do not return
+     * @throws SQLException if a query fails or times out
      */
     public static ClusterStatus read(Connection connection, String cluster) throws SQLException {
         return new StatusQueries(connection).read(cluster);
@@ -185,7 +185,7 @@ public final class StatusQueries {
                 "SELECT * FROM nextval.nodes ORDER BY id",
                 r -> {
                     String id = r.getString("id");
-                    boolean places = has(r, "zone"); // later than the first version
+                    boolean places = has(r, "zone"); // absent in the first version
                     nodes.add(
                             new Node(
                                     id,
@@ -270,7 +270,7 @@ public final class StatusQueries {
         return believed;
     }
 
-    /** False if the node has no such view. */
+    /** Reads all rows of a view; returns false if the node does not have the view. */
     private boolean known(String view, Row rows) throws SQLException {
         try {
             each("SELECT * FROM nextval." + view, rows);

@@ -24,17 +24,17 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** A status in lines for people. */
+/** Formats a cluster status as human-readable lines. */
 public final class StatusText {
     /** A lag of fewer entries is not shown: it is normal while the log keeps growing. */
     private static final long BEHIND_MIN = 100;
 
-    /** What {@link #problems} begins with; scripts look for it. */
+    /** The prefix of the first line of {@link #problems}. Scripts depend on it. */
     static final String NOT_WELL = "not well: ";
 
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cntrl}\\x80-\\x9f]");
 
-    /** How many are shown without --watch. */
+    /** The number of events shown without --watch. */
     private static final int EVENTS = 5;
 
     private static final DateTimeFormatter TIME =
@@ -44,7 +44,7 @@ public final class StatusText {
     private final int width;
 
     /**
-     * @param width of the lines, at most where that is possible
+     * @param width the maximum line width, where the content allows it
      */
     StatusText(ClusterStatus status, int width) {
         this.status = status;
@@ -72,7 +72,9 @@ public final class StatusText {
         return lines.stream().map(StatusText::plain).toList();
     }
 
-    /** Names that users chose may have anything in them, which must not reach the terminal. */
+    /**
+     * Replaces control characters, which user-chosen names could otherwise send to the terminal.
+     */
     static String plain(String line) {
         return CONTROL.matcher(line).replaceAll("?");
     }
@@ -89,7 +91,7 @@ public final class StatusText {
         return lines;
     }
 
-    /** What all nodes do together, empty if none says. */
+    /** Returns the total throughput of all nodes; empty if no node reports any. */
     private String now() {
         List<Rates> rates =
                 status.nodes().stream()
@@ -133,7 +135,7 @@ public final class StatusText {
         return table.lines(width);
     }
 
-    /** Whether it answers, and what is not ordinary about it. */
+    /** Describes a node: whether it is up, its version and zone, and any special role. */
     private String state(Node node) {
         Activity activity = node.activity();
         String version =
@@ -227,7 +229,7 @@ public final class StatusText {
         return table.lines(width);
     }
 
-    /** Who does not go along, and by how much. */
+    /** Lists the lagging replicas of a group, each with its lag in log entries. */
     private static String behind(Group group) {
         List<String> slow = new ArrayList<>();
         for (Member member : group.members()) {
@@ -239,7 +241,7 @@ public final class StatusText {
         return slow.isEmpty() ? "-" : String.join(", ", slow);
     }
 
-    /** The newest. */
+    /** Returns the newest events, one per line. */
     List<String> events(int most) {
         return status.events().stream()
                 .limit(most)
@@ -252,7 +254,7 @@ public final class StatusText {
                 .toList();
     }
 
-    /** What is not well in one line, as scripts know it, and below it what to do. */
+    /** Returns all problems on one line, which scripts parse, followed by the advice for each. */
     List<String> problems() {
         List<String> lines = new ArrayList<>();
         if (status.well()) {
@@ -270,7 +272,7 @@ public final class StatusText {
         return lines;
     }
 
-    /** Few are shown with a digit more. */
+    /** Formats a rate, with one decimal place if it is above 0 and below 10. */
     static String amount(BigDecimal value) {
         boolean few = value.signum() != 0 && value.compareTo(BigDecimal.TEN) < 0;
         return String.format(Locale.ROOT, few ? "%,.1f" : "%,.0f", value);

@@ -10,11 +10,11 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 
 /**
- * What a command reads from and prints to; it prints UTF-8 whatever the locale says.
+ * The standard streams of a command. Output is UTF-8 regardless of the locale.
  *
- * @param terminal true if a person types the input
- * @param outTerminal true if a person reads the output
- * @param errTerminal true if a person reads the messages
+ * @param terminal whether standard input is a terminal
+ * @param outTerminal whether standard output is a terminal
+ * @param errTerminal whether standard error is a terminal
  */
 public record Streams(
         BufferedReader in,
@@ -23,7 +23,7 @@ public record Streams(
         boolean terminal,
         boolean outTerminal,
         boolean errTerminal) {
-    /** Set by bin/nextval, which can ask what a stream is; Java 17 cannot. */
+    /** Set by bin/nextval, because Java 17 cannot test whether each stream is a terminal. */
     private static final String TERMINAL_PROPERTY = "nextval.terminal";
 
     /** Streams of which none is a terminal. */
@@ -42,7 +42,7 @@ public record Streams(
                 Boolean.getBoolean(TERMINAL_PROPERTY + ".err"));
     }
 
-    /** True if a person sits at both ends, and can be given a prompt. */
+    /** Whether both input and output are terminals, so that a prompt can be shown. */
     public boolean interactive() {
         return terminal && outTerminal;
     }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Where sequences go on, by the options of CREATE SEQUENCE. */
+/** The position after a margin, for various options of CREATE SEQUENCE. */
 @Timeout(60)
 final class PositionTest {
     private static Position position(String options, long last, boolean called, long margin)
@@ -30,7 +30,7 @@ final class PositionTest {
         "MAXVALUE 9, 8, true, 0, 9",
         "MINVALUE -9223372036854775808, -9223372036854775808, true, 9223372036854775807, 0"
     })
-    void goesOnBehindTheMargin(String options, long last, boolean called, long margin, long next)
+    void continuesAfterTheMargin(String options, long last, boolean called, long margin, long next)
             throws SqlException {
         assertThat(position(options, last, called, margin))
                 .isEqualTo(new Position(next, false, false));
@@ -47,7 +47,7 @@ final class PositionTest {
         "'', 9223372036854775807, true, 1000, 9223372036854775807, false",
         "INCREMENT 9223372036854775807, 1, true, 0, 1, false"
     })
-    void endsAtTheLastValueThereIs(
+    void stopsAtTheLastValue(
             String options, long last, boolean called, long margin, long end, boolean cut)
             throws SqlException {
         assertThat(position(options, last, called, margin)).isEqualTo(new Position(end, true, cut));
@@ -62,7 +62,7 @@ final class PositionTest {
         "INCREMENT -1 MINVALUE -3 CYCLE, -3, true, 3, -1",
         "MINVALUE -9223372036854775808 CYCLE, 9223372036854775807, true, 0, -9223372036854775808"
     })
-    void goesOverTheEndOfACycle(String options, long last, boolean called, long margin, long next)
+    void wrapsAroundWithCycle(String options, long last, boolean called, long margin, long next)
             throws SqlException {
         assertThat(position(options, last, called, margin))
                 .isEqualTo(new Position(next, false, false));

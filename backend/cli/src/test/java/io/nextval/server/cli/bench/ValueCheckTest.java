@@ -26,7 +26,7 @@ final class ValueCheckTest {
     }
 
     @Test
-    void convictsADuplicateThatAGapMakesUpFor() {
+    void detectsADuplicateThatAGapOffsets() {
         check.add(1, 4);
         check.add(4, 4);
         check.add(6, 6);
@@ -36,7 +36,7 @@ final class ValueCheckTest {
     }
 
     @Test
-    void convictsValuesThatTheSequenceCanNotHaveGiven() {
+    void detectsValuesThatTheSequenceCannotHaveIssued() {
         check.add(0, 0);
         check.add(-5, -4);
         check.add(1L << 40, 1L << 40);

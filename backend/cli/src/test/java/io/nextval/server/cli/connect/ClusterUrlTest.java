@@ -26,7 +26,7 @@ final class ClusterUrlTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"", "a:1", "jdbc:postgresql://a:1/", "jdbc:nextval://", "jdbc:nextval://a,"})
-    void refusesWhatIsNoUrlOfACluster(String url) {
+    void refusesAnInvalidClusterUrl(String url) {
         assertThatThrownBy(() -> ClusterUrl.addresses(url))
                 .isInstanceOf(StartupException.class)
                 .hasMessageContaining("bad URL '" + url + "'");

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.sql.SQLException;
 import java.util.List;
 
-/** No password is shown, wherever a vendor lets people put it. */
+/** No password is shown, wherever a vendor's URL syntax allows one. */
 @Timeout(60)
 final class SourceDatabaseTest {
     @ParameterizedTest
@@ -38,7 +38,7 @@ final class SourceDatabaseTest {
     }
 
     @Test
-    void takesThePasswordOutOfWhatADriverSays() {
+    void masksThePasswordInADriverMessage() {
         String url = "jdbc:x://db?password=hush";
         SourceDatabase source = new SourceDatabase(url, "a", "typed", List.of());
         assertThat(source.words(new SQLException("no " + url + "\n  for a with typed")))

@@ -26,7 +26,7 @@ final class ConsoleParserTest {
     @CsvSource(
             quoteCharacter = '`',
             value = {"select, -", "select ', '", "select 1; a, -"})
-    void asksForMoreWithTheMarkOfWhatIsOpen(String text, String mark) {
+    void asksForMoreInputWithTheMatchingPromptMarker(String text, String mark) {
         assertThatThrownBy(() -> parser.parse(text, text.length(), ParseContext.ACCEPT_LINE))
                 .isInstanceOfSatisfying(
                         EOFError.class, e -> assertThat(e.getMissing()).isEqualTo(mark));

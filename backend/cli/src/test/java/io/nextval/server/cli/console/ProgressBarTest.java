@@ -27,7 +27,7 @@ final class ProgressBarTest {
     }
 
     @Test
-    void takesItselfAwayOnceAndComesBack() {
+    void clearsOnceAndReappears() {
         ProgressBar bar = new ProgressBar(new PrintWriter(screen), -1, () -> now);
         bar.clear();
         assertThat(screen.toString()).isEmpty();

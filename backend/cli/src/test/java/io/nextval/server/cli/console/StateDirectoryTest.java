@@ -27,7 +27,7 @@ final class StateDirectoryTest {
     }
 
     @Test
-    void closesAFileThatOthersCouldRead() throws IOException {
+    void restrictsAFileThatOthersCouldRead() throws IOException {
         Path file = Files.createFile(directory.resolve("h"));
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
         assertThat(StateDirectory.history(Map.of("NEXTVAL_HISTORY", file.toString()), null))
@@ -36,7 +36,7 @@ final class StateDirectoryTest {
     }
 
     @Test
-    void goesWhereTheEnvironmentSays() {
+    void takesThePathFromTheEnvironment() {
         String home = directory.toString();
         assertThat(StateDirectory.history(Map.of("XDG_STATE_HOME", home), "/nowhere"))
                 .isEqualTo(directory.resolve("nextval/history"));

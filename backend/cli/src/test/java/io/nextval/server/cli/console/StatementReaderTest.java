@@ -89,7 +89,7 @@ final class StatementReaderTest {
     }
 
     @Test
-    void passesOverCommentsInFrontOfACommand() throws IOException {
+    void skipsCommentsBeforeACommand() throws IOException {
         assertThat(read("-- it's; one\n/* and; two */ -- three\n\\echo x\n/* four */ \\ds\n"))
                 .containsExactly("\\echo x", "\\ds");
         assertThat(read("/* open\n\\echo x\n*/ select 1;"))
@@ -123,7 +123,7 @@ final class StatementReaderTest {
                 "\\d 'a, ``",
                 "select 1; \\watch, ``"
             })
-    void tellsWhatIsOpen(String text, String mark) {
+    void returnsThePromptMarkerOfIncompleteInput(String text, String mark) {
         assertThat(StatementReader.mark(text)).isEqualTo(mark);
     }
 

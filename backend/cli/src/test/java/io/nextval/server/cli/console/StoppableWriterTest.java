@@ -14,7 +14,7 @@ import java.nio.charset.StandardCharsets;
 /** Results whose reader closes the output early. */
 class StoppableWriterTest {
     @Test
-    void endsSoonAfterNobodyReadsAnyMore() throws IOException {
+    void stopsSoonAfterTheReaderClosesThePipe() throws IOException {
         PipedInputStream reader = new PipedInputStream();
         PrintWriter target =
                 new PrintWriter(new PipedOutputStream(reader), true, StandardCharsets.UTF_8);

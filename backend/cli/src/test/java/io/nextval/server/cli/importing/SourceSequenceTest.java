@@ -53,7 +53,7 @@ final class SourceSequenceTest {
     }
 
     @Test
-    void refusesAStepOfNothing() {
+    void refusesAnIncrementOfZero() {
         assertThatThrownBy(() -> sequence(0, false, 1))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("the increment of sequence s is 0");

@@ -32,7 +32,7 @@ final class ClusterLayoutTest {
     }
 
     @Test
-    void comesBackFromItsDirectory(@TempDir Path directory) throws IOException {
+    void isReadBackFromItsDirectory(@TempDir Path directory) throws IOException {
         assertThat(ClusterLayout.isIn(directory)).isFalse();
         TWO.write(directory);
         assertThat(ClusterLayout.isIn(directory)).isTrue();
@@ -49,7 +49,7 @@ final class ClusterLayoutTest {
     }
 
     @Test
-    void takesDifferentPortsBelowThoseOfOutgoingConnections() {
+    void picksDistinctPortsBelowTheEphemeralRange() {
         assertThat(FreePorts.find(27))
                 .hasSize(27)
                 .allSatisfy(port -> assertThat(port).isBetween(10_240, 32_767));

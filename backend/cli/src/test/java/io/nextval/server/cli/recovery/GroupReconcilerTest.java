@@ -64,7 +64,7 @@ final class GroupReconcilerTest {
                 .isInstanceOf(Answer.Prepared.class);
     }
 
-    /** Whether there is the sequence, which must be free for others. */
+    /** Whether the sequence exists. It must not be locked. */
     private boolean hasOrders() {
         assertThat(group.state().lockingTask()).isZero();
         assertThat(catalog.state().currentTask()).isNull();
@@ -74,7 +74,7 @@ final class GroupReconcilerTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void takesATaskThatWasUnderWayToItsEnd(boolean prepared) {
+    void finishesATaskThatWasInProgress(boolean prepared) {
         long task = begin(DROP);
         if (prepared) {
             prepare(task);
@@ -85,7 +85,7 @@ final class GroupReconcilerTest {
         assertThat(hasOrders()).isFalse();
     }
 
-    /** The catalog had finished it, and its log says whether it was carried out. */
+    /** The catalog has finished the task, and its log shows whether it was committed. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void endsATaskWhoseEndTheGroupHasMissed(boolean commit) {
@@ -97,7 +97,7 @@ final class GroupReconcilerTest {
     }
 
     @Test
-    void keepsWhatATaskWouldDropOfWhichNothingIsKnown() {
+    void abortsATaskWhoseOutcomeIsUnknown() {
         prepare(7);
 
         ends.endStartedTasks(Map.of());
@@ -105,9 +105,9 @@ final class GroupReconcilerTest {
         assertThat(hasOrders()).isTrue();
     }
 
-    /** A group takes no task, and no sequence in a schema, whose id it knows to be over. */
+    /** A group refuses a finished task's id, and a sequence under a dropped schema's id. */
     @Test
-    void givesNoIdAgainThatTheCatalogHasForgotten() {
+    void doesNotReuseIdsThatTheCatalogHasLost() {
         SchemaRef lost = new SchemaRef(3, "lost");
         group.apply(new PrepareTaskCommand(9, List.of(), List.of(lost), 0));
         group.apply(new FinishTaskCommand(9, true));
@@ -132,7 +132,7 @@ final class GroupReconcilerTest {
     }
 
     @Test
-    void makesASchemaAgainThatOnlyItsSequencesKnow() {
+    void recreatesAMissingSchemaThatContainsSequences() {
         create("shop", "bills", 1);
 
         assertThat(ends.createSchemas()).containsExactly("shop");

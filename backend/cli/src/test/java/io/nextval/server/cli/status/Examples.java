@@ -15,13 +15,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Clusters as status finds them. */
+/** Sample cluster statuses. */
 final class Examples {
     static final String CLUSTER = "7862a40b-86b2-47ab-b892-7a892ffcc47d";
 
     private Examples() {}
 
-    /** A node that works. */
+    /** A healthy node. */
     static Node node(String id, String zone, String numbers) {
         BigDecimal rate = new BigDecimal(numbers);
         boolean idle = rate.signum() == 0;
@@ -91,7 +91,7 @@ final class Examples {
                                 "look whether it runs")));
     }
 
-    /** Five minutes in which ever more was drawn. */
+    /** Five minutes of rising throughput. */
     static List<Tick> ticks() {
         List<Tick> ticks = new ArrayList<>();
         for (long i = 300; i > 0; i--) {

@@ -19,14 +19,14 @@ class PlotTest {
     }
 
     @Test
-    void eachPlaceIsTheMeanOfSomeSeconds() {
+    void eachBarIsTheMeanOfSeveralSeconds() {
         List<Long> newestFirst = List.of(30L, 10L, 5L, 5L);
 
         assertThat(Plot.lines(newestFirst, 20, 20, 1)).containsExactly("       20         ▂█");
     }
 
     @Test
-    void needsSomeRoomAndNoValues() {
+    void needsAMinimumSizeButNoValues() {
         assertThat(Plot.lines(List.of(1L), 300, 19, 5)).isEmpty();
         assertThat(Plot.lines(List.of(1L), 300, 80, 0)).isEmpty();
         assertThat(Plot.lines(List.of(), 300, 80, 2)).containsExactly("", "        0");

@@ -18,7 +18,7 @@ class ScreenTextTest {
 
     @ParameterizedTest
     @CsvSource({"80,24", "200,50", "40,10", "20,5", "1,1", "300,8"})
-    void fitsTheScreenAndKeepsWhatIsNotWell(int width, int height) {
+    void fitsTheScreenAndKeepsTheProblems(int width, int height) {
         List<String> lines = ScreenText.of(Examples.limping(), CLOCK, width, height);
 
         assertThat(lines)
@@ -30,7 +30,7 @@ class ScreenTextTest {
     }
 
     @Test
-    void hasAPlotWhereThereIsRoom() {
+    void showsAPlotIfItFits() {
         List<String> lines = ScreenText.of(Examples.limping(), CLOCK, 80, 24);
 
         assertThat(lines.get(1)).startsWith("12,346 numbers/s").endsWith(CLOCK).hasSize(80);
@@ -40,7 +40,7 @@ class ScreenTextTest {
     }
 
     @Test
-    void countsTheProblemsThatHaveNoRoom() {
+    void countsTheProblemsThatDoNotFit() {
         ClusterStatus one = Examples.limping();
         List<Problem> many = new ArrayList<>();
         for (int i = 0; i < 30; i++) {
@@ -64,7 +64,7 @@ class ScreenTextTest {
     }
 
     @Test
-    void saysWhenAllIsWellAndWhenNobodyAnswers() {
+    void reportsAHealthyAndAnUnreachableCluster() {
         ClusterStatus one = Examples.limping();
         ClusterStatus well =
                 new ClusterStatus(

@@ -11,7 +11,7 @@ import java.time.Instant;
 class StatusJsonTest {
 
     @Test
-    void hasNamesThatStayAndAllDigitsInOneLine() {
+    void printsStableFieldNamesAndAllDigitsOnOneLine() {
         String json = StatusJson.of(Examples.limping(), Instant.parse("2026-01-02T03:04:05.678Z"));
 
         assertThat(json)

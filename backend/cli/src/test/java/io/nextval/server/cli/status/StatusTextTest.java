@@ -23,7 +23,7 @@ import java.util.Map;
 class StatusTextTest {
 
     @Test
-    void tellsWhoIsWhereWhatTheyDoAndWhatIsNotWell() {
+    void showsNodesGroupsThroughputAndProblems() {
         assertThat(String.join("\n", StatusText.of(Examples.limping())))
                 .isEqualTo(
                         """
@@ -48,7 +48,7 @@ class StatusTextTest {
     }
 
     @Test
-    void tellsOfOlderNodesWhatTheySay() {
+    void showsWhatOlderNodesReport() {
         Member only = new Member("n1", "leader", null, null);
         ClusterStatus older =
                 new ClusterStatus(
@@ -71,7 +71,7 @@ class StatusTextTest {
     }
 
     @Test
-    void tellsOfSequencesThatEndAndWarnsShortlyBefore() {
+    void listsNearlyExhaustedSequencesAndWarnsOfUrgentOnes() {
         ClusterStatus found =
                 Examples.limping()
                         .with(
@@ -98,7 +98,7 @@ class StatusTextTest {
     }
 
     @Test
-    void tellsWhatHappenedWithoutWhatATerminalWouldObey() {
+    void showsEventsWithoutControlCharacters() {
         ClusterStatus one = Examples.limping();
         Event event = new Event(Instant.EPOCH, "DROP SEQUENCE \"a\033[2J\u009bm\nb\"", "ann");
         ClusterStatus happened =
@@ -119,7 +119,7 @@ class StatusTextTest {
     }
 
     @Test
-    void leavesOutWhatMattersLeastWhereThereIsLittleRoom() {
+    void omitsTheLeastImportantColumnsOnANarrowScreen() {
         StatusText narrow = new StatusText(Examples.limping(), 70);
 
         assertThat(narrow.nodes().get(0)).contains("numbers/s", "p99").doesNotContain("clients");
@@ -127,7 +127,7 @@ class StatusTextTest {
     }
 
     @Test
-    void fewNumbersHaveADigitMore() {
+    void lowRatesHaveOneDecimalPlace() {
         assertThat(
                         List.of("0", "0.04", "0.4", "9.96", "10.4", "1234567.8").stream()
                                 .map(BigDecimal::new)

@@ -8,9 +8,9 @@ import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 
 /**
- * Prints rows as RFC 4180 says: a header, fields separated by commas, a field in double quotes if
- * it needs them. Lines end with a line feed alone, as psql's. NULL is an empty field, an empty text
- * is {@code ""}.
+ * Prints rows as RFC 4180 specifies: a header, fields separated by commas, a field in double quotes
+ * if it needs them. Lines end with a line feed alone, as psql's. NULL is an empty field, an empty
+ * text is {@code ""}.
  */
 final class CsvRows implements ResultPrinter {
     private final PrintWriter out;

@@ -1,6 +1,6 @@
 package io.nextval.server.cli.console.result;
 
-/** How results are shown; the backslash commands change it. One thread at a time. */
+/** How results are shown; the backslash commands change it. Not thread-safe. */
 public final class Display {
     private OutputFormat format = OutputFormat.TABLE;
     private boolean expanded;

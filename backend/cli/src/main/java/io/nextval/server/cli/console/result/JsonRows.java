@@ -8,8 +8,8 @@ import java.sql.Types;
 import java.util.regex.Pattern;
 
 /**
- * Prints rows as one JSON array (RFC 8259), an object for each row, a row on each line. Numbers are
- * numbers, also those that need 64 bits; booleans are booleans; everything else is text.
+ * Prints rows as one JSON array (RFC 8259), an object for each row, a row on each line. Numbers,
+ * including 64-bit ones, and booleans keep their types; all other values become strings.
  */
 final class JsonRows implements ResultPrinter {
     private static final Pattern NUMBER =

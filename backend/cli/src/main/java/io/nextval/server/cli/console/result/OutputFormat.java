@@ -18,7 +18,7 @@ public enum OutputFormat {
     /** An array with one object for each row. */
     JSON;
 
-    /** What can be written where a format is asked for. */
+    /** The format names that a user may specify. */
     public static final String ALLOWED = "table, csv, raw-csv, json";
 
     /** The format of this name, or null; psql's {@code aligned} is the table. */

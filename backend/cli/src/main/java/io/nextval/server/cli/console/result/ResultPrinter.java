@@ -19,7 +19,7 @@ public interface ResultPrinter {
         };
     }
 
-    /** True for the numeric ones of {@link Types}. */
+    /** Whether a constant of {@link Types} is numeric. */
     static boolean isNumeric(int type) {
         return switch (type) {
             case Types.TINYINT,

@@ -10,8 +10,8 @@ import java.util.List;
 /** Prints a result set as psql does: a header, aligned columns, numbers to the right, a count. */
 final class ResultTable implements ResultPrinter {
     /**
-     * So many rows are kept to find out how wide the columns are, so that of a long list the first
-     * are seen soon. Later ones may widen them.
+     * The number of rows that are buffered to compute the column widths. The limit lets the first
+     * rows of a long result appear early; later rows may widen the columns.
      */
     private static final int BLOCK_ROWS = 1_000;
 

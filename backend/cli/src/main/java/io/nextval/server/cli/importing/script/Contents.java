@@ -80,7 +80,7 @@ final class Contents {
         code.beginStatement();
     }
 
-    /** Says whether the next statements run only under a condition. */
+    /** Sets whether the next statements run only under a condition. */
     void conditional(boolean now) {
         conditional = now;
     }

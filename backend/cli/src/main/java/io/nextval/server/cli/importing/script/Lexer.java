@@ -11,8 +11,8 @@ import java.util.Set;
 
 /**
  * Splits a script into words, names, strings and symbols. Statements end where the vendor's console
- * would end them: at a semicolon, a {@code GO}, a lone slash, or what DELIMITER says. Long strings
- * are truncated.
+ * would end them: at a semicolon, a {@code GO}, a lone slash, or the text set by DELIMITER. Long
+ * strings are truncated.
  */
 class Lexer {
     /** What a token is. */

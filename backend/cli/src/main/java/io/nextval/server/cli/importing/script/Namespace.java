@@ -81,7 +81,7 @@ final class Namespace<T extends Named> {
         return byPlace.get(place.key(dialect));
     }
 
-    /** Those with this name in any schema. */
+    /** The objects with this name in any schema. */
     List<T> called(String name) {
         Set<T> similar = byFirstWord.get(Words.first(name));
         return similar == null
@@ -94,7 +94,7 @@ final class Namespace<T extends Named> {
                         .toList();
     }
 
-    /** Those whose names occur among the words, in any schema. */
+    /** The objects whose names occur among the words, in any schema. */
     List<T> mentionedIn(Words words) {
         return Stream.concat(Stream.of(""), words.list().stream())
                 .flatMap(word -> byFirstWord.getOrDefault(word, Set.of()).stream())

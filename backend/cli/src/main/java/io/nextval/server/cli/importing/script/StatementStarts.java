@@ -105,7 +105,7 @@ final class StatementStarts {
             words(
                     "MODIFY CHANGE RENAME INDEX VIEW TYPE SEQUENCE SCHEMA FUNCTION PROCEDURE TRIGGER POLICY");
 
-    /** Statements that go on with the names of other statements, as privileges are. */
+    /** Statements that list privileges, which are spelled like other statements. */
     private static final Set<String> PRIVILEGES = words("GRANT REVOKE DENY AUDIT NOAUDIT SHOW");
 
     private static final Set<String> ASSIGNING = words("INSERT REPLACE UPDATE");
