@@ -24,7 +24,7 @@ import java.util.concurrent.locks.ReentrantLock;
 final class ClientSession {
     private static final int JUMP_BITS = 32;
 
-    /** Leaves room for the last jump. A session that is busy for days gets there. */
+    /** Leaves headroom for the last jump. A session that is busy for days reaches this limit. */
     private static final long CALL_MAX = Long.MAX_VALUE / 2;
 
     private final long number;

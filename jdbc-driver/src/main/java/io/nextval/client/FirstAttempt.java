@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 
 /**
  * Lets a {@link Combiner} make the first attempt of a draw that has a request of its own, such as
- * one with a key or a series. The caller then goes on as if it had made that attempt itself.
+ * one with a key or a series. The caller then continues as if it had made that attempt itself.
  */
 final class FirstAttempt implements Combiner.Call {
 

@@ -36,6 +36,6 @@ abstract class WaitingCaller {
     /** Makes it call {@link DrawQueue#drive}. */
     abstract void wakeToDrive(WakeList wakes);
 
-    /** Says that it waits for another caller's retries, so it must watch its own deadline. */
+    /** Signals that it waits for another caller's retries, so it must watch its own deadline. */
     void mayWaitLong() {}
 }

@@ -16,8 +16,8 @@ import java.sql.Types;
 
 /**
  * Names the driver of Nextval's URLs to Flyway, and is no database itself: once connected, Flyway
- * asks the connection what it is, and a wrapping one says what its database is. Made and called by
- * Flyway alone.
+ * asks the connection for its database type, and a wrapping connection reports that of its
+ * database. Made and called by Flyway alone.
  */
 public final class NextvalDatabaseType extends BaseDatabaseType {
     private static final String NAME = "Nextval";

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
-/** What the persistence properties say about the cluster: a URL or a DataSource, and a login. */
+/** The cluster's settings from the persistence properties: a URL or a DataSource, and a login. */
 record ClusterSettings(
         String url,
         @Nullable DataSource dataSource,

@@ -11,7 +11,7 @@ import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.util.List;
 
-/** What an annotation says of its sequence, checked. */
+/** The validated definition of a sequence, from an annotation. */
 record Definition(
         String where,
         boolean isPrimitive,
@@ -144,10 +144,7 @@ record Definition(
         return member instanceof Field field ? field.getType() : ((Method) member).getReturnType();
     }
 
-    /**
-     * With what either of two annotations for one sequence says of how it is created; 1 is what an
-     * annotation says that says nothing.
-     */
+    /** Merges the creation options of two annotations for one sequence; 1 counts as unspecified. */
     Definition and(Definition other) {
         SeriesOptions merged = options.orElse(other.options);
         List<String> differences = other.options.differences(merged);

@@ -29,7 +29,7 @@ final class EntityRows {
     final MappedAttribute attribute;
     final EntityPersister persister;
 
-    /** That of the database; null if all share one. */
+    /** The tenant of the database; null if all tenants share one. */
     final @Nullable Object tenant;
 
     /** Null unless only a method of the entity tells a draft. */

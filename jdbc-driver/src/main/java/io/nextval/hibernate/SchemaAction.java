@@ -10,7 +10,7 @@ enum SchemaAction {
     CREATE,
     VALIDATE;
 
-    /** The settings that say so, the first that is there counts; as Hibernate reads them. */
+    /** The settings that select the action, in Hibernate's order of precedence. */
     private static final List<String> SETTINGS =
             List.of(
                     "jakarta.persistence.schema-generation.database.action",

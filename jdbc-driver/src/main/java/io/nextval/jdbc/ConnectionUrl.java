@@ -46,7 +46,7 @@ record ConnectionUrl(
                 && (url.startsWith(CLUSTER) || url.startsWith(MEMORY) || url.startsWith(EMBEDDED));
     }
 
-    /** Of one of our URLs; what the URL says comes before what the Properties say. */
+    /** Parses a Nextval URL. Its parameters take precedence over the Properties. */
     static ConnectionUrl parse(String url, @Nullable Properties properties) throws SQLException {
         if (url.length() > URL_CHARS_MAX) {
             throw Errors.badUrl("it is longer than " + URL_CHARS_MAX + " characters");
@@ -86,7 +86,7 @@ record ConnectionUrl(
 
     /**
      * Whether something that may be a password is where other parts of the URL are, which errors
-     * and getURL show. An embedded node's directory may have any sign.
+     * and getURL show. An embedded node's directory may have any character.
      */
     private static boolean hasMisplaced(String url, String head) {
         if (!head.startsWith(CLUSTER)) {
@@ -100,7 +100,7 @@ record ConnectionUrl(
                 || head.indexOf('=') >= 0;
     }
 
-    /** A URL, which may be wrong, for people: only what is no secret for certain. */
+    /** Returns a possibly invalid URL for display, with only the parts that cannot be secret. */
     static String shown(String url) {
         try {
             return isOurs(url) ? parse(url, null).text : HIDDEN;
@@ -129,7 +129,7 @@ record ConnectionUrl(
                 false);
     }
 
-    /** The same for another user, whatever the URL says. */
+    /** Returns a copy for another user, overriding the URL's credentials. */
     ConnectionUrl as(String user, String password) throws SQLException {
         Map<DriverProperty, String> changed = new EnumMap<>(values);
         put(changed, DriverProperty.USER.key(), user);
@@ -137,7 +137,7 @@ record ConnectionUrl(
         return new ConnectionUrl(text, endpoints, embedded, changed);
     }
 
-    /** The schemas in which names without one are looked for; at least one. */
+    /** The search path for unqualified names; at least one schema. */
     List<String> path() {
         List<String> path = SearchPath.of(DriverProperty.CURRENT_SCHEMA.text(values));
         return path == null || path.isEmpty()
@@ -145,7 +145,7 @@ record ConnectionUrl(
                 : path;
     }
 
-    /** How long it may take to get a connection, by the URL or else as the caller says. */
+    /** Returns the login timeout: the URL's, else the caller's, else the retry timeout. */
     long loginNanos(int callersSeconds) {
         int own = DriverProperty.LOGIN_TIMEOUT.number(values);
         int seconds = own > 0 ? own : callersSeconds;
@@ -164,13 +164,13 @@ record ConnectionUrl(
         return limited ? loginNanos(callersSeconds) / 2 : loginNanos(0);
     }
 
-    /** Without what follows the question mark, where a password may be. */
+    /** Omits the query string, which may contain a password. */
     @Override
     public String toString() {
         return text;
     }
 
-    /** What a connection needs of it. */
+    /** The settings that a connection needs. */
     ConnectionSettings connection() {
         return new ConnectionSettings(
                 text,
@@ -244,7 +244,7 @@ record ConnectionUrl(
         }
     }
 
-    /** Callers also put numbers and flags as such among the Properties. */
+    /** Callers also put Number and Boolean objects into the Properties. */
     private static void properties(Properties properties, Map<DriverProperty, String> values)
             throws SQLException {
         for (String key : properties.stringPropertyNames()) {

@@ -46,7 +46,7 @@ public final class Backlog {
     private int refused;
     private boolean closed;
 
-    /** Of all tables in this JVM; null if it numbers none. */
+    /** Returns the summary of all tables in this JVM; null if it numbers none. */
     public static @Nullable Summary ofJvm() {
         return OF_JVM.isEmpty() ? null : total();
     }

@@ -59,7 +59,7 @@ public final class Numberer {
         backlog.close();
     }
 
-    /** Says that these rows may be due. Never blocks. */
+    /** Signals that these rows may be due. Never blocks. */
     public void committed(List<Object> ids) {
         ids.forEach(backlog::offer);
         task.runWithin(0);

@@ -63,7 +63,7 @@ public record SequenceName(String schema, String name) {
         return schema.isEmpty() ? quoted(name) : quoted(schema) + '.' + quoted(name);
     }
 
-    /** Returns the name as a person writes it, with quotes only where it needs them. */
+    /** Returns the name for display, quoted only where necessary. */
     public String readable() {
         return schema.isEmpty() ? plain(name) : plain(schema) + '.' + plain(name);
     }

@@ -8,7 +8,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/** Runs a step again and again on a shared pool, never twice at the same time. Thread-safe. */
+/** Runs a step repeatedly on a shared pool, never twice at the same time. Thread-safe. */
 final class SerialTask {
     /** A delay that no application outlives, and that cannot overflow. */
     static final long NEVER = Long.MAX_VALUE / 4;
@@ -22,7 +22,7 @@ final class SerialTask {
     private boolean running;
 
     /**
-     * @param step returns the nanoseconds until it wants to run again
+     * @param step returns the nanoseconds until its next run
      */
     SerialTask(ScheduledExecutorService pool, LongSupplier step) {
         this.pool = pool;

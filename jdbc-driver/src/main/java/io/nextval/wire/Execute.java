@@ -22,10 +22,10 @@ public record Execute(
         String timeZone)
         implements Frame {
     /**
-     * In the place of a text: the parameters are CREATE SEQUENCE statements, to be executed by the
+     * In place of a text: the parameters are CREATE SEQUENCE statements, to be executed by the
      * catalog group one after the other up to the first one that cannot be done without an error or
-     * a notice. The update count is how many were. Older servers say that it is no SQL, 42601; and
-     * servers whose cluster has older nodes NV007.
+     * a notice. The update count is how many were. Older servers answer 42601, and servers whose
+     * cluster has older nodes answer NV007.
      */
     public static final String EACH = "CREATE EACH SEQUENCE";
 

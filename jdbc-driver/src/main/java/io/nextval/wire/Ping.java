@@ -1,6 +1,6 @@
 package io.nextval.wire;
 
-/** Asks for a sign of life. Answered by {@link Pong}. */
+/** A liveness check. Answered by {@link Pong}. */
 public record Ping() implements Frame {
     @Override
     public int type() {

@@ -6,7 +6,7 @@ package io.nextval.wire;
  * wait for them now. Answers {@link Reserve}, with no values and validity 0 if the sequence is
  * strict; and {@link Next} or {@link NextByName} where the client may reserve.
  *
- * @param cache the sequence's CACHE; 1 says that nothing may be kept
+ * @param cache the sequence's CACHE; 1 means that no value may be cached
  */
 public record Reserved(
         long sequenceId, long first, long count, long increment, long validMillis, long cache)

@@ -1,7 +1,7 @@
 package io.nextval.wire;
 
 /**
- * Where a grant of a cycling sequence turns over: after {@code firstRun} values it goes on at
+ * Where a grant of a cycling sequence wraps around: after {@code firstRun} values it continues at
  * {@code restart}, and again every {@code cycleLength} values.
  */
 public record Wrap(long firstRun, long restart, long cycleLength) {}

@@ -208,7 +208,7 @@ class CancelTest {
     }
 
     @Test
-    void abortsAQuestionToTheCatalog() throws Exception {
+    void abortsACatalogQuery() throws Exception {
         try (Connection other = DriverManager.getConnection(sql.cluster.url())) {
             silent(Compile.class);
             Future<ResultSet> asked =

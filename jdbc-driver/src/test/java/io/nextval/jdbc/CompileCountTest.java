@@ -14,7 +14,7 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
 
-/** A text that is executed again and again is compiled once. */
+/** A text that is executed repeatedly is compiled once. */
 @Timeout(60)
 class CompileCountTest {
     private static final List<String> TEXTS =

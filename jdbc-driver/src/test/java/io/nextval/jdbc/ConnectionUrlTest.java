@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.sql.SQLException;
 import java.util.Properties;
 
-/** Which URLs are ours, and what they say. */
+/** Which URLs the driver accepts, and how it parses them. */
 @Timeout(30)
 class ConnectionUrlTest {
     @ParameterizedTest
@@ -50,7 +50,7 @@ class ConnectionUrlTest {
     }
 
     @Test
-    void takesTheUrlsWordBeforeTheProperties() throws SQLException {
+    void prefersUrlParametersToProperties() throws SQLException {
         Properties properties = new Properties();
         properties.setProperty("retryTimeout", "1");
         properties.setProperty("user", "app");
@@ -158,7 +158,7 @@ class ConnectionUrlTest {
     }
 
     @Test
-    void takesSignsInASchemaThatArePercentEncoded() throws SQLException {
+    void acceptsPercentEncodedCharactersInASchema() throws SQLException {
         ConnectionUrl parsed = ConnectionUrl.parse("jdbc:nextval://h/a%40b%26c%3Dd", null);
         assertThat(DriverProperty.CURRENT_SCHEMA.text(parsed.values())).isEqualTo("a@b&c=d");
     }

@@ -147,7 +147,7 @@ class DataSourceTest {
     }
 
     @Test
-    void tellsThePoolWhatBecomesOfItsConnections() throws SQLException {
+    void notifiesThePoolOfConnectionEvents() throws SQLException {
         NextvalConnectionPoolDataSource source = new NextvalConnectionPoolDataSource();
         source.setUrl(cluster.url() + "?answerTimeout=1000&retryTimeout=2000");
         Events events = new Events();

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Properties;
 import java.util.ServiceLoader;
 
-/** How the driver is found, what it says of its settings, and what its connections share. */
+/** How the driver is found, how it describes its settings, and what its connections share. */
 @Timeout(60)
 class DriverTest {
     @Test

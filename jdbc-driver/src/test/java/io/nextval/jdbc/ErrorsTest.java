@@ -54,7 +54,7 @@ class ErrorsTest {
 
     @ParameterizedTest
     @CsvSource({"0A000, SQLFeatureNotSupportedException, 0AX00"})
-    void neverSaysNotSupportedInTheWayThatPoolsTakeForABrokenConnection(
+    void neverUsesTheNotSupportedStateThatMakesPoolsEvict(
             String sqlState, String type, String reported) {
         SQLException translated = Errors.of(new ClientException(sqlState, Retry.NEVER, "text"));
         assertThat(translated.getClass().getSimpleName()).isEqualTo(type);
@@ -62,7 +62,7 @@ class ErrorsTest {
     }
 
     @Test
-    void takesTheErrorOfABatchApart() throws SQLException {
+    void extractsTheFieldsOfABatchError() throws SQLException {
         try (SqlProbe sql = new SqlProbe()) {
             sql.statement.addBatch("select nextval('a')");
             sql.statement.addBatch("selekt 1");
@@ -75,7 +75,7 @@ class ErrorsTest {
     }
 
     @Test
-    void takesAnErrorApart() {
+    void extractsTheFieldsOfAnError() {
         ClientException cause = new ClientException("42601", Retry.NEVER, "text");
         assertThat(SqlErrorDetail.of(Errors.of(cause)))
                 .isEqualTo(new SqlErrorDetail("42601", "text", "", "", 0));

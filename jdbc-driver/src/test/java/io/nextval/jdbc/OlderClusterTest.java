@@ -34,7 +34,7 @@ class OlderClusterTest {
     }
 
     @Test
-    void drawsAndCreatesAsEver() throws SQLException {
+    void stillDrawsAndCreates() throws SQLException {
         assertThat(run(false, "select nextval('a')")).isEqualTo(1);
         assertThat(run(false, "select nextval('a')")).isEqualTo(2);
         run(false, "create sequence b");

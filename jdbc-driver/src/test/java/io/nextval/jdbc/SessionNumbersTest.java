@@ -186,7 +186,7 @@ class SessionNumbersTest {
     }
 
     @Test
-    void asksAgainWhatASchemaThatItDropsTookAlong() throws SQLException {
+    void rechecksItsSequencesAfterDroppingASchema() throws SQLException {
         sql.cells("select nextval('a')");
         sql.statement.execute("drop schema x");
         sql.assertFails("42P01", "select currval('a')");

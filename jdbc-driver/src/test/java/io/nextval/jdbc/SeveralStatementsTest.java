@@ -70,7 +70,7 @@ final class SeveralStatementsTest {
     }
 
     @Test
-    void areNotGoneOnWithAfterACancellation() throws SQLException {
+    void stopAfterACancellation() throws SQLException {
         sql.cluster
                 .node(0)
                 .script(

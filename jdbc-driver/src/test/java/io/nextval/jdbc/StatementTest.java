@@ -73,7 +73,7 @@ class StatementTest {
     }
 
     @Test
-    void remembersWhatATextMeansAcrossStatementsAndConnections() throws SQLException {
+    void cachesCompiledPlansAcrossStatementsAndConnections() throws SQLException {
         for (int i = 0; i < 3; i++) {
             try (Connection other = DriverManager.getConnection(cluster.url());
                     Statement another = other.createStatement()) {
@@ -407,7 +407,7 @@ class StatementTest {
     }
 
     @Test
-    void refusesWhatItCanNotDoWithoutScaringPools() throws SQLException {
+    void refusesUnsupportedFeaturesWithAStateThatPoolsIgnore() throws SQLException {
         ResultSet rows = statement.executeQuery("select 1");
         assertFails(SQLFeatureNotSupportedException.class, "0AX00", rows::previous);
         assertFails(SQLFeatureNotSupportedException.class, "0AX00", () -> rows.updateLong(1, 1));

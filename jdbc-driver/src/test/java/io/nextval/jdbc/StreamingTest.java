@@ -119,7 +119,7 @@ class StreamingTest {
     }
 
     @Test
-    void endsWhereAPieceFails() throws SQLException {
+    void endsWhenAFetchFails() throws SQLException {
         sql.cluster.create("ten", 10);
         sql.statement.setFetchSize(5);
         ResultSet rows =

@@ -24,7 +24,7 @@ class TransactionWordsTest {
     }
 
     @Test
-    void warnsOfWordsAtTheWrongTime() throws SQLException {
+    void warnsOfMisplacedTransactionStatements() throws SQLException {
         assertThat(sql.warnings("begin")).isEmpty();
         assertThat(sql.warnings("begin"))
                 .containsExactly("25001 there is already a transaction in progress");
@@ -182,7 +182,7 @@ class TransactionWordsTest {
     }
 
     @Test
-    void tellsWhoAndWhereItIs() throws SQLException {
+    void reportsVersionUserDatabaseAndSchema() throws SQLException {
         assertThat(
                         sql.cells(
                                 "select version(), current_user, session_user, current_catalog,"
@@ -193,7 +193,7 @@ class TransactionWordsTest {
     }
 
     @Test
-    void refusesRowsFromWordsAndCountsFromRows() {
+    void refusesTheWrongExecuteMethodForSessionStatements() {
         SqlProbe.assertFails("02000", () -> sql.statement.executeQuery("begin"));
         SqlProbe.assertFails("0100E", () -> sql.statement.executeUpdate("show search_path"));
     }

@@ -19,8 +19,9 @@ import java.util.Objects;
 import java.util.function.BiPredicate;
 
 /**
- * What the text of a number says: the inverse of {@link Numbering#code}. A text with a year of two
- * digits has one reading for each century. Uses no clock, so the state machine may call it.
+ * The series, date and number parsed from a code: the inverse of {@link Numbering#code}. A text
+ * with a year of two digits has one reading for each century. Uses no clock, so the state machine
+ * may call it.
  *
  * @param series empty if the sequence has none
  * @param day the first date that gives the text; {@link Days#NONE} if the text has no date

@@ -1,8 +1,8 @@
 package io.nextval.sql;
 
 /**
- * How many letters must be added, dropped, changed or swapped with the next one to make one word of
- * another; so hints find the name that was meant. Stateless.
+ * The edit distance of two words: the number of insertions, deletions, substitutions and
+ * transpositions. Hints use it to suggest the intended name. Stateless.
  */
 public final class EditDistance {
     private EditDistance() {}

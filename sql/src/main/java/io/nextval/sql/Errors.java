@@ -10,7 +10,7 @@ public final class Errors {
         return new SqlException(sqlState, message, "", hint, position);
     }
 
-    /** Makes the error for what is SQL, but not served here. */
+    /** Creates the error for valid SQL that Nextval does not support. */
     public static SqlException notSupported(String what, int position) {
         return error(SqlState.FEATURE_NOT_SUPPORTED, what + " is not supported", "", position);
     }

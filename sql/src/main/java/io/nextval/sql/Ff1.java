@@ -10,7 +10,7 @@ import javax.crypto.spec.SecretKeySpec;
 /**
  * FF1 of NIST SP 800-38G: a keyed permutation of the strings of one length over one radix. A string
  * is given as the numbers that its two halves stand for. Each half must be below 2^55, so the
- * standard's S is a prefix of one AES block. Used by one thread.
+ * standard's S is a prefix of one AES block. Not thread-safe.
  */
 final class Ff1 {
     private static final int ROUNDS = 10;

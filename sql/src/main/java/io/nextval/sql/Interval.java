@@ -5,8 +5,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A length of time as PostgreSQL's intervals say it: {@code 400 days}, {@code 1 year 6 months}. A
- * month has 31 days here and a year 366, so that what is kept so long is never kept shorter.
+ * A duration in PostgreSQL's interval syntax: {@code 400 days}, {@code 1 year 6 months}. A month
+ * has 31 days here and a year 366, so that a retention period is never shorter than specified.
  * Stateless.
  */
 public final class Interval {

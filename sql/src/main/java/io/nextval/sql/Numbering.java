@@ -34,7 +34,7 @@ public record Numbering(
         List<Change> changes,
         Secret secret,
         boolean datesInOrder) {
-    /** That of a plain sequence. */
+    /** The numbering of a plain sequence. */
     public static final Numbering NONE = new Numbering(false, Per.NONE, 1, "", "");
 
     /** UTF-8 bytes of a series. */
@@ -302,7 +302,7 @@ public record Numbering(
         try {
             List<String> formats = formats();
             for (int i = 0; i < formats.size(); i++) {
-                // An earlier format refuses the numbers that it has no room for.
+                // An earlier format refuses the numbers that do not fit it.
                 long largest = i == formats.size() - 1 ? definition.maxValue() : 0;
                 new FormatRules(CodeFormat.of(formats.get(i)), this, largest).check(fixedWidths);
             }

@@ -3,8 +3,8 @@ package io.nextval.sql;
 import java.util.Set;
 
 /**
- * Settings that other databases and their tools write, and that mean nothing for sequences: {@code
- * SET} takes them without effect. What is in neither list is a mistake of the writer.
+ * Settings that other databases and their tools write, and that do not affect sequences: {@code
+ * SET} accepts them without effect. A name in neither list is an error.
  */
 public final class OtherSettings {
     /** PostgreSQL's settings that its users may change. */

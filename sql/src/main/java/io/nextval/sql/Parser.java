@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * Reads SQL. Callable from any thread; keeps nothing between calls.
+ * Parses SQL. Stateless and thread-safe.
  *
  * <p>The first call in a JVM loads the generated parser, which takes 150 milliseconds or more;
  * {@link #warmUp} does that ahead. Later calls cost microseconds and tens of kilobytes of garbage,
@@ -63,8 +63,8 @@ public final class Parser {
      * Reads one statement; one trailing semicolon or more is allowed.
      *
      * @throws SqlException what is wrong with the text; nothing else is thrown, for any text: 42601
-     *     not understood, 0AX00 understood but not served, 42602 and 42622 names, 22003 and 22P02
-     *     numbers, 22021 characters, 54000 too long, 54001 too complex
+     *     not understood, 0AX00 understood but not supported, 42602 and 42622 names, 22003 and
+     *     22P02 numbers, 22021 characters, 54000 too long, 54001 too complex
      */
     public static Reading read(String sql) throws SqlException {
         try {
@@ -123,7 +123,7 @@ public final class Parser {
     }
 
     /**
-     * Returns the name of a sequence as the string in {@code nextval('…')} says it.
+     * Parses a sequence name from the string in {@code nextval('…')}.
      *
      * @throws SqlException 42602 not the form of a name, 42622 too long, 42601 or 0AX00 too many
      *     parts

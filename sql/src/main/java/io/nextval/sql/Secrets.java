@@ -41,7 +41,7 @@ public final class Secrets {
                                 .replaceAll(digits -> "*".repeat(digits.group().length()));
     }
 
-    /** Returns the error of a text, without quotations of it if they may be of a password. */
+    /** Returns the error without quotations from the statement, if those may show a password. */
     static SqlException withoutThem(SqlException e, String sql) {
         int quotation = e.getMessage().indexOf('"');
         if (quotation < 0 && e.detail().isEmpty()) {

@@ -9,11 +9,11 @@ package io.nextval.sql;
  * @param increment step, not 0
  * @param minValue least value, below maxValue
  * @param maxValue greatest value
- * @param cycle whether the sequence goes on from the other end when it is used up
+ * @param cycle whether the sequence wraps around at its limit
  * @param cache how many values a driver may reserve at once; 1 is none
  * @param ordered whether values are handed out in strict order across the cluster
  * @param keepKeysSeconds how long a key gets the same number again
- * @param accounts whether it is kept who drew which number
+ * @param accounts whether it keeps an account of each number
  * @param numbering its series, periods and format
  * @param loading whether a restore or an import is still loading it, so that it refuses draws
  * @param isProtected whether it refuses to be dropped, and to lose accounts
@@ -33,14 +33,14 @@ public record SequenceDefinition(
         boolean loading,
         boolean isProtected) {
 
-    /** KEEP KEYS if it is not said: 30 days. */
+    /** The default of KEEP KEYS: 30 days. */
     public static final long KEEP_KEYS_SECONDS = 30 * 86_400L;
 
-    /** Why accounts and blocks of numbers that a driver hands out by itself exclude each other. */
+    /** The reason why accounts and CACHE are incompatible. */
     public static final String ACCOUNTS_WITH_CACHE =
             "a sequence WITH ACCOUNTS cannot have CACHE: specify NO CACHE ORDER, or WITHOUT ACCOUNTS";
 
-    /** Why accounts and numbers that come again exclude each other. */
+    /** The reason why accounts and CYCLE are incompatible. */
     public static final String ACCOUNTS_WITH_CYCLE =
             "a sequence WITH ACCOUNTS cannot CYCLE: specify NO CYCLE, or WITHOUT ACCOUNTS";
 
@@ -129,7 +129,7 @@ public record SequenceDefinition(
                 Numbering.NONE);
     }
 
-    /** One that says nothing of keys and accounts. */
+    /** Creates a definition with the default key retention and without accounts. */
     public SequenceDefinition(
             DataType dataType,
             long start,

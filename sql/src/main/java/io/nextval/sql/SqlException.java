@@ -1,8 +1,8 @@
 package io.nextval.sql;
 
 /**
- * What is wrong with a statement, in PostgreSQL's words where it has some. The only exception of
- * this module; the statement was not executed, and sending it again gives the same answer.
+ * An error in a statement, with PostgreSQL's message where one exists. The only exception of this
+ * module; the statement was not executed, and sending it again gives the same answer.
  */
 public final class SqlException extends Exception {
     private static final long serialVersionUID = 1;

@@ -1,6 +1,6 @@
 package io.nextval.sql;
 
-/** Every limit of the SQL front: what is refused before, or instead of, being worked on. */
+/** The size and complexity limits of the SQL parser. */
 public final class SqlLimits {
 
     /** Longest statement in UTF-16 units; a longer one is 54000. */

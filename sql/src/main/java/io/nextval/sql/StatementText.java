@@ -165,7 +165,7 @@ public final class StatementText {
         return explain(((Explain) statement).statement());
     }
 
-    /** A query keeps its offsets: EXPLAIN goes into the space before it, if there is room. */
+    /** A query keeps its offsets: EXPLAIN goes into the space before it, if it fits. */
     private static String explain(Statement statement) {
         String text = of(statement);
         int blank = 0;

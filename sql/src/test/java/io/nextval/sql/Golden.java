@@ -27,7 +27,7 @@ final class Golden {
 
     private Golden() {}
 
-    /** Returns the file's text with every result replaced by what the parser says now. */
+    /** Returns the file's text with every result replaced by the parser's current result. */
     static String refresh(String file) {
         List<String> lines = new ArrayList<>();
         StringBuilder statement = new StringBuilder();

@@ -67,7 +67,7 @@ class KeywordsAsNamesTest {
                     "GRANT USAGE ON SEQUENCE orders TO @, ann",
                     "ALTER SEQUENCE orders OWNER TO @");
 
-    /** Behind AS and behind a dot every word is a name. */
+    /** After AS and after a dot, every word is a name. */
     private static final List<String> OF_ANYTHING =
             List.of(
                     "SELECT 1 AS @, NEXT VALUE FOR shop.@, shop.@.nextval, 2 AS @",
@@ -76,10 +76,10 @@ class KeywordsAsNamesTest {
     private static final List<String> OF_BARE_LABELS =
             List.of("SELECT ? @, 1 @ FROM dual", "SELECT 'x' @");
 
-    /** Words that say everybody or nobody where a user is named. */
+    /** Words that mean all users or no user where a user name is expected. */
     private static final Set<String> USERS = Set.of("none", "public");
 
-    /** Words that are functions behind a dot. */
+    /** Words that are functions after a dot. */
     private static final Set<String> VALUES = Set.of("currval", "nextval");
 
     private static final String OTHER = "xyzzy";

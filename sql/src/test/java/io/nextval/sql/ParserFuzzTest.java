@@ -11,8 +11,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * Whatever the text is, it is a statement, the same one after printing, or refused in words. {@link
- * ParserPropertyTest} damages the same seeds in every build.
+ * Any text either parses to a statement that survives printing, or is refused with an SQL error.
+ * {@link ParserPropertyTest} mutates the same seeds in every build.
  */
 @Timeout(30)
 class ParserFuzzTest {

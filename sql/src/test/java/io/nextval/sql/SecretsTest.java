@@ -45,7 +45,7 @@ class SecretsTest {
     }
 
     @Test
-    void noStatementShowsItWhenItIsPrintedForPeople() throws SqlException {
+    void noToStringShowsThePassword() throws SqlException {
         Statement create = Parser.parse("CREATE USER ann PASSWORD 'swordfish'");
         Statement alter = Parser.parse("ALTER USER ann PASSWORD 'swordfish'");
 
@@ -59,7 +59,7 @@ class SecretsTest {
     }
 
     @Test
-    void textsWithoutAUserAreQuotedAsEver() {
+    void statementsWithoutAUserAreStillQuotedInErrors() {
         assertThatThrownBy(() -> Parser.parse("SELECT password FROM FROM x"))
                 .hasMessageContaining("at or near \"FROM\"");
     }

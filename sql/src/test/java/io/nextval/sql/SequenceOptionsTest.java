@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SequenceOptionsTest {
 
     @Test
-    void nothingSaidIsTheStrictBigintSequence() throws SqlException {
+    void defaultIsAStrictBigintSequence() throws SqlException {
         assertThat(SequenceOptions.NONE.resolve())
                 .isEqualTo(
                         new SequenceDefinition(
@@ -35,7 +35,7 @@ class SequenceOptionsTest {
         "ORDER, true, 1",
         "CACHE 9223372036854775807, false, 9223372036854775807",
     })
-    void cacheAloneGivesUpTheOrder(String options, boolean ordered, long cache)
+    void cacheAloneImpliesNoOrder(String options, boolean ordered, long cache)
             throws SqlException {
         SequenceDefinition definition = resolve(options);
 

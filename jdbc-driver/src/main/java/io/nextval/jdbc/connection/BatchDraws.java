@@ -151,8 +151,8 @@ final class BatchDraws {
     }
 
     /**
-     * How many statements from here on are the same draw of one value, in which no parameter has a
-     * say: a long batch of them takes no more memory than one.
+     * Counts the consecutive statements that are the same parameterless draw of one value. A long
+     * batch of them takes no more memory than one.
      */
     private static int same(List<StatementBatch.Entry> draws, int from) {
         PreparedProgram program = requireNonNull(draws.get(from).program());

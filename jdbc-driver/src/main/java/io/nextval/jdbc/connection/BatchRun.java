@@ -28,7 +28,7 @@ import java.util.List;
  * executes independently, so the batch reports the outcome of each statement of its last step.
  */
 final class BatchRun {
-    /** Keys whose numbers are asked for before the first answer is there. */
+    /** The maximum number of idempotency keys in flight. */
     private static final int KEYS_AT_ONCE = 256;
 
     private final StatementBase statement;
@@ -143,7 +143,7 @@ final class BatchRun {
         failures.add(entry, error, e.retry() == Retry.UNKNOWN);
     }
 
-    /** Executes as many of these as can be without more to tell; how many. */
+    /** Executes statements up to the first with a notice or an error; returns how many ran. */
     private int createEach(List<@Nullable Object> statements) throws SQLException {
         if (statements.isEmpty() || !statement.programs().mayCreateEach()) {
             return 0;

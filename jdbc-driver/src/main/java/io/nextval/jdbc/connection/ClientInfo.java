@@ -10,8 +10,8 @@ import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * What a connection was told about its caller; kept and given back, no more. The name of the
- * application is not here but a variable of the session. Thread-safe.
+ * A connection's client info properties, which are only stored and returned. The application name
+ * is a session variable instead. Thread-safe.
  */
 public final class ClientInfo {
     /** A name that may be given, and what it is for. */
@@ -51,7 +51,7 @@ public final class ClientInfo {
         }
     }
 
-    /** Null removes; the name and the value are good ones. */
+    /** Sets a property, or removes it for null. The caller has validated the name and value. */
     void set(String name, @Nullable String value) {
         if (value == null) {
             values.remove(name);

@@ -5,7 +5,7 @@ import java.sql.SQLException;
 
 /** Receives the events of a connection that it created. Implementations must be thread-safe. */
 public interface ConnectionOwner {
-    /** For what the driver opens for itself. */
+    /** The owner of the connections that the driver opens for itself. */
     ConnectionOwner NOBODY = () -> {};
 
     /** The connection was closed, once. */

@@ -41,7 +41,7 @@ final class CreationRows {
         return texts.size() > 1 ? texts : List.of();
     }
 
-    /** So many of those that were sent together were executed. */
+    /** Records how many of the statements that were sent together were executed. */
     void executed(int sent, int count) {
         if (count == 0) {
             alone = penalty - 1; // besides the one that comes next in any case
@@ -52,7 +52,7 @@ final class CreationRows {
         }
     }
 
-    /** Whether the text begins so, and can be sent; its reader knows whether it means that. */
+    /** Whether the text begins like a CREATE SEQUENCE and can be sent; the server parses it. */
     private static boolean creates(String sql) {
         int at = 0;
         for (String word : WORDS) {

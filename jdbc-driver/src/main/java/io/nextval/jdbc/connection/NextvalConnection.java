@@ -28,9 +28,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A light session on a shared client. There are no transactions: each statement holds when it
- * returns, and autocommit, commit, rollback and isolation are accepted and change nothing. A
- * read-only connection refuses what would change something. May be used by several threads.
+ * A lightweight session on a shared client. There are no transactions: each statement has taken
+ * effect when it returns, and autocommit, commit, rollback and isolation are accepted and change
+ * nothing. A read-only connection refuses writes. Thread-safe.
  */
 public final class NextvalConnection extends UnsupportedConnection {
     private static final int VALIDATION_SECONDS = 5;
@@ -38,7 +38,7 @@ public final class NextvalConnection extends UnsupportedConnection {
     /** As PostgreSQL's driver warns of a client info property that it does not know. */
     private static final String UNKNOWN_NAME = "01000";
 
-    /** Something else than what was asked for is given. */
+    /** The SQLSTATE of the warning that a requested option was replaced by another. */
     private static final String CHANGED = "01S02";
 
     private static final Map<Integer, String> ISOLATION_LEVELS =
@@ -221,8 +221,8 @@ public final class NextvalConnection extends UnsupportedConnection {
     }
 
     /**
-     * While no node can be reached, it takes a third of the time to say so: a pool then has time
-     * left to open another connection, which fails with the reason.
+     * While no node can be reached, this reports it after a third of the timeout: a pool then has
+     * time left to open another connection, which fails with the reason.
      */
     @Override
     public boolean isValid(int timeoutSeconds) throws SQLException {
@@ -384,7 +384,7 @@ public final class NextvalConnection extends UnsupportedConnection {
         warnings.clear();
     }
 
-    /** A name that is not known leaves a warning, and nothing else. */
+    /** An unknown name only causes a warning. */
     @Override
     public void setClientInfo(@Nullable String name, @Nullable String value)
             throws SQLClientInfoException {
@@ -404,7 +404,7 @@ public final class NextvalConnection extends UnsupportedConnection {
         }
     }
 
-    /** These instead of all others. */
+    /** Replaces all properties. */
     @Override
     public void setClientInfo(@Nullable Properties properties) throws SQLClientInfoException {
         if (closed) {
@@ -458,7 +458,7 @@ public final class NextvalConnection extends UnsupportedConnection {
         }
     }
 
-    /** As JDBC has it, results that cannot be had are replaced by others, with a warning. */
+    /** As JDBC specifies, an unsupported cursor type is replaced, with a warning. */
     private void checkCursor(int type, int concurrency, int hold) throws SQLException {
         checkOpen();
         checkHoldability(hold);

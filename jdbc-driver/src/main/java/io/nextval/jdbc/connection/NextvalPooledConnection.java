@@ -20,8 +20,8 @@ import javax.sql.StatementEvent;
 import javax.sql.StatementEventListener;
 
 /**
- * The right to use a client, and one session at a time on it. Each session is a new connection, so
- * that nothing of the one before is left: no schema, variable, currval or open statement.
+ * A lease on a client, with one session at a time. Each session is a new connection, so that it
+ * inherits nothing from the previous one: no schema, variable, currval or open statement.
  * Thread-safe.
  */
 public final class NextvalPooledConnection implements PooledConnection {

@@ -25,7 +25,7 @@ import java.util.List;
 public final class NextvalPreparedStatement extends ParameterSetters {
     private static final int PARAMETERS_MAX = 65_535;
 
-    /** Class of the SQLSTATEs of texts that are wrong. */
+    /** The SQLSTATE class of syntax errors and access rule violations. */
     private static final String SYNTAX_OR_ACCESS = "42";
 
     private final String sql;
@@ -92,8 +92,8 @@ public final class NextvalPreparedStatement extends ParameterSetters {
     }
 
     /**
-     * Of the rows to come; null for a statement that returns none, and while a parameter that names
-     * a sequence has no value.
+     * Describes the future result; null for a statement without rows, and while a parameter that
+     * names a sequence has no value.
      */
     @Override
     public @Nullable ResultSetMetaData getMetaData() throws SQLException {
@@ -373,8 +373,8 @@ public final class NextvalPreparedStatement extends ParameterSetters {
     }
 
     /**
-     * As many as the text has. One that is wrong has as many as are given, and is refused when it
-     * is executed: callers handle errors there, and not where they give values.
+     * Returns the number of parameters. An invalid text accepts any number, and fails when it is
+     * executed, because callers handle errors there and not in the setters.
      */
     private int parameterCount() throws SQLException {
         if (!unknown && several() == null) {

@@ -8,7 +8,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 
-/** Runs SQL texts; what they mean is remembered by text, so repeating one costs no parsing. */
+/** Runs SQL texts. Compiled plans are cached by text, so a repeated one is not parsed again. */
 public final class NextvalStatement extends StatementBase {
     public NextvalStatement(NextvalConnection connection) {
         super(connection);
@@ -102,7 +102,7 @@ public final class NextvalStatement extends StatementBase {
         return executeLargeUpdate(sql);
     }
 
-    /** What the text means is found out when the batch is executed. */
+    /** The text is compiled when the batch is executed. */
     @Override
     public void addBatch(String sql) throws SQLException {
         Statements text = compiler().known(sql) == null ? Statements.of(sql) : null;

@@ -12,7 +12,7 @@ import java.util.List;
  * that were left open. Thread-safe.
  */
 final class OtherResults {
-    /** Rows, or else how many things were changed. */
+    /** A result set or an update count. */
     record Result(@Nullable NextvalResultSet rows, long count) {}
 
     private final Deque<Result> following = new ArrayDeque<>();

@@ -29,8 +29,8 @@ import java.time.ZoneId;
 import java.util.Calendar;
 
 /**
- * The setters of a prepared statement. Those that are served lead to {@link #set}; those for types
- * that no statement of the dialect takes come last, and refuse with 0AX00.
+ * The setters of a prepared statement. The supported ones call {@link #set}; those for types that
+ * no statement of the dialect takes come last, and refuse with 0AX00.
  */
 abstract class ParameterSetters extends StatementBase implements PreparedStatement {
     ParameterSetters(NextvalConnection connection) {
@@ -112,7 +112,7 @@ abstract class ParameterSetters extends StatementBase implements PreparedStateme
         setObject(index, value);
     }
 
-    /** A Timestamp is a point in time, so the calendar's zone has no say. */
+    /** A Timestamp is a point in time, so the calendar's zone is irrelevant. */
     @Override
     public void setTimestamp(int index, @Nullable Timestamp value, @Nullable Calendar calendar)
             throws SQLException {

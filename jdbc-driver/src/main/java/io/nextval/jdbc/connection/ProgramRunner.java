@@ -77,7 +77,7 @@ final class ProgramRunner {
             throws SQLException, ClientException {
         Session session = connection.session();
         boolean granted = program.shape() == PreparedProgram.Shape.GRANTS;
-        // rows that are still to come have the values of now, whatever the caller sets next
+        // Copy the parameters, so that later setters do not affect rows that are not yet read.
         @Nullable Object[] values = granted ? parameters : parameters.clone();
         Evaluation rows = new Evaluation(connection.client(), session, program, values);
         checkMayWrite(session, program);
@@ -193,7 +193,7 @@ final class ProgramRunner {
         }
     }
 
-    /** Before numbers are asked for, the cluster is told for which database. */
+    /** Tells the cluster which database the numbers are for, before the draw. */
     void announce(Session session, PreparedProgram program) throws ClientException {
         DatabaseUse database = session.database();
         if (database != null && program.firstWrite() != null) {

@@ -165,8 +165,8 @@ abstract class StatementBase extends StatementSettings {
     }
 
     /**
-     * The next statement of a text has the connection's time for itself, but the caller's own
-     * timeout is for all that was begun at {@code startedNanos}.
+     * Starts the next statement of a text. The connection's timeout applies to each statement, but
+     * the caller's query timeout applies to everything since {@code startedNanos}.
      */
     final void nextStep(long startedNanos) throws SQLException {
         long own = ownTimeoutNanos();
@@ -351,9 +351,8 @@ abstract class StatementBase extends StatementSettings {
 
     /**
      * Stops the statement that another thread executes, which then fails with 57014; without one
-     * there is no effect. The outcome of what was on its way to a server is unknown: a number may
-     * be lost, and a command may have been executed. Statements of other connections are not
-     * affected.
+     * there is no effect. The outcome of a request in flight is unknown: a number may be lost, and
+     * a command may have been executed. Statements of other connections are not affected.
      */
     @Override
     public void cancel() throws SQLException {
@@ -369,7 +368,7 @@ abstract class StatementBase extends StatementSettings {
         deadline.cancel();
     }
 
-    /** The connection was closed or aborted; a thread that executes goes on or is stopped. */
+    /** Closes the results after the connection has closed. An abort also stops a running call. */
     void connectionClosed(boolean aborted) {
         if (aborted) {
             stop();

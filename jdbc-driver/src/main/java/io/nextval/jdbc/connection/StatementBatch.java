@@ -18,16 +18,16 @@ import java.util.List;
  * The statements that are to be executed together, in order. Statements in a row that only draw
  * numbers are one request for each sequence, however many they are.
  *
- * <p>JDBC wants the update count of each statement of a batch and no rows. A statement that draws
- * has no update count, so its count is SUCCESS_NO_INFO; and its numbers are what the database made
- * for the caller, which in JDBC are generated keys. A batch thus lets plain JDBC code draw many
- * numbers in one round trip, with separate parameters for each statement.
+ * <p>JDBC requires the update count of each statement of a batch and no rows. A statement that
+ * draws has no update count, so its count is SUCCESS_NO_INFO; and its numbers are what the database
+ * made for the caller, which in JDBC are generated keys. A batch thus lets plain JDBC code draw
+ * many numbers in one round trip, with separate parameters for each statement.
  */
 final class StatementBatch {
     /** Statements of one batch. */
     static final int ENTRIES_MAX = 1_000_000;
 
-    /** Either a text, or what it means already; neither for a text without a statement. */
+    /** An SQL text or its compiled plan; neither for a text without a statement. */
     static final class Entry {
         private final @Nullable String sql;
         private final @Nullable PreparedProgram program;
@@ -62,7 +62,7 @@ final class StatementBatch {
             return sql == null && program == null;
         }
 
-        /** The same, with what its text means. */
+        /** Returns this entry with its compiled plan. */
         Entry compiled(PreparedProgram meaning) {
             return new Entry(null, meaning, parameters, followed);
         }

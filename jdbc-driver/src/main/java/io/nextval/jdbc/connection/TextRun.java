@@ -18,7 +18,7 @@ import java.util.List;
  * {@link StatementBase#begin} and {@link StatementBase#end}.
  */
 final class TextRun {
-    /** What the caller can take. */
+    /** The kinds of result that the caller accepts. */
     enum Wanted {
         ANYTHING,
         ROWS,
@@ -106,7 +106,7 @@ final class TextRun {
         }
     }
 
-    /** That something does not exist, or may not be used, can change by the statements before. */
+    /** Whether earlier statements of the text could remove this missing-object or access error. */
     private static boolean mayBeCured(String state) {
         return (state.startsWith("42") && !state.equals(SYNTAX)) || state.startsWith("3F");
     }

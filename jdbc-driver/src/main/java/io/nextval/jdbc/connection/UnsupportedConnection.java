@@ -18,7 +18,7 @@ import java.sql.Struct;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The faces of a connection that a sequencer has no use for: each refuses with 0AX00. */
+/** The Connection methods that do not apply to a sequencer; each throws 0AX00. */
 abstract class UnsupportedConnection implements Connection {
     @Override
     public Array createArrayOf(String text, Object[] value) throws SQLException {

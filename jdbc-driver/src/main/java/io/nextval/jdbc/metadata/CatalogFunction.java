@@ -2,7 +2,7 @@ package io.nextval.jdbc.metadata;
 
 import java.util.List;
 
-/** The functions of sequences, as DatabaseMetaData tells of them. */
+/** The sequence functions, as DatabaseMetaData reports them. */
 enum CatalogFunction {
     CURRVAL(
             "returns the value that this session last drew from or set on the sequence",

@@ -20,12 +20,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Asks the catalog for what DatabaseMetaData tells. */
+/** Runs the catalog queries of DatabaseMetaData. */
 public final class CatalogSearch {
     private static final String ANY = "%";
 
     /**
-     * Rows of one result. A server gives 100,000 rows and 12 MB at most, which is enough for so
+     * Rows of one result. A server gives 100,000 rows and 12 MB at most, which is enough for this
      * many unless names are very long.
      */
     private static final int PAGE_ROWS = 10_000;
@@ -125,7 +125,10 @@ public final class CatalogSearch {
         }
     }
 
-    /** That a row comes not before one whose keys are parameters: all but the last twice. */
+    /**
+     * Builds a keyset condition: the row is not before the one with the given keys. Each key but
+     * the last takes two parameters.
+     */
     private static String from(List<String> keys) {
         String key = keys.get(0);
         return keys.size() == 1
@@ -193,10 +196,7 @@ public final class CatalogSearch {
                 : String.valueOf(a).compareTo(String.valueOf(b));
     }
 
-    /**
-     * Null narrows nothing down, and neither does an empty name, which tools give that know of no
-     * catalogs.
-     */
+    /** Null matches any catalog. So does an empty name, which tools without catalogs pass. */
     static boolean isCatalog(@Nullable String catalog) {
         return catalog == null || catalog.isEmpty() || catalog.equals(Session.DATABASE);
     }
@@ -206,7 +206,7 @@ public final class CatalogSearch {
         return pattern == null ? ANY : pattern;
     }
 
-    /** Whether the name is as the pattern says: with {@code %}, {@code _} and backslash. */
+    /** Whether the name matches a LIKE pattern with {@code %}, {@code _} and backslash. */
     static boolean matches(@Nullable String pattern, String name) {
         if (pattern == null || pattern.equals(ANY)) {
             return true;

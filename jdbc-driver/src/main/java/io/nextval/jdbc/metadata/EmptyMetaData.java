@@ -9,7 +9,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 
-/** The results that have no rows here: keys, indexes, procedures, types of one's own. */
+/** The results that have no rows here: keys, indexes, procedures, user-defined types. */
 abstract class EmptyMetaData extends MetaDataLimits {
     final NextvalConnection connection;
 

@@ -23,7 +23,7 @@ import java.util.Map;
 
 /**
  * Sequences and the views of the catalog as JDBC's tables. Patterns are those of LIKE with a
- * backslash as escape; null narrows nothing down.
+ * backslash as escape; null matches everything.
  */
 abstract class MetaDataCatalog extends EmptyMetaData {
     private static final String SEQUENCE = "SEQUENCE";
@@ -99,7 +99,7 @@ abstract class MetaDataCatalog extends EmptyMetaData {
         return search.result(MetaDataResult.TABLES, rows);
     }
 
-    /** Those of one type by schema and name, in pages: there may be a million. */
+    /** The tables of one type by schema and name, in pages: there may be a million. */
     private PagedRows.Pages tables(String type, String schema, String table) throws SQLException {
         String sql =
                 "SELECT table_catalog, table_schema, table_name FROM information_schema.tables"

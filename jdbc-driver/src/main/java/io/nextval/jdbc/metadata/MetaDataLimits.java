@@ -1,6 +1,6 @@
 package io.nextval.jdbc.metadata;
 
-/** No limit that JDBC asks for is known or fixed, which it calls 0. */
+/** The limits that JDBC asks about; 0 means unknown or unlimited. */
 abstract class MetaDataLimits extends MetaDataFeatures {
     @Override
     public int getMaxBinaryLiteralLength() {

@@ -10,7 +10,7 @@ import java.sql.DatabaseMetaData;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Types and columns as DatabaseMetaData tells of them. Stateless. */
+/** Types and columns as DatabaseMetaData reports them. Stateless. */
 final class MetaDataTypes {
     private static final List<String> NAMES =
             List.of(

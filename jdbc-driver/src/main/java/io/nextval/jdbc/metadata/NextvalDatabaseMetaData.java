@@ -241,7 +241,7 @@ public final class NextvalDatabaseMetaData extends ServedFeatures {
         return Wrappers.isWrapper(this, type);
     }
 
-    /** Of a version like 0.1.0-test; 0 when unknown. */
+    /** Returns a component of a version such as 0.1.0-test; 0 if it is unknown. */
     private int versionPart(int index) throws SQLException {
         String[] parts = getDatabaseProductVersion().split("[.-]", -1);
         try {

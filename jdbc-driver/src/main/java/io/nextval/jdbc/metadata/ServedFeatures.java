@@ -2,7 +2,7 @@ package io.nextval.jdbc.metadata;
 
 import io.nextval.jdbc.connection.NextvalConnection;
 
-/** What the dialect does have, of what JDBC asks about. */
+/** The JDBC features that the dialect supports. */
 abstract class ServedFeatures extends MetaDataCatalog {
     ServedFeatures(NextvalConnection connection) {
         super(connection);

@@ -15,7 +15,7 @@ final class Accumulator {
     private static final String ARRAY = "array_agg";
     private static final long ROWS_MAX = 10_000_000;
 
-    /** An array of so many bigints stays within the longest text. */
+    /** An array of this many bigints stays within the longest text. */
     private static final long ARRAY_ROWS_MAX = 49_000;
 
     private final String function;

@@ -16,7 +16,7 @@ import java.util.List;
  * any number of rows takes little memory.
  */
 public final class ComputedRows implements Rows {
-    /** So many rows are also computed when the statement is executed, to report errors there. */
+    /** This many rows are also computed when the statement is executed, to report errors there. */
     private static final int CHECKED_ROWS = 1_000;
 
     private final Projection projection;

@@ -85,7 +85,7 @@ public final class Evaluation {
         return progress;
     }
 
-    /** What servers said while the last rows were made. */
+    /** Returns and clears the notices that servers sent for the latest rows. */
     public List<Notice> takeNotices() {
         if (notices.isEmpty()) {
             return List.of();
@@ -295,8 +295,8 @@ public final class Evaluation {
     }
 
     /**
-     * What can be wrong is found out before anything is drawn or set, so that it costs no number:
-     * values that cannot be cast, and sequences that do not exist.
+     * Finds errors before anything is drawn or set, so that they cost no number: values that cannot
+     * be cast, and sequences that do not exist.
      */
     void check(Deadline deadline) throws SQLException, ClientException {
         checkValues();
@@ -348,7 +348,7 @@ public final class Evaluation {
         }
     }
 
-    /** That a CURRVAL has no value yet is said only after all sequences were found. */
+    /** An undefined CURRVAL is reported only after all sequences were found. */
     private void askForAll(Deadline deadline) throws ClientException {
         try {
             client.execute(program, Arrays.asList(parameters), session.zone(), deadline);
@@ -365,7 +365,7 @@ public final class Evaluation {
                 || source instanceof ColumnSource.Session;
     }
 
-    /** Labels and types; a parameter that nothing says the type of has the type of its value. */
+    /** Returns the labels and types. An untyped parameter has the type of its value. */
     public List<ResultColumn> columns() {
         List<ResultColumn> columns = new ArrayList<>(program.columns());
         for (int i = 0; i < columns.size(); i++) {
@@ -379,7 +379,7 @@ public final class Evaluation {
         return columns;
     }
 
-    /** Without a number of its own it asks a server, which knows what kind of error that is. */
+    /** If the session has no number, asks a server, which knows the right error. */
     private Long current(int index, Deadline deadline) throws SQLException, ClientException {
         SequenceRef sequence = ref(index);
         Long current;

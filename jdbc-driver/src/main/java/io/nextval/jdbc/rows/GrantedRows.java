@@ -152,7 +152,7 @@ public final class GrantedRows implements Rows {
         }
     }
 
-    /** Between its turns a grant goes straight, so only the ends of its runs need be tried. */
+    /** A grant is monotonic between wraparounds, so only the ends of its runs need a check. */
     private static void checkCasts(String typeName, Granted granted) throws SQLException {
         if (Casts.keepsNumbers(typeName)) {
             return;

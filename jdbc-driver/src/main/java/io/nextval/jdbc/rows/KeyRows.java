@@ -38,7 +38,10 @@ public final class KeyRows implements Rows {
     private int at;
     private long before;
 
-    /** Adds the rows of a statement, which draws numbers. Not once it is read. */
+    /**
+     * Adds the rows of a statement, which draws numbers. Must not be called after reading has
+     * begun.
+     */
     public void add(PreparedProgram program, Rows rows) {
         if (!parts.isEmpty() && !parts.get(0).program.columns().equals(program.columns())) {
             same = false;

@@ -22,7 +22,7 @@ public final class PagedRows implements Rows {
         this.pages = pages;
     }
 
-    /** Has at least so many rows here, or all there are. */
+    /** Fetches pages until this many rows are loaded, or none are left. */
     public void reach(long count) throws SQLException {
         while (!complete && rows.size() < count) {
             List<List<@Nullable Object>> page = pages.next();
@@ -31,7 +31,7 @@ public final class PagedRows implements Rows {
         }
     }
 
-    /** So many are here. */
+    /** The number of rows loaded so far. */
     @Override
     public long count() {
         return rows.size();

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a statement has drawn and set until now. Each sequence is asked by itself, so when one
- * fails, nothing was done there, but the others before it are not undone: the error must not say
- * that the whole statement may be repeated at no cost. Used by the thread that executes.
+ * The draws and changes that a statement has made so far. Each sequence gets its own request, so a
+ * failure does not undo the earlier ones, and its error must not claim that the whole statement can
+ * be retried at no cost. Confined to the executing thread.
  */
 public final class Progress {
     private final Map<SequenceRef, Long> drawn = new LinkedHashMap<>();
@@ -25,7 +25,7 @@ public final class Progress {
         set.add(sequence);
     }
 
-    /** Begins anew: the caller has got what was drawn. */
+    /** Resets the progress, after the caller has received the numbers. */
     void clear() {
         drawn.clear();
         set.clear();

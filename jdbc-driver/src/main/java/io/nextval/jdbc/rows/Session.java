@@ -20,8 +20,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * What a connection keeps of its own: schema, variables, transaction words, and numbers. There are
- * no transactions, so a transaction is only a state that BEGIN and COMMIT change, and that may be
+ * A connection's own state: schema, variables, transaction state and current values. There are no
+ * transactions, so a transaction is only a state that BEGIN and COMMIT change, and that may be
  * read-only. Thread-safe.
  */
 public final class Session {
@@ -127,7 +127,7 @@ public final class Session {
         return statementTimeoutNanos;
     }
 
-    /** Where times are shown as of. */
+    /** The time zone in which times are shown. */
     public ZoneId zone() {
         return zone;
     }

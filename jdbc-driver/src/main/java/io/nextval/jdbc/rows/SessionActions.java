@@ -12,7 +12,7 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Carries out what SQL words do to a session, with PostgreSQL's warnings. Stateless. */
+/** Applies session statements such as BEGIN and SET, with PostgreSQL's warnings. Stateless. */
 public final class SessionActions {
     private static final String IN_TRANSACTION = "25001";
     private static final String NO_TRANSACTION = "25P01";

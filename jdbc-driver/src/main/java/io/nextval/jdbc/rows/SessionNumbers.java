@@ -36,7 +36,7 @@ public final class SessionNumbers {
     private enum Standing {
         UNDEFINED,
         DEFINED,
-        /** Perhaps dropped since: to be used only once a server has said that it is there. */
+        /** Possibly dropped since; usable only after a server has confirmed that it exists. */
         DOUBTFUL
     }
 

@@ -47,7 +47,7 @@ public final class SteppedRows implements Rows {
         return end;
     }
 
-    /** What servers said while the last rows were made. */
+    /** Returns and clears the notices that servers sent for the latest rows. */
     public List<Notice> takeNotices() {
         return evaluation.takeNotices();
     }

@@ -64,13 +64,13 @@ public final class Errors {
                 new Failure(e.sqlState(), Retry.NEVER, message, "", e.hint(), 0));
     }
 
-    /** The caller's own time was up; {@code e} says what came of the statement. */
+    /** The caller's timeout expired; {@code e} describes the statement's outcome. */
     public static SQLException timeout(ClientException e) {
         return new SQLTimeoutException(
                 cancelled("canceling statement due to statement timeout", e), CANCELLED, e);
     }
 
-    /** Another thread cancelled the statement; {@code e} says what came of it. */
+    /** Another thread cancelled the statement; {@code e} describes its outcome. */
     public static SQLException cancelled(ClientException e) {
         return new SQLTimeoutException(
                 cancelled("canceling statement due to user request", e), CANCELLED, e);
@@ -81,7 +81,7 @@ public final class Errors {
         return new SQLTimeoutException("canceling statement due to user request", CANCELLED);
     }
 
-    /** The connection was aborted while a statement ran; {@code e} says what came of it. */
+    /** The connection was aborted while a statement ran; {@code e} describes its outcome. */
     public static SQLException aborted(ClientException e) {
         return new SQLNonTransientConnectionException(
                 cancelled("this connection has been closed", e), "08003", e);
@@ -159,7 +159,7 @@ public final class Errors {
                 "08001");
     }
 
-    /** The caller gave null where there must be something. */
+    /** The error for a null argument that is required. */
     public static SQLException missing(String what) {
         return badArgument(what + " is null");
     }
@@ -249,7 +249,9 @@ public final class Errors {
                 "executeQuery needs a single statement; use execute and getMoreResults", "0100E");
     }
 
-    /** Says what of the same text was executed before, if the error does not say it already. */
+    /**
+     * Adds which earlier statements of the text were executed, unless the error already has that.
+     */
     public static SQLException within(SQLException e, String done) {
         if (done.isEmpty() || e.getCause() instanceof ClientException) {
             return e;

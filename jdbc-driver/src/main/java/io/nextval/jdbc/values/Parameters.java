@@ -29,7 +29,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** From the objects that callers give as parameters to the values that are sent. Stateless. */
+/** Converts the callers' parameter objects to wire values. Stateless. */
 public final class Parameters {
     private Parameters() {}
 

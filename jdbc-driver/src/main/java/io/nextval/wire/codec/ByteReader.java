@@ -179,7 +179,7 @@ public final class ByteReader {
         }
     }
 
-    /** So many bytes as they are. */
+    /** Reads {@code length} raw bytes. */
     public byte[] readBytes(int length, String what) {
         need(length, what);
         byte[] bytes = new byte[length];

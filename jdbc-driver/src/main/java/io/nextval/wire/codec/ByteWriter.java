@@ -41,7 +41,7 @@ public final class ByteWriter {
         return bytes;
     }
 
-    /** Begins anew, in the same array. */
+    /** Empties the writer, and keeps its array. */
     public void clear() {
         size = 0;
     }

@@ -13,7 +13,7 @@ public enum SessionActionKind {
     RESET,
     /** Forgets {@code currval} and {@code lastval}. */
     DISCARD_SEQUENCES,
-    /** Forgets all that is of the session. */
+    /** Resets all state of the session. */
     DISCARD_ALL,
     /** Accepted without effect. */
     NONE

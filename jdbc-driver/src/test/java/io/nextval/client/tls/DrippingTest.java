@@ -22,8 +22,8 @@ import java.util.Random;
 import java.util.concurrent.Semaphore;
 
 /**
- * Reads that time out again and again in the middle of a TLS record: a proxy lets the next byte of
- * the server through only when a read has timed out.
+ * Reads that time out repeatedly in the middle of a TLS record: a proxy lets the next byte of the
+ * server through only when a read has timed out.
  */
 @Timeout(120)
 final class DrippingTest {

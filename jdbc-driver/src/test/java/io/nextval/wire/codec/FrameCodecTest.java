@@ -144,7 +144,7 @@ class FrameCodecTest {
     }
 
     @Test
-    void countsOutAGrantThatTurnsOver() {
+    void enumeratesAGrantThatWrapsAround() {
         Granted granted =
                 new Granted(1, Long.MAX_VALUE - 1, 7, 1, new Wrap(2, Long.MAX_VALUE - 2, 3));
         long[] values = new long[7];
@@ -156,7 +156,7 @@ class FrameCodecTest {
     }
 
     @Test
-    void countsOutABlock() {
+    void enumeratesABlock() {
         Reserved block = new Reserved(1, 10, 3, -5, 10_000, 100);
         assertThat(new long[] {block.value(0), block.value(1), block.value(2)})
                 .containsExactly(10, 5, 0);
@@ -175,7 +175,7 @@ class FrameCodecTest {
     }
 
     @Test
-    void countsOutAGrantOverTheWholeRange() {
+    void enumeratesAGrantOverTheWholeRange() {
         Granted granted = new Granted(1, Long.MIN_VALUE, 2, Long.MAX_VALUE, null);
         assertThat(granted.value(0)).isEqualTo(Long.MIN_VALUE);
         assertThat(granted.value(1)).isEqualTo(-1);

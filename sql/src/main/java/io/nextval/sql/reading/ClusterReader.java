@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 
 /** Reads the rest of a statement after ALTER CLUSTER. */
 final class ClusterReader {
-    /** An even number of members survives no more failures than one less. */
+    /** An even number of voters tolerates no more failures than one voter fewer. */
     private static final Set<Long> REPLICAS = Set.of(3L, 5L, 7L);
 
     /** A name, or an IPv6 address, which has two colons at least; a port has one before it. */

@@ -13,7 +13,7 @@ import io.nextval.sql.statement.RenameSequence;
 import io.nextval.sql.statement.Statement;
 import io.nextval.sql.statement.UseSequence;
 
-/** Reads what is said for an application of another database, after FOR. */
+/** Reads the rest of a FOR DATABASE statement, after FOR. */
 final class DatabaseReader {
     private final Tokens tokens;
 
@@ -41,7 +41,7 @@ final class DatabaseReader {
         };
     }
 
-    /** Whose a sequence is does not depend on the database. */
+    /** A sequence's owner does not depend on the database. */
     private static Statement of(String database, Statement statement, int position)
             throws SqlException {
         if (statement instanceof AlterSequenceOwner) {

@@ -36,7 +36,7 @@ import java.util.Set;
 
 /** Reads CREATE, ALTER, DROP and COMMENT, after their first word. */
 final class DefinitionReader {
-    /** What other databases make, and this one has none of. */
+    /** Object types that other databases have and Nextval lacks. */
     private static final Set<String> OTHER_OBJECTS =
             Set.of(
                     "aggregate",

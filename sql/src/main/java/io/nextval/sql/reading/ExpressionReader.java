@@ -56,8 +56,8 @@ final class ExpressionReader {
     }
 
     /**
-     * @throws SqlException 0AX00 not served, 42703 a column, 42883 wrong arguments, 42602 or 42622
-     *     a bad name, 22003 a number beyond bigint
+     * @throws SqlException 0AX00 not supported, 42703 a column, 42883 wrong arguments, 42602 or
+     *     42622 a bad name, 22003 a number beyond bigint
      */
     Expression read(SqlNode node) throws SqlException {
         Expression replacement = replaced.get(node);
@@ -195,7 +195,9 @@ final class ExpressionReader {
         return functions.bool(node);
     }
 
-    /** Returns the sequence that an argument of a function names, or fails with these words. */
+    /**
+     * Returns the sequence that an argument of a function names, or fails with the given message.
+     */
     SequenceReference sequence(SqlNode argument, String message, String hint) throws SqlException {
         return functions.sequence(argument, message, hint);
     }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Set;
 
-/** Reads the functions that are served: those of sequences and those of the session. */
+/** Reads the supported sequence functions and session functions. */
 final class FunctionReader {
     private static final String NEXTVAL =
             "function nextval takes one argument, the name of a sequence as a string";

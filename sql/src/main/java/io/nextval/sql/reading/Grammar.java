@@ -16,7 +16,7 @@ import org.apache.calcite.sql.validate.SqlConformance;
 import org.apache.calcite.sql.validate.SqlConformanceEnum;
 import org.apache.calcite.sql.validate.SqlDelegatingConformance;
 
-/** Runs the generated parser over a query. Callable from any thread. */
+/** Runs the generated parser over a query. Thread-safe. */
 public final class Grammar {
     /** The remainder is written %, and unequal also !=, as in PostgreSQL. */
     private static final SqlConformance CONFORMANCE =

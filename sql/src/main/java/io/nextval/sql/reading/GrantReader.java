@@ -20,7 +20,7 @@ import java.util.Set;
 
 /** Reads GRANT and REVOKE, after their first word. */
 final class GrantReader {
-    /** What PostgreSQL knows besides ours, on other objects. */
+    /** PostgreSQL's other privileges, which apply to other object types. */
     private static final List<String> OTHER_PRIVILEGES =
             List.of(
                     "INSERT",

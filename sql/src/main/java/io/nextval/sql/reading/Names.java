@@ -13,7 +13,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Names of the tree as names of ours: folded, checked, at most schema and name. */
+/** Converts the tree's identifiers to folded and validated names, with at most a schema. */
 public final class Names {
     private static final String DOTS =
             "write schema.name; put a name that contains dots in double quotes";
@@ -56,12 +56,12 @@ public final class Names {
         return parts.get(0);
     }
 
-    /** Returns the name of a sequence as an identifier says it. */
+    /** Returns the sequence name that an identifier denotes. */
     QualifiedName qualified(SqlIdentifier identifier) throws SqlException {
         return qualified(parts(identifier), position(identifier, 0));
     }
 
-    /** Returns the name of a sequence as the string in {@code nextval('…')} says it. */
+    /** Parses a sequence name from the string in {@code nextval('…')}. */
     public static QualifiedName fromString(String text, int position) throws SqlException {
         List<String> parts = NameString.parts(text, position);
         for (String part : parts) {

@@ -42,7 +42,7 @@ final class Numbers {
     }
 
     /**
-     * Returns whether a number's text says more than the greatest bigint, or less than the least.
+     * Returns whether a numeric literal is above the greatest bigint, or below the least.
      *
      * @param last one of these two
      */

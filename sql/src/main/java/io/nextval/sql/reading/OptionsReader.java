@@ -53,10 +53,10 @@ final class OptionsReader {
     private static final String ACCOUNTS = "ACCOUNTS";
     private static final String[] NO_WORDS = {"CACHE", "CYCLE", "MAXVALUE", "MINVALUE", "ORDER"};
 
-    /** Oracle's words for what a sequence here is anyway. */
+    /** Oracle's options that describe Nextval's behaviour anyway. */
     private static final Set<String> SO_ANYWAY = Set.of("nokeep", "noscale", "noshard", "global");
 
-    /** Oracle's words that would make other numbers, and why they cannot. */
+    /** Oracle's options that would change the numbers, and why they are unsupported. */
     private static final Map<String, String> NOT_SUPPORTED =
             Map.of(
                     "scale", "it prefixes each value with session digits; omit it",
@@ -96,8 +96,8 @@ final class OptionsReader {
     /**
      * Reads options up to the end of the statement.
      *
-     * @throws SqlException 42601 not an option or said before, 22023 not a sequence's type, 22003
-     *     or 22P02 not a bigint, 0AX00 not served
+     * @throws SqlException 42601 not an option or repeated, 22023 not a sequence's type, 22003 or
+     *     22P02 not a bigint, 0AX00 not supported
      */
     SequenceOptions read() throws SqlException {
         Token first = tokens.peek();
@@ -268,7 +268,7 @@ final class OptionsReader {
         return tokens.bigint();
     }
 
-    /** A bound; one beyond bigint, as Oracle's defaults are, is the last that there is. */
+    /** Reads a bound. One beyond bigint, such as Oracle's default, is clamped to that range. */
     private long bound(String option, long last) throws SqlException {
         tokens.acceptSymbol('=');
         int position = tokens.position();

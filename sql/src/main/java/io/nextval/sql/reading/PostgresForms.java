@@ -16,7 +16,8 @@ import java.util.Set;
 
 /**
  * Recognizes expressions that are valid in PostgreSQL and missing from the generated parser, so
- * that they are refused with 0AX00 and an alternative, and not called syntax errors. One thread.
+ * that they are refused with 0AX00 and an alternative, and not called syntax errors. Not
+ * thread-safe.
  */
 final class PostgresForms {
     private static final String STRING = "'";

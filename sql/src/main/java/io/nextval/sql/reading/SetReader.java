@@ -148,7 +148,7 @@ final class SetReader {
                 });
     }
 
-    /** UNLISTEN *, DEALLOCATE ALL and CLOSE ALL, which pools send: there is nothing of these. */
+    /** UNLISTEN *, DEALLOCATE ALL and CLOSE ALL, which pools send: they have no effect. */
     Session nothing(String word) throws SqlException {
         boolean star = word.equals("unlisten");
         if (star ? !tokens.acceptSymbol('*') : !tokens.accept("ALL")) {

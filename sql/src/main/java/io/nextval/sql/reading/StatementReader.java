@@ -61,7 +61,7 @@ public final class StatementReader {
                     "RELEASE",
                     "ABORT");
 
-    /** What other databases do, and this one does not. */
+    /** Statements that other databases have and Nextval lacks. */
     private static final Set<String> OTHER_STATEMENTS =
             Set.of(
                     "analyze",
@@ -124,7 +124,7 @@ public final class StatementReader {
     /**
      * Reads the whole statement.
      *
-     * @throws SqlException 0AX00 for a statement that is not served, or what its parts throw
+     * @throws SqlException 0AX00 for a statement that is not supported, or what its parts throw
      */
     public Statement read() throws SqlException {
         return read(false);
@@ -210,7 +210,7 @@ public final class StatementReader {
         return new Explain(read());
     }
 
-    /** CALL of HSQLDB and DO of MariaDB: an expression, for what it does. */
+    /** Reads HSQLDB's CALL and MariaDB's DO, which evaluate an expression for its side effects. */
     private Statement call(Tokens tokens, String command) throws SqlException {
         Token next = tokens.next("expected NEXT VALUE FOR");
         if (command.equals("DO")

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * A command's tokens and the place up to which they are read. Every method that finds something
- * else than it wants throws 42601 with the place and what was expected. One thread.
+ * A command's tokens and the current read position. On an unexpected token, every method throws
+ * 42601 with the position and what was expected. Not thread-safe.
  */
 final class Tokens {
     private final SourceText source;
@@ -154,7 +154,7 @@ final class Tokens {
         }
     }
 
-    /** Reads the parts of a name; behind a dot every word is one. */
+    /** Reads the parts of a name; after a dot, every word is a name. */
     private List<String> parts() throws SqlException {
         List<String> parts = new ArrayList<>();
         parts.add(name());
@@ -173,7 +173,7 @@ final class Tokens {
         return names;
     }
 
-    /** Notes that something was taken without the effect that it has elsewhere. */
+    /** Adds a notice that a clause was accepted without its usual effect. */
     void notice(String notice) {
         source.notice(notice);
     }

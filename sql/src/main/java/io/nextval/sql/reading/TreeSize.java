@@ -54,9 +54,9 @@ final class TreeSize {
     private TreeSize() {}
 
     /**
-     * Does nothing for a tree of a good size.
+     * Checks the size of a tree.
      *
-     * @throws SqlException 54001 for another one
+     * @throws SqlException 54001 if it is too large
      */
     static void check(SqlNode tree) throws SqlException {
         Size size = new TreeSize().of(tree);

@@ -25,7 +25,7 @@ final class UserReader {
             List.of("CURRENT_USER", "CURRENT_ROLE", "SESSION_USER");
     private static final String[] OPTIONS = {"SUPERUSER", "NOSUPERUSER", "PASSWORD", "LOGIN"};
 
-    /** What PostgreSQL's tools write, and what every user has anyway. */
+    /** Options that PostgreSQL's tools write, and that apply to every user anyway. */
     private static final List<String> ALWAYS_SO =
             List.of("INHERIT", "NOCREATEDB", "NOCREATEROLE", "NOREPLICATION", "NOBYPASSRLS");
 

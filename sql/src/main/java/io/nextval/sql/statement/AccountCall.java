@@ -26,14 +26,14 @@ public record AccountCall(
         int parameterCount)
         implements Statement {
 
-    /** What is called. */
+    /** The function that is called. */
     public enum Function {
-        /** Says that what has these numbers is stored. */
+        /** Records that these numbers are on stored documents. */
         SETTLE(
                 "settle takes the name of a sequence and its numbers, or a key, or a code",
                 "'name', 17"),
 
-        /** Says that nothing will ever have these numbers. */
+        /** Records that these numbers will never be on a document. */
         VOID(
                 "void takes the name of a sequence, its numbers or a key or a code, and the reason",
                 "'name', key => 'order 7', reason => 'cancelled'"),

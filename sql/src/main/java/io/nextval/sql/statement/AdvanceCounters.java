@@ -10,7 +10,7 @@ public record AdvanceCounters(QualifiedName name, List<Position> positions) impl
     public static final int POSITIONS_MAX = 1_000;
 
     /**
-     * Where a counter continues, as {@code setval} would say it.
+     * Where a counter continues, in the form of {@code setval}'s arguments.
      *
      * @param series empty for NULL
      * @param day any day of the period, see {@link io.nextval.sql.Days}

@@ -10,7 +10,7 @@ import io.nextval.sql.QualifiedName;
  * @param value a day of {@link Days}, a count, or a limit of {@link AlterSequenceQuota}
  */
 public record AlterCounters(QualifiedName name, Setting setting, long value) implements Statement {
-    /** What is changed. Log entries store the position. */
+    /** The setting to change. Log entries store the position. */
     public enum Setting {
         CLOSE_BEFORE,
         NEW_COUNTERS_SKIP,

@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
  * {@code ALTER SEQUENCE [IF EXISTS] name options [RESTART [WITH n]]}.
  *
  * @param name the sequence to change
- * @param ifExists whether a missing sequence is passed over without an error
- * @param options what is to change; what was not said stays
- * @param restart RESTART, or null if it was not said
+ * @param ifExists whether a missing sequence is ignored
+ * @param options the options to change; all others stay
+ * @param restart RESTART, or null if it was not specified
  */
 public record AlterSequence(
         QualifiedName name, boolean ifExists, SequenceOptions options, @Nullable Restart restart)

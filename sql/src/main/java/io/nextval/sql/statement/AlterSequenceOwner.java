@@ -7,7 +7,7 @@ import io.nextval.sql.QualifiedName;
  *
  * @param name the sequence to give away
  * @param ifExists whether a missing sequence is passed over without an error
- * @param owner who gets it
+ * @param owner the new owner
  */
 public record AlterSequenceOwner(QualifiedName name, boolean ifExists, UserReference owner)
         implements Statement {}

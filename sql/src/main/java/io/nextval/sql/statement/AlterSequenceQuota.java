@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * {@code ALTER SEQUENCE name QUOTA KEYS n ACCOUNTS n}, with one of the two or both.
  *
- * @param keys a count, {@link #DEFAULT} or {@link #UNLIMITED}; null if it was not said
+ * @param keys a count, {@link #DEFAULT} or {@link #UNLIMITED}; null if it was not specified
  * @param accounts likewise
  */
 public record AlterSequenceQuota(QualifiedName name, @Nullable Long keys, @Nullable Long accounts)

@@ -3,7 +3,7 @@ package io.nextval.sql.statement;
 /**
  * {@code ALTER USER name [[WITH] options]}, or ALTER ROLE, which is the same.
  *
- * @param user whom to change
- * @param options what is to change; what was not said stays
+ * @param user the user to change
+ * @param options the options to change; all others stay
  */
 public record AlterUser(UserReference user, UserOptions options) implements Statement {}

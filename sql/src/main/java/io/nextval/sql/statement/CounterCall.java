@@ -26,7 +26,7 @@ public record CounterCall(
         int parameterCount)
         implements Statement {
 
-    /** What is called. */
+    /** The function that is called. */
     public enum Function {
         NEXTCODE("'name', series => 'acme', on_date => '2026-03-31', key => 'order 7'"),
         PEEKCODE("'name', series => 'acme', on_date => '2026-03-31'"),

@@ -6,9 +6,9 @@ import io.nextval.sql.SequenceOptions;
 /**
  * {@code CREATE SEQUENCE [IF NOT EXISTS] name options}.
  *
- * @param name the sequence to make
+ * @param name the sequence to create
  * @param ifNotExists whether an existing sequence of that name is left alone without an error
- * @param options what the statement said; {@link SequenceOptions#resolve} adds the defaults
+ * @param options the specified options; {@link SequenceOptions#resolve} adds the defaults
  */
 public record CreateSequence(QualifiedName name, boolean ifNotExists, SequenceOptions options)
         implements Statement {}

@@ -5,7 +5,7 @@ package io.nextval.sql.statement;
  *
  * @param name the new user's name
  * @param ifNotExists whether an existing user of that name is left alone without an error
- * @param options what was said of it
+ * @param options the specified options
  */
 public record CreateUser(String name, boolean ifNotExists, UserOptions options)
         implements Statement {

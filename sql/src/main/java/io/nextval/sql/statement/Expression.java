@@ -167,7 +167,7 @@ public sealed interface Expression {
     record SeriesValue(String name) implements Expression {}
 
     /**
-     * What the session knows.
+     * A property of the session.
      *
      * @param name {@code version}, {@code current_user}, {@code session_user}, {@code user}, {@code
      *     current_schema}, {@code current_catalog}, {@code current_database}, {@code now}, {@code

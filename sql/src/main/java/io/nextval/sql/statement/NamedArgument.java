@@ -12,7 +12,7 @@ import java.util.Locale;
  *     {@link io.nextval.sql.KeyText}
  */
 public record NamedArgument(Name name, Expression value) {
-    /** The names that there are. */
+    /** The supported argument names. */
     public enum Name {
         SERIES,
         ON_DATE,

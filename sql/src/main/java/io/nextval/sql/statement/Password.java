@@ -3,8 +3,8 @@ package io.nextval.sql.statement;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code PASSWORD} says. It is not shown by {@link #toString}; only the canonical text of its
- * statement holds it.
+ * The argument of {@code PASSWORD}. It is not shown by {@link #toString}; only the canonical text
+ * of its statement holds it.
  *
  * @param text the password, or the verifier of one; null for {@code PASSWORD NULL}, which removes
  *     it

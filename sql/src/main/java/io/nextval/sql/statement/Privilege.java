@@ -6,7 +6,7 @@ import java.util.Set;
 
 /** What can be granted. */
 public enum Privilege {
-    /** On a sequence: to draw from it. On a schema: to look into it, which everybody may. */
+    /** On a sequence: to draw from it. On a schema: to look into it, which all users may. */
     USAGE,
     /** On a sequence: to read it. */
     SELECT,

@@ -5,12 +5,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * One thing a {@link Session} statement does.
  *
- * @param kind what is done
- * @param name what it is done to, as the kind says, or empty
- * @param value the new value, as the kind says, or null
+ * @param kind the type of action
+ * @param name its object, depending on the kind, or empty
+ * @param value the new value, depending on the kind, or null
  */
 public record SessionAction(Kind kind, String name, @Nullable String value) {
-    /** The variable whose first name is the schema that names without one are in. */
+    /** The variable whose first entry is the schema of unqualified names. */
     public static final String SEARCH_PATH = "search_path";
 
     /** What a transaction has of its own, and a session for all of its later ones. */

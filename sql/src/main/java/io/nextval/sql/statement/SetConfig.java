@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param label of its column
  * @param name the variable, in lower case
- * @param value as it was said; null for its default
+ * @param value as specified; null for its default
  */
 public record SetConfig(String label, String name, @Nullable String value) implements Statement {
     /** What PostgreSQL calls it, and its column unless there is an alias. */

@@ -1,8 +1,8 @@
 package io.nextval.sql.statement;
 
 /**
- * {@code ALTER CLUSTER SET REPLICAS n}: how many nodes keep each number before anybody sees it.
+ * {@code ALTER CLUSTER SET REPLICAS n}: sets the replication factor.
  *
- * @param replicas members of a sequencer group, an odd number
+ * @param replicas the voters of a sequencer group, an odd number
  */
 public record SetReplicas(int replicas) implements Statement {}

@@ -4,7 +4,7 @@ import io.nextval.sql.Parser;
 import io.nextval.sql.StatementText;
 
 /**
- * One parsed SQL statement. Made by {@link Parser#parse}; immutable, usable from any thread.
+ * One parsed SQL statement. Made by {@link Parser#parse}; immutable, thread-safe.
  *
  * <p>{@link #toSql} gives the canonical text: it parses back to an equal statement.
  */
@@ -48,8 +48,8 @@ public sealed interface Statement
                 UseSequence {
 
     /**
-     * Returns the canonical text of this statement, without a trailing semicolon. Of a statement
-     * about a user it holds the password that was said, so it must not be shown.
+     * Returns the canonical text of this statement, without a trailing semicolon. For a statement
+     * about a user it contains any specified password, so it must not be shown.
      */
     default String toSql() {
         return StatementText.of(this);

@@ -3,12 +3,12 @@ package io.nextval.sql.statement;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The options of CREATE and ALTER USER, as far as they were said.
+ * The specified options of CREATE USER and ALTER USER.
  *
- * @param superuser SUPERUSER or NOSUPERUSER, null if neither was said
- * @param password what PASSWORD says, null if it was not said
+ * @param superuser SUPERUSER or NOSUPERUSER; null if neither was specified
+ * @param password the argument of PASSWORD; null if it was not specified
  */
 public record UserOptions(@Nullable Boolean superuser, @Nullable Password password) {
-    /** The options of a statement that says none. */
+    /** The options of a statement that specifies none. */
     public static final UserOptions NONE = new UserOptions(null, null);
 }

@@ -3,23 +3,23 @@ package io.nextval.sql.statement;
 import io.nextval.sql.Identifier;
 
 /**
- * How a statement says a user.
+ * A reference to a user in a statement.
  *
- * @param kind by name, or which of the words
- * @param name the name; empty if it was one of the words
+ * @param kind whether it is a name, or which keyword
+ * @param name the name; empty for a keyword
  */
 public record UserReference(Kind kind, String name) {
-    /** Everybody, those included who come later. */
+    /** All users, including those created later. */
     public static final UserReference PUBLIC = new UserReference(Kind.PUBLIC, "");
 
-    /** Who the statement's session acts as. */
+    /** The user of the statement's session. */
     public static final UserReference CURRENT_USER = new UserReference(Kind.CURRENT_USER, "");
 
-    /** The ways to say a user. */
+    /** The ways to refer to a user. */
     public enum Kind {
         /** A user, by its name. */
         NAMED,
-        /** The word PUBLIC: everybody. */
+        /** The keyword PUBLIC: all users. */
         PUBLIC,
         /** CURRENT_USER, CURRENT_ROLE or SESSION_USER, which are the same here. */
         CURRENT_USER

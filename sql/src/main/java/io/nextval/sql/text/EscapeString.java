@@ -10,12 +10,12 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Reads a string in which a backslash begins an escape, as PostgreSQL does: {@code E'it\'s\n'}. One
- * thread, one string.
+ * Reads a string in which a backslash begins an escape, as PostgreSQL does: {@code E'it\'s\n'}. An
+ * instance reads one string, and is not thread-safe.
  *
- * <p>Behind the backslash are b, f, n, r or t for a control character; up to three octal digits, or
- * x and two hexadecimal ones, for a byte of UTF-8; u and four, or U and eight, for a character. All
- * else stands for itself.
+ * <p>The backslash is followed by b, f, n, r or t for a control character; up to three octal
+ * digits, or x and two hexadecimal ones, for a byte of UTF-8; u and four, or U and eight, for a
+ * character. All else stands for itself.
  */
 final class EscapeString {
     private static final int HEX = 16;
@@ -60,7 +60,7 @@ final class EscapeString {
                 escape(sql.charAt(at++));
             } else {
                 append(c);
-                at += c == '\'' ? 1 : 0; // it is there twice
+                at += c == '\'' ? 1 : 0; // skip the doubled character
             }
         }
         decodeBytes();

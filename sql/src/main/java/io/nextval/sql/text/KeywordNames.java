@@ -13,11 +13,12 @@ import java.util.Set;
  * Finds the keywords of the generated grammar that are names where they stand. The grammar reserves
  * many more words than PostgreSQL, and cannot tell {@code period.nextval} from a period; what is
  * before and after a word can. The places of names are given a letter that no keyword has, so that
- * the grammar reads a name; {@link Names} reads it from the text. One query, one thread.
+ * the grammar reads a name; {@link Names} reads it from the text. An instance handles one query,
+ * and is not thread-safe.
  *
- * <p>A word is a name behind a dot and behind AS, unless that is of a cast. Else it must be one
- * that PostgreSQL does not reserve, and stand where its keyword could do nothing: before a dot,
- * where a sequence or a table is named, or where an operand or a label ends. Words that are
+ * <p>A word is a name after a dot and after AS, unless the AS belongs to a cast. Otherwise it must
+ * be one that PostgreSQL does not reserve, and stand where its keyword could do nothing: before a
+ * dot, where a sequence or a table is named, or where an operand or a label ends. Words that are
  * followed by what their keyword takes, as {@code ROW (} and {@code DATE '…'}, stay keywords.
  */
 public final class KeywordNames {
@@ -45,7 +46,7 @@ public final class KeywordNames {
                     "except",
                     "qualify");
 
-    /** Words and symbols that follow an operand, not a keyword that wants something. */
+    /** Words and symbols that follow an operand, not a keyword that expects an argument. */
     private static final Set<String> AFTER_OPERAND =
             Set.of(
                     "",
@@ -238,8 +239,8 @@ public final class KeywordNames {
     }
 
     /**
-     * Returns whether this is one of the few keywords that want nothing behind them, or what may
-     * follow an operand too.
+     * Returns whether this is one of the few keywords that expect nothing after them, or something
+     * that may also follow an operand.
      */
     private boolean isKeyword(int i, String word, Level level) {
         String before = word(i - 1);

@@ -7,7 +7,7 @@ import java.util.Set;
  * list ({@code pg_get_keywords()}). Every other word is a name wherever one can stand.
  */
 public final class PostgresWords {
-    /** Words that are names behind a dot or AS only. */
+    /** Words that are names after a dot or AS only. */
     private static final Set<String> RESERVED =
             words(
                     """
@@ -31,7 +31,7 @@ public final class PostgresWords {
                     overlaps right similar tablesample verbose
                     """);
 
-    /** Words that are labels of columns behind AS only. */
+    /** Words that are labels of columns after AS only. */
     private static final Set<String> NO_BARE_LABELS =
             words(
                     """

@@ -2,7 +2,7 @@ package io.nextval.sql.text;
 
 /**
  * Cuts SQL text into its lexical pieces: just enough to know what is quoted and what is a comment.
- * Every character belongs to one piece; nothing is an error here. One thread.
+ * Every character belongs to one piece; nothing is an error here. Not thread-safe.
  *
  * <p>The rules are PostgreSQL's with standard_conforming_strings: quotes are doubled inside quotes,
  * or follow a backslash in {@code E'…'}, a name may be in MariaDB's backticks too, {@code --} runs

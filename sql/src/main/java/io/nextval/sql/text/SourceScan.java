@@ -11,7 +11,7 @@ import java.util.Set;
 /**
  * Goes once over a statement's text, refuses what the generated parser would read differently or
  * too slowly, and rewrites the rest in place where the two differ: comments, the semicolon, strings
- * with escapes, quotes of other databases. One thread, one text.
+ * with escapes, quotes of other databases. An instance scans one text, and is not thread-safe.
  */
 final class SourceScan {
     private static final Set<String> OPERATOR_WORDS =

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * One statement's text, checked and made ready for the generated parser. One thread.
+ * One statement's text, checked and made ready for the generated parser. Not thread-safe.
  *
  * <p>The generated parser's own lexical rules differ from PostgreSQL's in places (comments do not
  * nest, {@code //} is a comment, {@code 1a} is a number with an alias), and its work grows faster
@@ -106,7 +106,7 @@ public final class SourceText {
         return sql.indexOf('`') < 0 ? null : Backticks.folded(sql);
     }
 
-    /** Notes that something was taken without the effect that it has elsewhere. */
+    /** Adds a notice that a clause was accepted without its usual effect. */
     public void notice(String notice) {
         notices.add(notice);
     }

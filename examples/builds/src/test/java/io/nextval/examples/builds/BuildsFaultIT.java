@@ -37,7 +37,7 @@ final class BuildsFaultIT {
     }
 
     @Test
-    void saysWhyItCanNotBegin() throws Exception {
+    void reportsAnUnreachableCluster() throws Exception {
         String nowhere = "jdbc:nextval://127.0.0.1:1?loginTimeout=1";
         Run run = Readme.ofThisModule().run(Map.of("URL", nowhere, "NEXTVAL", LAUNCHER.toString()));
         assertThat(run.exitCode()).isEqualTo(4);
@@ -46,7 +46,7 @@ final class BuildsFaultIT {
     }
 
     @Test
-    void saysHowItIsCalled() throws Exception {
+    void printsItsUsage() throws Exception {
         Run run = Readme.ofThisModule().run(Map.of("URL", ""));
         assertThat(run.exitCode()).isEqualTo(2);
         assertThat(run.errors()).contains("Usage: farm.sh JDBC-URL");

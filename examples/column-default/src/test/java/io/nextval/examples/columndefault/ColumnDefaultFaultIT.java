@@ -84,7 +84,7 @@ final class ColumnDefaultFaultIT {
             inserting.forEach(CompletableFuture::join);
 
             assertThat(ids).hasSize(2 * ROWS).doesNotHaveDuplicates();
-            // Each shard loses at most the one number that was on its way.
+            // Each shard loses at most the one number that was in flight.
             assertThat(Collections.max(ids)).isBetween(4L + 2 * ROWS, 4L + 2 * ROWS + 2);
             refuses(one, "SELECT lastval()", "55000");
 

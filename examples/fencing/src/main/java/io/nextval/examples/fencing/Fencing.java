@@ -11,8 +11,9 @@ import java.sql.Statement;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Two processes, one lock with a lease. The first holder is stopped until its lease is over, goes
- * on without noticing, and writes. One store believes it; the other asks for the fencing token.
+ * Two processes share a lock with a lease. The first holder is paused until its lease expires,
+ * resumes without noticing, and writes. One store accepts the write; the other checks the fencing
+ * token.
  */
 public final class Fencing {
     static final long LEASE_MILLIS = 500;
@@ -56,7 +57,7 @@ public final class Fencing {
         System.out.println("In the end: plain store " + plain.value + ", fenced " + fenced.value);
     }
 
-    /** What a holder asks for: {@code write TOKEN VALUE}. Both stores get it. */
+    /** Sends a holder's request, {@code write TOKEN VALUE}, to both stores. */
     private static void write(String line, PlainStore plain, FencedStore fenced) {
         String[] word = line.split(" ", 3);
         System.out.println(word[2] + " with token " + word[1]);
@@ -73,7 +74,7 @@ public final class Fencing {
             this.next = next;
         }
 
-        /** Waits for the end of the lease of whoever holds the lock, and returns a token. */
+        /** Waits until the current holder's lease expires, and returns a token. */
         long acquire(String holder) throws SQLException, InterruptedException {
             TimeUnit.NANOSECONDS.sleep(leaseEndNanos - System.nanoTime());
             leaseEndNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(LEASE_MILLIS);
@@ -87,7 +88,7 @@ public final class Fencing {
         }
     }
 
-    /** A store that takes what it is given. */
+    /** A store that accepts every write. */
     static final class PlainStore {
         private String value = "";
 

@@ -6,7 +6,7 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 
-/** A process that gets the lock, looks at the clock like a careful program, and writes. */
+/** A process that acquires the lock, checks its lease against the clock, and writes. */
 final class Holder {
     public static void main(String[] args) throws Exception {
         BufferedReader in =
@@ -23,7 +23,7 @@ final class Holder {
         }
     }
 
-    /** Stands for a long garbage collection, a suspended machine, a process that is paged out. */
+    /** Simulates a long garbage collection, a suspended machine, a process that is paged out. */
     private static void stop(String name) throws IOException, InterruptedException {
         System.out.println(name + " has looked at her lease, and is stopped (SIGSTOP)");
         String self = Long.toString(ProcessHandle.current().pid());

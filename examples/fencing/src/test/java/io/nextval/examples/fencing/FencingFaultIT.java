@@ -32,7 +32,7 @@ final class FencingFaultIT {
     }
 
     @Test
-    void saysHowItIsCalled() throws Exception {
+    void printsItsUsage() throws Exception {
         Run run = Readme.ofThisModule().run(Map.of("URL", ""));
         assertThat(run.exitCode()).isEqualTo(2);
         assertThat(run.errors()).contains("Usage: Fencing JDBC-URL");

@@ -33,7 +33,7 @@ public final class Readme {
         return block("## Run it", "sh");
     }
 
-    /** What the README says that the command prints. */
+    /** The command's output, as the README shows it. */
     public String output() {
         return block("## What it prints", "text");
     }
@@ -55,8 +55,8 @@ public final class Readme {
     }
 
     /**
-     * Asserts that a run went well and printed what the README shows, where each match of one of
-     * the expressions may be another text that matches.
+     * Asserts that a run succeeded and printed what the README shows. Text that matches one of the
+     * {@code varying} expressions may differ.
      */
     public void assertShows(Run run, String... varying) {
         assertThat(run.exitCode()).as("exit code of\n%s\n%s", command(), run.errors()).isZero();
@@ -71,7 +71,7 @@ public final class Readme {
         return shape;
     }
 
-    /** The first block of a language behind a heading. */
+    /** The first block of a language after a heading. */
     private String block(String heading, String language) {
         int section = text.indexOf(heading + "\n");
         assertThat(section).as("place of the heading %s", heading).isNotNegative();

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** A command of a shell that has ended, and what it wrote. */
+/** The exit code and the output of a finished shell command. */
 public record Run(int exitCode, String output, String errors) {
     private static final long LIMIT_SECONDS = Timeouts.seconds(90);
 

@@ -11,8 +11,8 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A {@link KeyedClerk} that can be killed and comes back. Used by the test's thread; what the clerk
- * says comes on another.
+ * A {@link KeyedClerk} process that can be killed and restarted. The test's thread calls it;
+ * another thread reads the clerk's output.
  */
 final class ClerkProcess {
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
@@ -49,7 +49,7 @@ final class ClerkProcess {
         notifyAll();
     }
 
-    /** Waits until it has taken so many more steps. */
+    /** Waits until the clerk has taken this many more steps. */
     synchronized void awaitSteps(int more) throws InterruptedException {
         await(steps + more);
     }
@@ -64,8 +64,8 @@ final class ClerkProcess {
     }
 
     /**
-     * Kills it (-9) as soon as it says that it has taken so many more steps, when it is at the next
-     * one. Returns the invoices whose number it had drawn, and not said to write.
+     * Kills the clerk with SIGKILL as soon as it has reported this many more steps. Returns the
+     * invoices whose number it had drawn but not reported as written.
      */
     List<Long> killAfter(int more) throws InterruptedException {
         synchronized (this) {
@@ -81,7 +81,7 @@ final class ClerkProcess {
         }
     }
 
-    /** Starts it again. */
+    /** Restarts the clerk. */
     void comeBack() {
         process = start();
     }
@@ -91,7 +91,7 @@ final class ClerkProcess {
         assertThat(process.end()).isZero();
     }
 
-    /** The numbers that it was told first, by invoice. */
+    /** The first number that the clerk received for each invoice. */
     synchronized Map<Long, Long> drawn() {
         return Map.copyOf(drawn);
     }

@@ -21,11 +21,11 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * A process that writes invoices until its input ends or it is killed. Each is written first and
- * then gets its number, for which the invoice is the key; so whoever comes after a death asks for
- * those without a number again, and needs to know nothing else.
+ * then gets its number, for which the invoice is the key; so after a crash, a clerk only has to
+ * repeat the request for each invoice without a number.
  *
- * <p>It tells each step, so that others see between which steps it died: {@code drawn ID NUMBER}
- * and {@code written ID}.
+ * <p>It prints each step, so that the test sees between which steps it was killed: {@code drawn ID
+ * NUMBER} and {@code written ID}.
  */
 final class KeyedClerk {
     private static final int LINES = 10;
@@ -50,7 +50,7 @@ final class KeyedClerk {
     }
 
     /**
-     * Writes invoices until nobody listens.
+     * Writes invoices until its input ends.
      *
      * @param args name of the clerk, JDBC URL of the database, and where to ask for numbers: a JDBC
      *     URL, or HTTP URLs of some nodes

@@ -97,7 +97,7 @@ public final class Ledger {
             String to = accounts.get(random.nextInt(accounts.size()));
             String entry = "w%d-%d %s %s %d".formatted(writer, i, from, to, random.nextInt(60));
             while (!store(nextval, draw(nextval), entry)) {
-                // The number was given up as this writer was slow. Another one will do.
+                // The number was voided because this writer was slow, so draw another.
             }
         }
     }
@@ -127,11 +127,11 @@ public final class Ledger {
         System.out.println("The sequence skips to number " + last + ", as after a restore");
     }
 
-    /** As good as dead for the others; then it comes after all. */
+    /** Stalls until the others treat this writer as dead, and then tries to store its entry. */
     private void storeTooLate(Connection nextval) throws Exception {
         long number = draw(nextval);
         while (one(nextval, "SELECT settled('entry')") < number) {
-            TimeUnit.MILLISECONDS.sleep(POLL_MILLIS); // slower than the others are patient
+            TimeUnit.MILLISECONDS.sleep(POLL_MILLIS); // longer than the others wait
         }
         String entry = "late-1 alice bob 1";
         if (!store(nextval, number, entry)) {
@@ -140,7 +140,7 @@ public final class Ledger {
         }
     }
 
-    /** Makes numbers void that have been open for too long; true if there are open ones. */
+    /** Voids the numbers that have been open for too long; true if there are open ones. */
     private static boolean giveUpTheDead(Connection nextval) throws SQLException {
         boolean open = false;
         List<Long> dead = new ArrayList<>();

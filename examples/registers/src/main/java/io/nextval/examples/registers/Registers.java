@@ -20,7 +20,7 @@ import java.util.concurrent.Future;
 
 /**
  * Registers that are copied between three sites in any order. Of two writes the later one must win,
- * everywhere. Which one is later: the clocks of the sites say, or the numbers of a sequence.
+ * everywhere. Either the sites' clocks or the numbers of a sequence decide which is later.
  */
 public final class Registers {
     private static final int WRITES_EACH = 200;
@@ -61,7 +61,7 @@ public final class Registers {
         }
     }
 
-    /** The second write begins after the first was done, so there is no doubt who must win. */
+    /** The second write begins after the first has finished, so it must win. */
     private static void oneAfterTheOther(List<Site> sites) throws SQLException {
         Write first = sites.get(0).write("e-mail", "old@example.org");
         Write second = sites.get(1).write("e-mail", "new@example.org");

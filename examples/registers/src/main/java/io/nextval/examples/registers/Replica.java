@@ -5,7 +5,7 @@ import java.util.TreeMap;
 
 /** A copy of all registers. Writes may arrive late, twice, and in any order. */
 final class Replica {
-    /** What says which of two writes is the later one. */
+    /** What decides which of two writes is the later one. */
     enum Rule {
         CLOCK,
         NUMBER;

@@ -29,7 +29,7 @@ final class RegistersFaultIT {
     }
 
     @Test
-    void saysHowItIsCalled() throws Exception {
+    void printsItsUsage() throws Exception {
         Run run = Readme.ofThisModule().run(Map.of("URL", ""));
         assertThat(run.exitCode()).isEqualTo(2);
         assertThat(run.errors()).contains("Usage: Registers JDBC-URL");

@@ -40,7 +40,7 @@ public final class Shards {
         }
     }
 
-    /** What a persistence.xml would say. The shards differ in one line, the URL of the database. */
+    /** Replaces a persistence.xml. The shards differ in one line, the URL of the database. */
     private static SessionFactory open(String nextvalUrl, String databaseUrl) {
         return new Configuration()
                 .addAnnotatedClass(Purchase.class)

@@ -67,7 +67,7 @@ final class ShardsFaultIT {
     }
 
     @Test
-    void saysHowItIsCalled() throws Exception {
+    void printsItsUsage() throws Exception {
         Run run = Readme.ofThisModule().run(Map.of("URL", "", "SHARD1", "", "SHARD2", ""));
         assertThat(run.exitCode()).isEqualTo(2);
         assertThat(run.errors()).contains("Usage: Shards JDBC-URL");

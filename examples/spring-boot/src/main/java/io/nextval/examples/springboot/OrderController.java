@@ -37,7 +37,7 @@ class OrderController {
         return orders.values();
     }
 
-    /** SQLSTATE 2200H: the sequence is at its end, and trying again is of no use. */
+    /** SQLSTATE 2200H: the sequence is exhausted, so a retry cannot succeed. */
     @ExceptionHandler
     ProblemDetail soldOut(DataIntegrityViolationException error) {
         return ProblemDetail.forStatusAndDetail(HttpStatus.CONFLICT, "no more order numbers");

@@ -31,7 +31,7 @@ final class TicketsFaultIT {
     }
 
     @Test
-    void saysHowItIsCalled() throws Exception {
+    void printsItsUsage() throws Exception {
         Run run = Readme.ofThisModule().run(Map.of("URL", ""));
         assertThat(run.exitCode()).isEqualTo(2);
         assertThat(run.errors()).contains("Usage: Tickets JDBC-URL");

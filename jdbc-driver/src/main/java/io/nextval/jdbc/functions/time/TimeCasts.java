@@ -25,7 +25,10 @@ public final class TimeCasts {
 
     private TimeCasts() {}
 
-    /** Rounds a timestamp to so many digits of a second; returns any other value as it is. */
+    /**
+     * Rounds a timestamp to the given number of fractional digits; returns any other value as it
+     * is.
+     */
     public static @Nullable Object rounded(@Nullable Object value, int precision) {
         if (value instanceof Temporal time
                 && !(value instanceof LocalDate)
@@ -81,7 +84,7 @@ public final class TimeCasts {
         };
     }
 
-    /** Returns the value unless it is a date or timestamp outside the years that are served. */
+    /** Returns the value unless it is a date or timestamp outside the supported years. */
     static Object checked(Object value) {
         boolean outside =
                 value instanceof Instant instant

@@ -125,7 +125,7 @@ public final class Arithmetic {
 
     /**
      * Divides with as many digits as PostgreSQL gives: at least 16 significant ones, counted in
-     * groups of four, and no fewer behind the point than either operand has.
+     * groups of four, and no fewer after the decimal point than either operand has.
      */
     public static BigDecimal divide(BigDecimal a, BigDecimal b) {
         if (b.signum() == 0) {
@@ -151,7 +151,7 @@ public final class Arithmetic {
         return number.abs().movePointLeft(weight(number) * DIGITS_PER_GROUP).toBigInteger();
     }
 
-    /** Returns the number if it has no more digits than are served. */
+    /** Returns the number if it has no more digits than are supported. */
     public static BigDecimal checked(BigDecimal number) {
         if (Math.abs((long) number.scale()) > DIGITS_MAX || number.precision() > DIGITS_MAX) {
             throw new ValueException(
