@@ -167,7 +167,7 @@ class SharedBlocksIT {
     }
 
     @Test
-    void aRevokedRightEndsThoughAnotherUserOfTheJvmGoesOn() throws Exception {
+    void aRevokeTakesEffectWhileAnotherUserOfTheJvmKeepsDrawing() throws Exception {
         TestCluster cluster = start("2000");
         try (Connection first = ann(cluster);
                 Connection second = bob(cluster);

@@ -32,7 +32,7 @@ class ForeignDirectoryIT {
     @TempDir Path directory;
 
     @Test
-    void anEmptyDirectoryIsNotTakenForThatOfAMember() {
+    void anEmptyDirectoryIsNotMistakenForAVotersDirectory() {
         try (InProcessCluster cluster = new InProcessCluster(directory)) {
             create(cluster);
             draw(cluster, 1, 20);

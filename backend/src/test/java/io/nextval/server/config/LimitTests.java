@@ -20,7 +20,7 @@ final class LimitTests {
     /** The test, as {@code Class.method}. */
     static String of(ServerLimits limit) {
         return switch (limit) {
-            case HANDSHAKE_MILLIS -> "LimitsIT.endsASlowDripAsSoonAsAClientThatSaysNothing";
+            case HANDSHAKE_MILLIS -> "LimitsIT.timesOutASlowSenderLikeASilentClient";
             case HANDSHAKE_FRAME_BYTES -> "LimitsIT.refusesALongFrameBeforeTheLogin";
             case FRAME_BYTES -> "LimitsIT.refusesAFrameOfTwoGigabytesBeforeAndAfterTheLogin";
             case CONNECTIONS -> "AdmissionTest.limitsTheConnections";
@@ -33,32 +33,32 @@ final class LimitTests {
                     "HandshakeTest.delaysRepeatedFailuresButNotTheCorrectPassword";
             case LOGIN_FAILURES -> "FailedLoginsTest.forgetsTheQuietestWhenThereAreTooMany";
             case LOGIN_FAILURE_MILLIS -> "FailedLoginsTest.forgetsAfterAWhile";
-            case REFUSED_LOGIN_LINES -> "AuditLogTest.saysOnlyHowManyMoreLoginsWereRefused";
+            case REFUSED_LOGIN_LINES -> "AuditLogTest.logsOnlyTheCountOfFurtherRefusedLogins";
             case SCRAM_ITERATIONS_MIN -> "ScramTest.refusesTooFewAndTooManyIterations";
             case SCRAM_ITERATIONS_MAX -> "ScramTest.refusesTooFewAndTooManyIterations";
             case PASSWORD_CHARS -> "ScramTest.refusesAnEmptyAndATooLongPassword";
             case REQUESTS_PER_CONNECTION -> "LimitsIT.refusesTooManyRequestsWithoutAnAnswer";
-            case LARGE_FRAME_BYTES -> "FrameDecoderTest.endsAConnectionWhoseLargeFrameDrips";
+            case LARGE_FRAME_BYTES -> "FrameDecoderTest.closesAConnectionWhoseLargeFrameArrivesTooSlowly";
             case LARGE_FRAMES_BYTES -> "LimitsIT.refusesLargeFramesBeyondTheMemoryForThem";
-            case LARGE_FRAME_MILLIS -> "FrameDecoderTest.endsAConnectionWhoseLargeFrameDrips";
+            case LARGE_FRAME_MILLIS -> "FrameDecoderTest.closesAConnectionWhoseLargeFrameArrivesTooSlowly";
             case UNREAD_REPLY_BYTES -> "LimitsIT.endsAConnectionThatReadsNothing";
             case UNREAD_REPLY_MILLIS -> "LimitsIT.endsAConnectionThatReadsNothingForTooLong";
             case UNREAD_REPLIES_BYTES ->
                     "LimitsIT.disconnectsClientsWhoseUnreadRepliesExceedTheTotalLimit";
-            case HTTP_CONNECTIONS -> "HttpPortIT.answersWhileAThousandOthersSayHalfARequest";
-            case HTTP_MILLIS -> "HttpPortIT.endsARequestThatDoesNotEnd";
+            case HTTP_CONNECTIONS -> "HttpPortIT.answersWhileAThousandClientsSendIncompleteRequests";
+            case HTTP_MILLIS -> "HttpPortIT.timesOutAnIncompleteRequest";
             case HTTP_IDLE_MILLIS -> "HttpConnectionsTest.endsAConnectionThatIsNotUsedAgain";
-            case HTTP_ANSWER_MILLIS -> "HttpPortIT.endsAConnectionWhoseAnswerIsNotMadeInTime";
-            case HTTP_HEADER_BYTES -> "HttpPortIT.refusesWhatIsTooLongOrNoRequest";
-            case HTTP_BODY_BYTES -> "HttpCallsIT.refusesABodyThatIsTooLongOrNoForm";
-            case HTTP_CALLS -> "LostMajorityIT.callsEndWithAWordAndHoldUpNothingElse";
-            case HTTP_CALL_MILLIS -> "LostMajorityIT.callsEndWithAWordAndHoldUpNothingElse";
-            case HTTP_COUNT -> "SequenceApiIT.answersAllThatItsDescriptionPromisesAndNothingElse";
+            case HTTP_ANSWER_MILLIS -> "HttpPortIT.closesAConnectionWhoseResponseIsNotReadyInTime";
+            case HTTP_HEADER_BYTES -> "HttpPortIT.refusesOversizedAndMalformedRequests";
+            case HTTP_BODY_BYTES -> "HttpCallsIT.refusesABodyThatIsTooLongOrNotAForm";
+            case HTTP_CALLS -> "LostMajorityIT.callsFailWithAnErrorAndDoNotBlockOtherRequests";
+            case HTTP_CALL_MILLIS -> "LostMajorityIT.callsFailWithAnErrorAndDoNotBlockOtherRequests";
+            case HTTP_COUNT -> "SequenceApiIT.givesExactlyTheResponsesOfTheOpenApiFile";
             case PASSWORDS_WAITING -> "PasswordLoginsTest.refusesPasswordsBeyondThoseThatMayWait";
             case PASSWORDS_PER_ADDRESS -> "PasswordLoginsTest.checksFewPasswordsAtOnce";
             case POSTGRES_MESSAGE_BYTES -> "FrontendFuzzTest.refusesALongMessageBeforeItHasCome";
             case POSTGRES_STATEMENT_CHARS ->
-                    "PgjdbcIT.refusesStatementsBeyondTheRoomOfAConnectionForThem";
+                    "PgjdbcIT.refusesStatementsBeyondTheCapacityOfAConnection";
             case GATEWAY_CALLS -> "GatewayTest.refusesWorkBeyondWhatMayRunAndWait";
             case GATEWAY_CALLS_WAITING -> "GatewayTest.refusesWorkBeyondWhatMayRunAndWait";
             case STATEMENTS_WAITING ->

@@ -44,7 +44,7 @@ class RemoveNodeIT {
     }
 
     @Test
-    void numbersGoOnWhileALostNodeAndTheLeaderLeave() throws Exception {
+    void drawsContinueWhileALostNodeAndTheLeaderAreRemoved() throws Exception {
         for (String id : List.of("n1", "n2", "n3")) {
             NodeConfig config =
                     new NodeConfig(id, directory.resolve(id), ANY, null, ANY, ANY, Map.of());

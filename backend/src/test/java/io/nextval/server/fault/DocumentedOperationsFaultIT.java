@@ -126,7 +126,7 @@ final class DocumentedOperationsFaultIT {
                     .until(() -> db(number).succeeds(READY + client("look")));
             return db(number).output();
         } catch (ConditionTimeoutException e) {
-            StringBuilder report = new StringBuilder("db" + number + " is not well\n");
+            StringBuilder report = new StringBuilder("db" + number + " is unhealthy\n");
             for (OperatedMachine machine : machines) {
                 report.append(machine.report());
             }

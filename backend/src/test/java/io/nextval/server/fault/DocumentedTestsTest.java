@@ -47,7 +47,7 @@ class DocumentedTestsTest {
         String text =
                 """
                 KubernetesFaultIT#eachCommandDoesWhatThePageSays
-                UpgradeFaultIT#theSameHoldsForOlderReleases
+                UpgradeFaultIT#upgradesFromOlderReleases
                 DocumentedTestsTest#ciRunsEveryCitedTest
                 DocumentedTestsTest#renamed
                 DocumentedTestsTest#write
@@ -56,7 +56,7 @@ class DocumentedTestsTest {
         assertThat(notRun(ROOT, text))
                 .containsExactly(
                         "eachCommandDoesWhatThePageSays: CI excludes its tag",
-                        "theSameHoldsForOlderReleases: CI excludes its tag",
+                        "upgradesFromOlderReleases: CI excludes its tag",
                         "renamed: no module that CI builds has it",
                         "write: it is not a test",
                         "measures: CI runs no class of this kind");

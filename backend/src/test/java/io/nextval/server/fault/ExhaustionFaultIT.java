@@ -37,7 +37,7 @@ class ExhaustionFaultIT {
     @RegisterExtension final ClusterPool pool = new ClusterPool();
 
     @Test
-    void exactlyTheValuesUpToTheMaximumAreHandedOutInAStampede() throws Exception {
+    void concurrentCallersGetExactlyTheValuesUpToTheMaximum() throws Exception {
         Seed.next("exhaustion");
         TestCluster cluster = pool.lease();
         Sql.execute(cluster.url(), "CREATE SEQUENCE few MAXVALUE " + MAX);

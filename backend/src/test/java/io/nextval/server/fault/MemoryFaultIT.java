@@ -61,7 +61,7 @@ class MemoryFaultIT {
     private final SplittableRandom random = new SplittableRandom(Seed.next("MemoryFaultIT"));
 
     @Test
-    void aUserWithOnlyUsageIsRefusedAtTheBudgetAndEverythingElseGoesOn() throws Exception {
+    void aUserWithOnlyUsageIsRefusedAtTheBudgetWhileOtherCallsSucceed() throws Exception {
         Path password = Files.writeString(directory.resolve("password"), PASSWORD);
         TestCluster cluster =
                 clusters.prepare(

@@ -70,7 +70,7 @@ class UpgradeFaultIT {
     @ParameterizedTest
     @MethodSource("olderReleases")
     @Tag("matrix")
-    void theSameHoldsForOlderReleases(Optional<Distribution> given) throws SQLException {
+    void upgradesFromOlderReleases(Optional<Distribution> given) throws SQLException {
         upgrade(given);
     }
 

@@ -67,7 +67,7 @@ final class AuditLogTest {
     }
 
     @Test
-    void saysOnlyHowManyMoreLoginsWereRefused() {
+    void logsOnlyTheCountOfFurtherRefusedLogins() {
         try (AuditLines lines = new AuditLines()) {
             RefusedLogins refused = new RefusedLogins();
             int admitted = 0;

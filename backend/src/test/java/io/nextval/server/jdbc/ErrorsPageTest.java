@@ -37,7 +37,7 @@ class ErrorsPageTest {
                     row("SQLSyntaxErrorException `42601`", "syntaxIs42601"),
                     row("SQLSyntaxErrorException `42P01`", "aMissingSequenceIs42P01"),
                     row("SQLSyntaxErrorException `42P07`", "aSequenceThatExistsIs42P07"),
-                    row("SQLSyntaxErrorException `42501`", "whatIsNotAllowedIs42501"),
+                    row("SQLSyntaxErrorException `42501`", "aMissingPrivilegeIs42501"),
                     row("SQLDataException `2200H`", "anExhaustedSequenceIs2200H"),
                     row("SQLDataException `22003`", "aNumberThatDoesNotFitIs22003"),
                     row("SQLDataException `22023`", "aBadArgumentIs22023"),
@@ -46,7 +46,7 @@ class ErrorsPageTest {
                             "SQLNonTransientException `55000`",
                             "nothingDrawnYetIs55000",
                             "aClosedStatementOrResultIs55000"),
-                    row("SQLFeatureNotSupportedException `0AX00`", "whatIsNotSupportedIs0AX00"),
+                    row("SQLFeatureNotSupportedException `0AX00`", "anUnsupportedFeatureIs0AX00"),
                     row("BatchUpdateException that of its cause", "aBatchFailsAsItsStatementDid"));
 
     private static Map.Entry<String, List<String>> row(String row, String... tests) {

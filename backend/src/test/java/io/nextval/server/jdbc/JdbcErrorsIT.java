@@ -324,7 +324,7 @@ class JdbcErrorsIT {
     }
 
     @Test
-    void whatIsNotSupportedIs0AX00() throws SQLException, IOException {
+    void anUnsupportedFeatureIs0AX00() throws SQLException, IOException {
         check(
                 SQLFeatureNotSupportedException.class,
                 "0AX00",

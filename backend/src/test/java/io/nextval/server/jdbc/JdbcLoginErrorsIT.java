@@ -109,7 +109,7 @@ class JdbcLoginErrorsIT {
     }
 
     @Test
-    void whatIsNotAllowedIs42501() throws SQLException, IOException {
+    void aMissingPrivilegeIs42501() throws SQLException, IOException {
         execute("CREATE USER guest PASSWORD 'hidden'");
         try (HikariDataSource pool = JdbcErrorsIT.lazyPool(url("guest", "hidden"))) {
             Connection before = null;

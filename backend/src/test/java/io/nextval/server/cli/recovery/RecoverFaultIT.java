@@ -76,7 +76,7 @@ final class RecoverFaultIT {
 
     /** The other nodes had issued hundreds of numbers that this directory lacks. */
     @Test
-    void goesOnFromADirectoryThatLacksTheNewestNumbersIfTheMarginCoversThem() throws Exception {
+    void recoversFromAStaleDirectoryIfTheMarginCoversTheMissingNumbers() throws Exception {
         TestCluster cluster = cluster();
         NodeProcess left = cluster.nodes().get(0);
         recorder.plan("left behind");
@@ -125,7 +125,7 @@ final class RecoverFaultIT {
      * heap than the old members, which must not limit its memory budget.
      */
     @Test
-    void anOldMemberThatComesBackIsNotLetInAndStops() throws Exception {
+    void aReturningNodeOfTheOldClusterIsRejectedAndStops() throws Exception {
         TestCluster cluster = clusters.start(3, "-Xmx112m");
         awaitBudget(cluster.nodes(), "1\\d\\d");
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");

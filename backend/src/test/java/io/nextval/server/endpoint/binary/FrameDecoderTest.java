@@ -60,7 +60,7 @@ class FrameDecoderTest {
     }
 
     @Test
-    void endsAConnectionWhoseLargeFrameDrips() {
+    void closesAConnectionWhoseLargeFrameArrivesTooSlowly() {
         beginLargeFrame();
         long limit = ServerLimits.LARGE_FRAME_MILLIS.value();
         for (int i = 0; i < 9; i++) {

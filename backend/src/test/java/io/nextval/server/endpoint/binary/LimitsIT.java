@@ -140,7 +140,7 @@ class LimitsIT {
 
     /** Each byte arrives in time, but the limit applies to the total. */
     @Test
-    void endsASlowDripAsSoonAsAClientThatSaysNothing() throws IOException {
+    void timesOutASlowSenderLikeASilentClient() throws IOException {
         WireClient silent = raw();
         WireClient stranger = raw();
         byte[] hello = FrameCodec.encode(1, new Hello(1, 3, "drip", Map.of("user", "anna")));

@@ -171,7 +171,7 @@ final class HttpCallsIT {
     }
 
     @Test
-    void refusesABodyThatIsTooLongOrNoForm() throws IOException {
+    void refusesABodyThatIsTooLongOrNotAForm() throws IOException {
         tellWhatIsCalled();
         int most = ServerLimits.HTTP_BODY_BYTES.asInt();
         assertThat(post("/v1/any", form(most), "a".repeat(most))).startsWith("HTTP/1.1 200 ");

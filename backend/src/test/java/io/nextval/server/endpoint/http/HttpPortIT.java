@@ -100,7 +100,7 @@ final class HttpPortIT {
     }
 
     @Test
-    void answersWhileAThousandOthersSayHalfARequest() throws IOException {
+    void answersWhileAThousandClientsSendIncompleteRequests() throws IOException {
         for (int i = 0; i < 1_000; i++) {
             say(i % 2 == 0 ? "G" : "GET /health/live HTTP/1.1\r\nHost:");
             if (i % 100 == 0) {
@@ -111,13 +111,13 @@ final class HttpPortIT {
     }
 
     @Test
-    void endsARequestThatDoesNotEnd() throws IOException {
+    void timesOutAnIncompleteRequest() throws IOException {
         assertThat(say("GET /health/live").getInputStream().read()).isEqualTo(-1);
     }
 
     @Test
     @Tag("thorough")
-    void endsAConnectionWhoseAnswerIsNotMadeInTime() throws IOException {
+    void closesAConnectionWhoseResponseIsNotReadyInTime() throws IOException {
         port.addPage("/never", request -> new CompletableFuture<>());
         assertThat(get("/never", "localhost")).isEmpty();
     }
@@ -153,7 +153,7 @@ final class HttpPortIT {
     }
 
     @Test
-    void refusesWhatIsTooLongOrNoRequest() throws IOException {
+    void refusesOversizedAndMalformedRequests() throws IOException {
         assertThat(answer("hello\r\n\r\n")).startsWith("HTTP/1.1 400 ");
         assertThat(answer("GET /" + "x".repeat(9_000))).startsWith("HTTP/1.1 414 ");
         assertThat(answer("GET / HTTP/1.1\r\nA: " + "x".repeat(9_000))).startsWith("HTTP/1.1 431 ");

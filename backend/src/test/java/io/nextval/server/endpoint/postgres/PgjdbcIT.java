@@ -114,7 +114,7 @@ final class PgjdbcIT {
 
     @Test
     @Tag("thorough")
-    void refusesStatementsBeyondTheRoomOfAConnectionForThem() throws Exception {
+    void refusesStatementsBeyondTheCapacityOfAConnection() throws Exception {
         String text = "SELECT /*" + "x".repeat(60_000) + "*/ %d";
         String options = "?prepareThreshold=-1&preparedStatementCacheSizeMiB=100";
         try (PostgresNode node = PostgresNode.start(directory, SecurityConfig.TRUST);

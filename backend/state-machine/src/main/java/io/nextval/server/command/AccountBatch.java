@@ -14,9 +14,8 @@ import java.util.List;
  * Immutable.
  *
  * <pre>
- * text  := Base64 of: version u8 = 1, or 2 for a counter | check only | series and date, in version
- * 2
- *        | entry…
+ * text  := Base64 of: version u8 = 1, or 2 for a counter | check only
+ *        | series and date, in version 2 | entry…
  * entry := kind u8, plus 16 if the drawer and 32 if the ender differs from the entry before
  *        | number and time of the draw, each as the distance from the entry before
  *        | time from the draw to the end | drawer and ender, if they differ | key | reason

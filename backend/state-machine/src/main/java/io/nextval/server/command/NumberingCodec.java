@@ -110,7 +110,7 @@ final class NumberingCodec {
     static Numbering read(ByteReader in) {
         NumberingOptions options = readOptions(in);
         Numbering numbering = options.applyTo(Numbering.NONE);
-        in.require(options.equals(NumberingOptions.of(numbering)), "a default that was said,");
+        in.require(options.equals(NumberingOptions.of(numbering)), "an explicitly encoded default value,");
         return numbering;
     }
 

@@ -36,7 +36,7 @@ class SetValueTest {
     }
 
     @Test
-    void whatWasDrawnAfterASetvalIsNotDrawnAgainWhenTheSetvalIsRetried() {
+    void aRetriedSetvalDoesNotReissueLaterNumbers() {
         Command set = setValue(call(2), 100);
         Answer answer = one(state, set);
         assertThat(drawn(call(3))).isEqualTo(101);

@@ -123,7 +123,7 @@ final class RecoveredDocuments {
                     StartupException.EXIT_FAILURE,
                     "nothing was changed: sequence "
                             + name.toSql()
-                            + " does not take its documents: "
+                            + " rejects its documents: "
                             + refusal.message()
                             + ". Correct them, or recover it with a margin");
         }

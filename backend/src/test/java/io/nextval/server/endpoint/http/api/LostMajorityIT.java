@@ -30,7 +30,7 @@ final class LostMajorityIT {
     @TempDir Path directory;
 
     @Test
-    void callsEndWithAWordAndHoldUpNothingElse() throws Exception {
+    void callsFailWithAnErrorAndDoNotBlockOtherRequests() throws Exception {
         try (ThreeNodes nodes = new ThreeNodes(directory)) {
             HttpCaller caller = new HttpCaller("http://" + nodes.node(1).httpAddress());
             Description description = new Description(caller.call("GET", "/openapi.yaml").body());

@@ -57,7 +57,7 @@ final class SequenceApiIT {
     }
 
     @Test
-    void answersAllThatItsDescriptionPromisesAndNothingElse() throws Exception {
+    void givesExactlyTheResponsesOfTheOpenApiFile() throws Exception {
         api.call("PUT", "/v1/sequences/few?maxvalue=3&type=smallint&cycle=false");
         assertThat(api.call("PUT", "/v1/sequences/few?maxvalue=3").statusCode()).isEqualTo(200);
         assertThat(api.call("PUT", "/v1/sequences/few?maxvalue=4").body())

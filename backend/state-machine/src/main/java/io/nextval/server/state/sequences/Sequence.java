@@ -299,7 +299,7 @@ public final class Sequence implements Cloneable {
         try {
             return (Sequence) super.clone();
         } catch (CloneNotSupportedException e) {
-            throw new BrokenStateException("a sequence can not be copied: " + e);
+            throw new BrokenStateException("a sequence cannot be copied: " + e);
         }
     }
 

@@ -10,7 +10,7 @@ import java.util.zip.CRC32C;
  * The snapshot format, which {@link SnapshotWriter} writes and {@link SnapshotReader} reads.
  *
  * <pre>
- * snapshot  := "NXVS" | version u8 = 5 to 11 | group | log time | applied entries
+ * snapshot  := "NXVS" | version u8 = 5 to 12 | group | log time | applied entries
  *            | budget, from version 9 on
  *            | did the log have a command about transfers, from version 11 on
  *            | catalog | sequences | locks | clients | transfers, from version 10 on
