@@ -90,11 +90,14 @@ class CandidaciesTest {
                 RatisInternals.becomeCandidate(n1.division(), 1);
             }
             Object running = field(field(n1.division(), "role"), "leaderElection");
-            Object electionLock =
-                    field(Objects.requireNonNull(((AtomicReference<?>) running).get()), "server");
+            Object election = Objects.requireNonNull(((AtomicReference<?>) running).get());
+            Object electionLock = field(election, "server");
+            Thread electionThread = (Thread) field(election, "daemon");
             FutureTask<Boolean> accepted = new FutureTask<>(() -> message.accepted(n1));
 
             synchronized (electionLock) {
+                // A thread that is stopped before its first round ends without taking the lock.
+                await("the first round").atMost(LIMIT).until(() -> asksForVotes(electionThread));
                 new Thread(accepted).start();
                 await("the election thread").atMost(LIMIT).until(() -> isAwaited(electionLock));
                 await("no change")
@@ -113,6 +116,11 @@ class CandidaciesTest {
         Field field = owner.getClass().getDeclaredField(name);
         field.setAccessible(true);
         return field.get(owner);
+    }
+
+    private static boolean asksForVotes(Thread thread) {
+        return Stream.of(thread.getStackTrace())
+                .anyMatch(frame -> frame.getMethodName().equals("askForVotes"));
     }
 
     private static boolean isAwaited(Object monitor) {
