@@ -106,12 +106,17 @@ final class Header {
                 .anyMatch(
                         name ->
                                 Cells.number(name) == null
-                                        && cells.stream().anyMatch(name::equalsIgnoreCase));
+                                        && cells.stream().anyMatch(cell -> isSame(name, cell)));
+    }
+
+    /** Ignores case, and the difference between a space and a no-break space. */
+    private static boolean isSame(String name, String cell) {
+        return name.replaceAll("\\h", " ").equalsIgnoreCase(cell.replaceAll("\\h", " "));
     }
 
     private boolean isName(@Nullable String said, int at) {
         return at >= 0
-                && (said == null || said.equalsIgnoreCase(names.get(at)))
+                && (said == null || isSame(said, names.get(at)))
                 && Cells.number(names.get(at)) == null;
     }
 
@@ -124,7 +129,7 @@ final class Header {
         for (String name : said == null ? List.of(usual) : List.of(said)) {
             int[] found =
                     IntStream.range(0, names.size())
-                            .filter(i -> names.get(i).equalsIgnoreCase(name))
+                            .filter(i -> isSame(name, names.get(i)))
                             .toArray();
             if (found.length > 1) {
                 throw new BadCell(

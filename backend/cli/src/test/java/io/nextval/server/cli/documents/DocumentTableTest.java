@@ -190,6 +190,17 @@ final class DocumentTableTest {
     }
 
     @Test
+    void findsAColumnWhoseHeaderHasANoBreakSpace() throws BadCell {
+        List<String> names = List.of("Amount", "Customer", "Invoice\u00a0No");
+        DocumentColumns given =
+                new DocumentColumns(
+                        null, "invoice no", null, null, null, null, null, States.USUAL, false);
+
+        assertThat(Header.isHeader(names, given)).isTrue();
+        assertThat(new Header(names, given, Purpose.AUDIT, true).number).isEqualTo(2);
+    }
+
+    @Test
     void namesTheCauseForACellThatIsTooLong() {
         assertThatThrownBy(() -> documents("key,number,note\na,1," + "x".repeat(17_000_000), ""))
                 .hasMessageContaining("a cell is longer than");
