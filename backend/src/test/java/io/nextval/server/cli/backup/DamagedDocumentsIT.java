@@ -42,7 +42,6 @@ final class DamagedDocumentsIT {
 
     @Test
     void damageEndsInTheRightResultOrARefusal() throws Exception {
-
         for (long history = seed;
                 history < seed + Integer.getInteger("nextval.histories", 8);
                 history++) {
@@ -116,7 +115,9 @@ final class DamagedDocumentsIT {
     /** Cells in the wrong column may be unreadable, or not be read at all. */
     private static List<Integer> exitCodes(
             GeneratedBooks books, ExportDamage damage, List<List<String>> table) {
-        if (damage.isHarmless()
+        if (damage == ExportDamage.STRAY_QUOTES) {
+            return List.of(2);
+        } else if (damage.isHarmless()
                 || audited(table, books).equals(audited(books.table(books.rows), books))) {
             return List.of(0);
         }

@@ -36,6 +36,7 @@ enum ExportDamage {
     RESPELLED_IN_NEW_ROWS,
     SWAPPED_COLUMNS,
     SHIFTED_COLUMNS,
+    STRAY_QUOTES,
     DUE_DATES,
     TEXT_AS_NUMBER,
     SECOND_DOCUMENT,
@@ -128,6 +129,11 @@ enum ExportDamage {
                 int distance = random.nextBoolean() ? 1 : -1;
                 rows.subList(random.nextInt(rows.size()), rows.size())
                         .forEach(row -> Collections.rotate(row, distance));
+            }
+            case STRAY_QUOTES -> {
+                int first = random.nextInt(rows.size() - 1);
+                rows.get(first).set(0, "\"Nails");
+                rows.get(first + 1 + random.nextInt(rows.size() - first - 1)).set(0, "Pipe 12\"");
             }
             case DUE_DATES ->
                     change(rows, DATE, date -> LocalDate.parse(date).plusDays(30).toString());

@@ -160,6 +160,69 @@ final class ExportedDocumentsIT {
     }
 
     @Test
+    void aLastRowWithoutALineEndingIsADoubtIfItLacksCells() throws Exception {
+        create("WITH ACCOUNTS");
+        backUpAndLose();
+        String rows = "number,key,customer,amount\n1,k1,Ash,10\n2,k2,El";
+
+        assertRefused(restore(rows, ""), "rows.csv:3 is incomplete");
+        assertThat(verdict(restore(rows + "m,1", ""))).contains("rows.csv:3 has no line ending");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Ash,R2026-1,\"Freight\nElm,R2026-2,Pipe 12\"\n",
+                "\",R2026-2,Wax\n\",R2026-1,Wax\n"
+            })
+    void refusesStrayQuotesThatSwallowARow(String rows) throws Exception {
+        create(YEARLY);
+        backUpAndLose();
+
+        assertFails(2, restore("customer,code,item\n" + rows, ""), "rows.csv:2", "stray quote");
+        restore("customer,code,item\n\"Ash, Ltd\n1, High St\",R2026-1,\"Wax\nR2026-9\"\n", "")
+                .done();
+        assertThat(draw("on_date => '2026-05-05'")).isEqualTo("R2026-2");
+    }
+
+    @Test
+    void aRowWithoutANumberMustBeADraft() throws Exception {
+        create(YEARLY);
+        backUpAndLose();
+        String rows = "code,status,item\nR2026-1,Paid,Wax\n";
+        String states = " --states=Paid=settled";
+
+        assertFails(2, restore(rows + ",Paid,Wax\n", states), "rows.csv:3", "means settled");
+        assertFails(2, restore(rows + ",R2026-2,Paid\n", states), "rows.csv:3", "another column");
+        assertFails(2, restore(rows, " --states=s=Paid=settled"), "takes no SEQUENCE=");
+        assertThat(verdict(restore(rows + ",Draft,Wax\n", states)))
+                .contains("which must be drafts: 1 (line 3)");
+    }
+
+    @Test
+    void theVerdictNamesTheLastDocumentsOfTheLatestCounters() throws Exception {
+        create("WITH SERIES PER YEAR");
+        backUpAndLose();
+        StringBuilder rows = new StringBuilder("series,number,date\n");
+        for (int day : new int[] {4, 7, 1, 6, 3, 5, 2}) {
+            rows.append(
+                    "shop %c,1,2026-03-01\nshop %<c,2,2026-03-0%d\n"
+                            .formatted('a' + day * 3 % 7, day));
+        }
+
+        List<String> lines = verdict(restore(rows.toString(), "")).lines().toList();
+
+        assertThat(lines.subList(2, 8))
+                .map(line -> line.replaceAll(" +number 2 of .* dated 2026-03-0", ""))
+                .containsExactly(
+                        "7", "6", "5", "4", "3", "    and the documents of further counters: 2");
+    }
+
+    private static String verdict(Run run) {
+        return run.done().out().substring(run.out().indexOf("Verdict:"));
+    }
+
+    @Test
     void refusesATextInTheColumnOfNumbers() throws Exception {
         create("WITH ACCOUNTS PER YEAR FORMAT '{YYYY}{N:4}'");
         backUpAndLose();
@@ -313,7 +376,16 @@ final class ExportedDocumentsIT {
         Sql.execute(URL, "SELECT void('s', key => 'k2', reason => 'cancelled')");
 
         audit(LINE_ITEMS, " --code-column=Invoice").done();
-        assertFails(1, audit("code,customer\nR2026-1,Ash\nR2026-1,Elm\n", ""), "duplicate");
+        for (String customer : List.of("customer", "Bill To", "Name")) {
+            String rows = "code," + customer + "\nR2026-1,Ash\nR2026-1,Elm\n";
+            assertFails(1, audit(rows, ""), "duplicate");
+        }
+        assertFails(
+                1,
+                audit(
+                        "code,date,item\nR2026-1,2026-03-02 9:00,A\nR2026-1,2026-03-02 17:45,B\n",
+                        ""),
+                "duplicate");
         assertFails(
                 1,
                 audit(LINE_ITEMS + "Ash,R2026-1,k9,2/03/2026,Wax,Paid\n", COLUMNS),

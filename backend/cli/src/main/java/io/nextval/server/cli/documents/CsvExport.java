@@ -6,6 +6,7 @@ import de.siegmar.fastcsv.reader.CsvRecord;
 import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
 
 import io.nextval.server.config.StartupException;
+import io.nextval.server.instruments.LogText;
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -47,10 +49,10 @@ final class CsvExport {
     private final Set<String> thousands = new HashSet<>();
     private final Map<String, Long> ambiguousLines = new HashMap<>();
     private long linesBefore;
+    private char separator;
     private char lastChar;
-
-    /** The last row, if it is no document. */
-    private @Nullable Row leftOut;
+    private @Nullable Row last;
+    private boolean lastIsDocument;
 
     /** Where the row begins that is being read. */
     private long line;
@@ -89,9 +91,10 @@ final class CsvExport {
      * @throws StartupException naming the line, if a row cannot be understood
      */
     void read(BufferedReader in) throws IOException {
+        separator = separator(in);
         CsvReader<CsvRecord> records =
                 CsvReader.builder()
-                        .fieldSeparator(separator(in))
+                        .fieldSeparator(separator)
                         .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
                         .missingFieldStrategy(FieldMismatchStrategy.IGNORE)
                         .allowUnclosedQuote(false)
@@ -155,13 +158,14 @@ final class CsvExport {
             throw new BadCell(
                     "the number may have a thousands separator or three decimals; save the column as plain digits");
         }
-        if (leftOut != null
+        if (last != null
                 && lastChar != '\n'
                 && lastChar != '\r'
-                && (leftOut.cells().size() < header.names.size()
-                        || leftOut.cells().size() == header.number + 1)
-                && !ExportNotes.isLabelled(leftOut.cells())) {
-            table.endsAbruptly(leftOut.line());
+                && (lastIsDocument || !ExportNotes.isLabelled(last.cells()))) {
+            int cells = last.cells().size();
+            table.lacksLineEnding(
+                    last.line(),
+                    cells < header.names.size() || (!lastIsDocument && cells == header.number + 1));
         }
         table.warnAbout(padding);
     }
@@ -205,11 +209,11 @@ final class CsvExport {
         char best = ',';
         int bestScore = 0;
         for (int i = 0; i < SEPARATORS.length(); i++) {
-            char separator = SEPARATORS.charAt(i);
+            char candidate = SEPARATORS.charAt(i);
             int score = 0;
             for (String text : lines) {
                 List<String> cells =
-                        Stream.of(text.split("[" + separator + "]", -1))
+                        Stream.of(text.split("[" + candidate + "]", -1))
                                 .map(Padding::strip)
                                 .toList();
                 score +=
@@ -217,7 +221,7 @@ final class CsvExport {
                                 ? 0
                                 : Header.isHeader(cells, table.columns()) ? HEAD_ROWS : 1;
             }
-            best = score > bestScore ? separator : best;
+            best = score > bestScore ? candidate : best;
             bestScore = Math.max(score, bestScore);
         }
         return best;
@@ -251,8 +255,7 @@ final class CsvExport {
     private void skipTitle(Row title, Header header) throws BadCell {
         line = title.line();
         String cell = Header.cell(title.names(), header.number);
-        if (title.width() <= header.names.size()
-                && (header.isCode ? table.isCode(cell) : Cells.number(cell) != null)) {
+        if (title.width() <= header.names.size() && isNumber(cell, header)) {
             throw new BadCell(
                     "the row is above the table, but may be a document; move it below the header, or delete it if it is a title");
         }
@@ -262,8 +265,10 @@ final class CsvExport {
     private void take(Row row, Header header, ExportNotes notes) throws BadCell {
         line = row.line();
         List<String> cells = row.cells();
+        requireOneRow(cells, header);
         boolean note = notes.isNote(cells);
-        leftOut = note || Header.cell(cells, header.number).isBlank() ? row : null;
+        last = row;
+        lastIsDocument = !note && !Header.cell(cells, header.number).isBlank();
         if (note) {
             table.skipNote(line);
             return;
@@ -285,11 +290,62 @@ final class CsvExport {
         List<String> values = padding.values(cells.stream().map(Cells::text).toList(), line);
         String number = values.get(header.number);
         String key = Header.cell(values, header.key);
-        if (!number.isBlank() && Cells.isRounded(key)) {
+        if (number.isBlank()) {
+            requireDraft(values, header);
+        } else if (Cells.isRounded(key)) {
             throw new BadCell(
                     "a spreadsheet has rounded the key to " + key + "; export it again, as text");
         }
         table.add(values, line, this::number);
+    }
+
+    /** Two stray quotes, as in a size in inches, make one cell of all the rows between them. */
+    private void requireOneRow(List<String> cells, Header header) throws BadCell {
+        if (cells.stream().noneMatch(CsvExport::hasLineBreak)) {
+            return;
+        }
+        long documents =
+                cells.stream()
+                        .map(cell -> hasLineBreak(cell) ? cell : cell.replace(separator, ' '))
+                        .collect(Collectors.joining(String.valueOf(separator)))
+                        .lines()
+                        .map(text -> text.split("[" + separator + "]", -1))
+                        .filter(parts -> parts.length >= header.names.size())
+                        .filter(parts -> isNumber(Padding.strip(parts[header.number]), header))
+                        .count();
+        if (documents > 1) {
+            throw new BadCell(
+                    "a quoted cell spans lines that look like "
+                            + documents
+                            + " documents; remove the stray quote that opens it, or the cell's line breaks");
+        }
+    }
+
+    private static boolean hasLineBreak(String cell) {
+        return cell.indexOf('\n') >= 0 || cell.indexOf('\r') >= 0;
+    }
+
+    private boolean isNumber(String cell, Header header) {
+        return header.isCode ? table.isCode(cell) : Cells.number(cell) != null;
+    }
+
+    /** A row without a number is left out, so nothing in it may suggest that it had one. */
+    private void requireDraft(List<String> cells, Header header) throws BadCell {
+        String state = Header.cell(cells, header.state);
+        if (table.columns().states().mapsToSettled(state)) {
+            throw new BadCell(
+                    "the row has no number, but its state "
+                            + LogText.quoted(state)
+                            + " means settled; enter the number, or delete the row if it has none yet");
+        }
+        for (String cell : header.isCode ? cells : List.<String>of()) {
+            if (Cells.number(cell) == null && table.isCode(Padding.strip(cell))) {
+                throw new BadCell(
+                        "the row has no number, but another column has "
+                                + LogText.quoted(cell)
+                                + "; move its cells to their columns, or delete the row if it is a draft");
+            }
+        }
     }
 
     private long number(String cell) throws BadCell {

@@ -159,6 +159,7 @@ public final class DocumentMerge implements RecordSink, Closeable {
             documents.resolve(known, join::add);
             summary.remarks.addAll(documents.remarks());
             summary.withoutNumber = documents.withoutNumber();
+            summary.cautions = documents.cautions();
             documents
                     .signsOfLoss()
                     .forEach(sign -> objections.add(new Doubt(Doubt.Kind.MISSING, sign)));
@@ -262,7 +263,7 @@ public final class DocumentMerge implements RecordSink, Closeable {
             summary.documents++;
             firstDay = Math.min(firstDay, choice.day());
             if (summary.later == 0) {
-                summary.offer(document);
+                summary.newest.add(choice, document);
             }
             CounterFacts counter = counter(choice);
             if (counter == null
@@ -372,8 +373,8 @@ public final class DocumentMerge implements RecordSink, Closeable {
                             numbering.datesInOrder() ? counter.latestDay : choice.day(),
                             document.number(),
                             true);
-            summary.newest = summary.later++ == 0 ? null : summary.newest;
-            summary.offer(document);
+            summary.newest = summary.later++ == 0 ? new LastDocuments() : summary.newest;
+            summary.newest.add(choice, document);
             summary.laterWithoutKey += document.key().isEmpty() ? 1 : 0;
             summary.skipped += (document.number() - next) / definition.increment();
         }

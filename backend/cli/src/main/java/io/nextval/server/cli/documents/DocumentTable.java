@@ -50,7 +50,8 @@ public final class DocumentTable implements Closeable {
     private boolean hasOddSpelling;
     private String previousNumber = "";
     private long firstLineOfNumber;
-    private long abruptLine;
+    private long unterminatedLine;
+    private boolean endsWithinRow;
 
     /** Reads the cell of a bare number. */
     interface NumberReader {
@@ -163,14 +164,16 @@ public final class DocumentTable implements Closeable {
                         Header.cell(cells, at.reason),
                         Long.toString(line),
                         group(key, number, date, line)
-                                + (key.isBlank() ? " " + Header.cell(cells, at.customer) : "")));
+                                + (key.isBlank()
+                                        ? " " + date.strip() + " " + Header.cell(cells, at.customer)
+                                        : "")));
         progress.run();
     }
 
     /**
      * Rows of one number can be line items only within a group. A key puts all rows into one. So
      * does a date, if there are columns in which line items differ; without it they must be
-     * adjacent. Without a key, the customer is part of the group too.
+     * adjacent. Without a key, the customer and the time of day are part of the group too.
      */
     private long group(String key, String number, String date, long line) {
         firstLineOfNumber =
@@ -285,21 +288,39 @@ public final class DocumentTable implements Closeable {
         return Objects.requireNonNull(header);
     }
 
-    /** Notes a last row that has neither a number nor a line ending. */
-    void endsAbruptly(long line) {
-        abruptLine = line;
+    /**
+     * Notes a last row without a line ending. Some programs write none, so that alone is no doubt.
+     *
+     * @param incomplete whether the row lacks cells too
+     */
+    void lacksLineEnding(long line, boolean incomplete) {
+        unterminatedLine = line;
+        endsWithinRow = incomplete;
+    }
+
+    /** What may hide a lost document, although it is usually harmless. */
+    Stream<String> cautions() {
+        return Stream.concat(
+                withoutNumber.describe(name + " has rows without a number, which must be drafts"),
+                unterminatedLine == 0
+                        ? Stream.empty()
+                        : Stream.of(
+                                name
+                                        + ":"
+                                        + unterminatedLine
+                                        + " has no line ending. Check that the file is not truncated."));
     }
 
     Optional<String> signOfLoss() {
         return rows.size() == 0
                 ? Optional.of(name + " has no documents")
-                : abruptLine == 0 || purpose != Purpose.RESTORE
+                : !endsWithinRow || purpose != Purpose.RESTORE
                         ? Optional.empty()
                         : Optional.of(
                                 name
                                         + ":"
-                                        + abruptLine
-                                        + " has neither a number nor a line ending, so the file may be truncated");
+                                        + unterminatedLine
+                                        + " is incomplete and has no line ending, so the file may be truncated");
     }
 
     long withoutNumber() {

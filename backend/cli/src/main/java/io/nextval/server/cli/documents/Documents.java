@@ -60,6 +60,10 @@ public final class Documents implements Closeable {
         return tables.stream().flatMap(DocumentTable::remarks).toList();
     }
 
+    List<String> cautions() {
+        return tables.stream().flatMap(DocumentTable::cautions).toList();
+    }
+
     long withoutNumber() {
         return tables.stream().mapToLong(DocumentTable::withoutNumber).sum();
     }

@@ -7,11 +7,16 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The positions of a source's columns; -1 for one that it lacks. */
 final class Header {
+
+    private static final Pattern CUSTOMER =
+            Pattern.compile(
+                    "(?i)(customer|client|contact|buyer|debtor|bill[ _]?to|kunden?|debitor)([ _]?(name|id|no|number|nummer))?");
 
     final List<String> names;
     final int key;
@@ -49,13 +54,9 @@ final class Header {
         reason = find(given.reason(), "reason");
         customer =
                 IntStream.range(0, names.size())
-                        .filter(
-                                i ->
-                                        names.get(i)
-                                                .matches(
-                                                        "(?i)(customer|client|contact|kunde)([ _]?(name|id))?"))
+                        .filter(i -> CUSTOMER.matcher(names.get(i)).matches())
                         .findFirst()
-                        .orElse(-1);
+                        .orElseGet(() -> names.indexOf("Name"));
         state =
                 !given.states().mapped().isEmpty()
                         ? find(given.state(), "state", "status")

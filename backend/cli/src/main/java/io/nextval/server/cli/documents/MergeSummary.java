@@ -1,10 +1,7 @@
 package io.nextval.server.cli.documents;
 
 import io.nextval.server.instruments.LogText;
-import io.nextval.sql.Days;
 import io.nextval.sql.QualifiedName;
-
-import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -35,17 +32,10 @@ public final class MergeSummary {
     List<String> newSeries = List.of();
     String acceptedDoubts = "";
 
-    /** The last document of the counter that was used latest. */
-    @Nullable Document newest;
+    List<String> cautions = List.of();
 
-    /** Takes documents counter by counter, in the order of the sequence. */
-    void offer(Document document) {
-        if (newest == null
-                || document.day() >= newest.day()
-                || document.series().equals(newest.series())) {
-            newest = document;
-        }
-    }
+    /** Of the counters that have moved; of all counters if none has. */
+    LastDocuments newest = new LastDocuments();
 
     /** The details of the plan, line by line. */
     public List<String> lines(QualifiedName name) {
@@ -83,23 +73,7 @@ public final class MergeSummary {
 
     /** What the operator must check, line by line. */
     List<String> verdict(QualifiedName name) {
-        List<String> lines = new ArrayList<>();
-        lines.add(
-                name.toSql()
-                        + " continues without a margin"
-                        + (newest == null
-                                ? ". It has no documents."
-                                : (counters > 1 ? ", for example after " : ", after ")
-                                        + (newest.code().isEmpty()
-                                                ? "number " + newest.number()
-                                                : LogText.quoted(newest.code()))
-                                        + (newest.series().isEmpty()
-                                                ? ""
-                                                : " of series " + LogText.quoted(newest.series()))
-                                        + (newest.statedDay() == Days.NONE
-                                                ? ""
-                                                : ", dated " + Days.text(newest.statedDay()))
-                                        + "."));
+        List<String> lines = newest.lines(name.toSql() + " continues without a margin");
         if (later == 0) {
             lines.add(
                     "  warning: no document lies beyond the last known position. Is the export current?");
@@ -130,6 +104,7 @@ public final class MergeSummary {
                                     ? " and " + (newSeries.size() - SERIES_NAMED_MAX) + " more"
                                     : ""));
         }
+        cautions.forEach(caution -> lines.add("  warning: " + caution));
         if (!acceptedDoubts.isEmpty()) {
             lines.add("  warning: accepted without evidence: " + acceptedDoubts);
         }

@@ -46,13 +46,14 @@ public record States(Map<String, Account.State> mapped) {
             int at = pair.lastIndexOf('=');
             Account.State state = at < 0 ? null : OWN.get(word(pair.substring(at + 1)));
             if (state == null
+                    || pair.indexOf('=') < at
                     || mapped.computeIfAbsent(word(pair.substring(0, at)), first -> state)
                             != state) {
                 throw new StartupException(
                         StartupException.EXIT_USAGE,
                         "bad value "
                                 + LogText.quoted(pair)
-                                + " for --states; map each state once to settled, open or void, as in --states Paid=settled,Voided=void");
+                                + " for --states; map each state once to settled, open or void, as in --states Paid=settled,Voided=void. The option applies to all sequences, and takes no SEQUENCE=");
             }
         }
         return new States(Map.copyOf(mapped));
@@ -60,6 +61,10 @@ public record States(Map<String, Account.State> mapped) {
 
     private static String word(String cell) {
         return Padding.strip(cell).toLowerCase(Locale.ROOT);
+    }
+
+    boolean mapsToSettled(String cell) {
+        return mapped.get(word(cell)) == Account.State.SETTLED;
     }
 
     /** Among an export's own states, "open" usually means unpaid, so it must be mapped too. */
