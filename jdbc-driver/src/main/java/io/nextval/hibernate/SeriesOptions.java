@@ -160,7 +160,7 @@ record SeriesOptions(
 
     private static void compare(String expected, String actual, List<String> differences) {
         if (!expected.equals(actual)) {
-            differences.add("expected " + expected + " but found " + actual);
+            differences.add("the annotation has " + expected + ", but the sequence has " + actual);
         }
     }
 

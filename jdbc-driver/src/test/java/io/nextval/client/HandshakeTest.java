@@ -27,13 +27,13 @@ class HandshakeTest {
         cluster.close();
     }
 
-    private void assertRefused(String sqlState, String message) {
+    private void assertRefused(String sqlState, String... words) {
         Client client = new Client(cluster.settings(400));
         assertThatThrownBy(() -> client.connect(System.nanoTime() + TimeUnit.SECONDS.toNanos(20)))
                 .isInstanceOfSatisfying(
                         ClientException.class, e -> assertThat(e.sqlState()).isEqualTo(sqlState))
                 .hasMessageContaining("127.0.0.1:" + cluster.node(0).port())
-                .hasMessageContaining(message);
+                .hasMessageContainingAll(words);
         client.close();
     }
 
@@ -46,7 +46,7 @@ class HandshakeTest {
     @Test
     void refusesAServerThatIsNotANextvalServer() {
         cluster.node(0).script(hello -> new Raw("48 54 54 50 2f 31 2e 31 20 34 30 30 0d 0a"));
-        assertRefused("08P01", "is not a Nextval server: frame length 1213486160");
+        assertRefused("08P01", "is not a Nextval server: frame length 1213486160", "client port");
     }
 
     @Test

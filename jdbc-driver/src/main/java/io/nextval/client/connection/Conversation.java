@@ -56,7 +56,10 @@ final class Conversation {
         } catch (SocketTimeoutException e) {
             throw new IOException("accepted the connection, but did not answer in time", e);
         } catch (WireException e) {
-            throw new Handshake.Mismatch("is not a Nextval server: " + e.getMessage());
+            throw new Handshake.Mismatch(
+                    "is not a Nextval server: "
+                            + e.getMessage()
+                            + ". Use the client port, 7650 by default, and not that of HTTP, PostgreSQL or Raft");
         }
     }
 

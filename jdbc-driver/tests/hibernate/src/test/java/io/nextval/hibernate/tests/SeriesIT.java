@@ -98,10 +98,12 @@ final class SeriesIT {
                 .isInstanceOf(SchemaManagementException.class)
                 .hasMessageContainingAll(
                         "SeriesIT$Bill.",
-                        "expected WITH SERIES but found no series",
-                        "expected PER YEAR STARTING MONTH 4 but found PER YEAR",
-                        "expected TIME ZONE 'Asia/Kolkata' but found TIME ZONE 'UTC'",
-                        "expected FORMAT '" + FORMAT + "' but found FORMAT '{YYYY}-{N:3}'");
+                        "the annotation has WITH SERIES, but the sequence has no series",
+                        "the annotation has PER YEAR STARTING MONTH 4, but the sequence has PER YEAR",
+                        "the annotation has TIME ZONE 'Asia/Kolkata', but the sequence has TIME ZONE 'UTC'",
+                        "the annotation has FORMAT '"
+                                + FORMAT
+                                + "', but the sequence has FORMAT '{YYYY}-{N:3}'");
     }
 
     @Test
@@ -140,7 +142,7 @@ final class SeriesIT {
         open("update", LaterLot.class).close();
         numbers.execute("ALTER SEQUENCE lots WITHOUT DATES IN ORDER");
         assertThatThrownBy(() -> open("validate", Lot.class))
-                .hasMessageContaining("expected WITH DATES IN ORDER");
+                .hasMessageContaining("the annotation has WITH DATES IN ORDER");
     }
 
     @Test
