@@ -35,8 +35,7 @@ class SequenceOptionsTest {
         "ORDER, true, 1",
         "CACHE 9223372036854775807, false, 9223372036854775807",
     })
-    void cacheAloneImpliesNoOrder(String options, boolean ordered, long cache)
-            throws SqlException {
+    void cacheAloneImpliesNoOrder(String options, boolean ordered, long cache) throws SqlException {
         SequenceDefinition definition = resolve(options);
 
         assertThat(definition.ordered()).isEqualTo(ordered);

@@ -38,21 +38,25 @@ final class LimitTests {
             case SCRAM_ITERATIONS_MAX -> "ScramTest.refusesTooFewAndTooManyIterations";
             case PASSWORD_CHARS -> "ScramTest.refusesAnEmptyAndATooLongPassword";
             case REQUESTS_PER_CONNECTION -> "LimitsIT.refusesTooManyRequestsWithoutAnAnswer";
-            case LARGE_FRAME_BYTES -> "FrameDecoderTest.closesAConnectionWhoseLargeFrameArrivesTooSlowly";
+            case LARGE_FRAME_BYTES ->
+                    "FrameDecoderTest.closesAConnectionWhoseLargeFrameArrivesTooSlowly";
             case LARGE_FRAMES_BYTES -> "LimitsIT.refusesLargeFramesBeyondTheMemoryForThem";
-            case LARGE_FRAME_MILLIS -> "FrameDecoderTest.closesAConnectionWhoseLargeFrameArrivesTooSlowly";
+            case LARGE_FRAME_MILLIS ->
+                    "FrameDecoderTest.closesAConnectionWhoseLargeFrameArrivesTooSlowly";
             case UNREAD_REPLY_BYTES -> "LimitsIT.endsAConnectionThatReadsNothing";
             case UNREAD_REPLY_MILLIS -> "LimitsIT.endsAConnectionThatReadsNothingForTooLong";
             case UNREAD_REPLIES_BYTES ->
                     "LimitsIT.disconnectsClientsWhoseUnreadRepliesExceedTheTotalLimit";
-            case HTTP_CONNECTIONS -> "HttpPortIT.answersWhileAThousandClientsSendIncompleteRequests";
+            case HTTP_CONNECTIONS ->
+                    "HttpPortIT.answersWhileAThousandClientsSendIncompleteRequests";
             case HTTP_MILLIS -> "HttpPortIT.timesOutAnIncompleteRequest";
             case HTTP_IDLE_MILLIS -> "HttpConnectionsTest.endsAConnectionThatIsNotUsedAgain";
             case HTTP_ANSWER_MILLIS -> "HttpPortIT.closesAConnectionWhoseResponseIsNotReadyInTime";
             case HTTP_HEADER_BYTES -> "HttpPortIT.refusesOversizedAndMalformedRequests";
             case HTTP_BODY_BYTES -> "HttpCallsIT.refusesABodyThatIsTooLongOrNotAForm";
             case HTTP_CALLS -> "LostMajorityIT.callsFailWithAnErrorAndDoNotBlockOtherRequests";
-            case HTTP_CALL_MILLIS -> "LostMajorityIT.callsFailWithAnErrorAndDoNotBlockOtherRequests";
+            case HTTP_CALL_MILLIS ->
+                    "LostMajorityIT.callsFailWithAnErrorAndDoNotBlockOtherRequests";
             case HTTP_COUNT -> "SequenceApiIT.givesExactlyTheResponsesOfTheOpenApiFile";
             case PASSWORDS_WAITING -> "PasswordLoginsTest.refusesPasswordsBeyondThoseThatMayWait";
             case PASSWORDS_PER_ADDRESS -> "PasswordLoginsTest.checksFewPasswordsAtOnce";

@@ -1,6 +1,6 @@
 /**
- * SQL behaviour as readable golden files: {@code *.golden} beside this package among
- * the resources. A file is a list of statements, each with its expected outcome:
+ * SQL behaviour as readable golden files: {@code *.golden} beside this package among the resources.
+ * A file is a list of statements, each with its expected outcome:
  *
  * <pre>
  * # a comment

@@ -65,7 +65,8 @@ public final class DefinitionCodec {
         if ((flags & KEEP_KEYS) != 0) {
             keepKeys = keepKeys(in);
             in.require(
-                    keepKeys != SequenceDefinition.KEEP_KEYS_SECONDS, "an explicitly encoded default value,");
+                    keepKeys != SequenceDefinition.KEEP_KEYS_SECONDS,
+                    "an explicitly encoded default value,");
         }
         return new SequenceDefinition(
                 type,

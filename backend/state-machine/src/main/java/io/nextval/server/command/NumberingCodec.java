@@ -110,7 +110,9 @@ final class NumberingCodec {
     static Numbering read(ByteReader in) {
         NumberingOptions options = readOptions(in);
         Numbering numbering = options.applyTo(Numbering.NONE);
-        in.require(options.equals(NumberingOptions.of(numbering)), "an explicitly encoded default value,");
+        in.require(
+                options.equals(NumberingOptions.of(numbering)),
+                "an explicitly encoded default value,");
         return numbering;
     }
 

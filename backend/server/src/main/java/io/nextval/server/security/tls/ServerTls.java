@@ -331,7 +331,8 @@ public final class ServerTls implements AutoCloseable {
     private void refuseClient(ChannelHandlerContext context, boolean isTls) {
         Goodbye goodbye =
                 isTls
-                        ? new Goodbye(SqlState.PROTOCOL_VIOLATION, "this server does not support TLS")
+                        ? new Goodbye(
+                                SqlState.PROTOCOL_VIOLATION, "this server does not support TLS")
                         : new Goodbye(
                                 SqlState.INVALID_AUTHORIZATION,
                                 "this server requires TLS; set tls=verify-full in the URL, and"

@@ -104,8 +104,7 @@ final class ErrorsIT {
     }
 
     @Test
-    void anUnreachableClusterFailsTheFirstIdButNotTheStartup()
-            throws IOException {
+    void anUnreachableClusterFailsTheFirstIdButNotTheStartup() throws IOException {
         open(Map.of(Orm.DDL, "create"), Invoice.class).close();
         Map<String, Object> away =
                 Map.of(
