@@ -138,6 +138,7 @@ class InterruptedChangeIT {
             JointChange.begin(first, first.peers().without(roles.fourth())); // as up to 0.3.0
             assertThat(first.peers().settled()).isFalse();
             others.forEach(nodes::stop);
+            await("the end of the term").atMost(LocalGroup.LIMIT).until(() -> !first.leading());
 
             nodes.restart(roles.second());
             GroupReplica leader = nodes.group(nodes.leader());
