@@ -5,14 +5,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.server.cluster.ClusterView;
+import io.nextval.server.cluster.bootstrap.NodeRegistration;
+import io.nextval.server.cluster.directory.DataDirectory;
+import io.nextval.server.cluster.directory.NodeIdentity;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CreateSequenceCommand;
 import io.nextval.server.command.NextByNameCommand;
+import io.nextval.server.command.NodeRecord;
 import io.nextval.server.command.Replicas;
 import io.nextval.server.command.SetGroupsCommand;
 import io.nextval.server.command.SetReplicasCommand;
+import io.nextval.server.config.HostPort;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.consensus.raft.GroupUnavailableException;
+import io.nextval.server.consensus.raft.RaftNode;
+import io.nextval.server.consensus.transport.PeerPort;
+import io.nextval.server.security.tls.ServerTls;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.Requests;
 import io.nextval.server.state.value.Answer;
@@ -23,9 +31,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Sequences continue while nodes join and leave the cluster. */
 @Timeout(240)
@@ -203,6 +214,63 @@ class MembershipIT {
             cluster.awaitMembers(ORDERS, List.of("n1", "n2"), List.of());
             draw(cluster);
         }
+    }
+
+    /**
+     * A node that has just joined or moved may register after its removal. Several of its tasks
+     * then race to stop it, so this runs only the registration.
+     */
+    @Test
+    void aNodeThatRegistersAfterItsRemovalEndsWithoutAnError() throws IOException {
+        try (GrowingCluster cluster = new GrowingCluster(directory)) {
+            cluster.start("n2");
+            cluster.awaitMembers(0, List.of("n1"), List.of("n2"));
+            cluster.stop("n2");
+            cluster.remove("n2");
+
+            StartupException end = registerAtANewAddress(directory.resolve("n2"));
+
+            assertThat(end).hasMessageContaining("was removed from the cluster");
+            assertThat(end.exitCode()).isEqualTo(StartupException.EXIT_OK);
+        }
+    }
+
+    private static StartupException registerAtANewAddress(Path data) throws IOException {
+        List<StartupException> ends = new CopyOnWriteArrayList<>();
+        try (DataDirectory opened = DataDirectory.open(data);
+                PeerPort port = PeerPort.bind(HostPort.parse("127.0.0.1:0"))) {
+            NodeIdentity node = Objects.requireNonNull(opened.identity());
+            NodeRecord moved =
+                    new NodeRecord(
+                            node.id(),
+                            node.incarnation(),
+                            port.address().toString(),
+                            "127.0.0.1",
+                            1,
+                            "");
+            try (RaftNode raft =
+                    new RaftNode(
+                            node.peerId(),
+                            node.clusterId(),
+                            node.groups(),
+                            node.firstVoters(),
+                            opened.raft(),
+                            port,
+                            node.peers(),
+                            ServerTls.OFF,
+                            ends::add)) {
+                NodeRegistration registration =
+                        new NodeRegistration(raft, node, moved, "", ends::add);
+                await("the catalog rejects the node")
+                        .atMost(LIMIT)
+                        .until(
+                                () -> {
+                                    registration.tick();
+                                    return !ends.isEmpty();
+                                });
+            }
+        }
+        return ends.get(0);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.nextval.server.cluster.bootstrap;
 
+import io.nextval.server.cluster.directory.NodeIdentity;
 import io.nextval.server.cluster.health.Timing;
 import io.nextval.server.command.AdmitNodeCommand;
 import io.nextval.server.command.Command;
@@ -32,6 +33,7 @@ public final class NodeRegistration {
     private static final long WARN_AFTER_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final RaftNode raft;
+    private final NodeIdentity identity;
     private final NodeRecord record;
     private final String zone;
     private final Consumer<StartupException> fatal;
@@ -43,8 +45,13 @@ public final class NodeRegistration {
      * @param fatal receives the catalog's rejection
      */
     public NodeRegistration(
-            RaftNode raft, NodeRecord record, String zone, Consumer<StartupException> fatal) {
+            RaftNode raft,
+            NodeIdentity identity,
+            NodeRecord record,
+            String zone,
+            Consumer<StartupException> fatal) {
         this.raft = raft;
+        this.identity = identity;
         this.record = record;
         this.zone = zone;
         this.fatal = fatal;
@@ -120,7 +127,12 @@ public final class NodeRegistration {
 
     private void stopIfRejected(String rejection) {
         if (!rejection.isEmpty()) {
-            fatal.accept(new StartupException(StartupException.EXIT_DATA, rejection));
+            // The catalog also rejects a node that was removed before it had applied its own
+            // record.
+            fatal.accept(
+                    RemovalCheck.removed(raft, identity)
+                            ? RemovalCheck.removal(identity.id())
+                            : new StartupException(StartupException.EXIT_DATA, rejection));
         }
     }
 }
