@@ -51,7 +51,7 @@ public final class EmbeddedNodeProvider implements EmbeddedNodes {
     }
 
     /** For tests: stops the memory nodes without users, which forgets their numbers. */
-    static void stopUnused() {
+    public static void stopUnused() {
         synchronized (OPEN) {
             for (SharedNode shared : List.copyOf(OPEN.values())) {
                 if (shared.users == 0) {
