@@ -21,6 +21,11 @@ public final class ClassCosts implements BeforeAllCallback, AfterAllCallback {
     private NodeMeter.Reading nodesBefore = new NodeMeter.Reading(0, Duration.ZERO);
     private Duration ownBefore = Duration.ZERO;
 
+    /** Counts a node that a script has left running in the background. Thread-safe. */
+    public static void countDetached(ProcessHandle node) {
+        NODES.adopt(node);
+    }
+
     @Override
     public void beforeAll(ExtensionContext context) {
         if (isOutermost(context)) {

@@ -2,13 +2,15 @@ package io.nextval.costs;
 
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Counts the node processes among the descendants of this JVM, and their processor time. It reads
- * the process table, so it also sees the nodes of a script or of {@code nextval demo}, but not one
- * whose parent has exited. Thread-safe.
+ * the process table, so it also sees the nodes of a script or of {@code nextval demo}, and those
+ * that it has {@linkplain #adopt adopted}. Thread-safe.
  */
 final class NodeMeter {
     /**
@@ -23,6 +25,7 @@ final class NodeMeter {
     record Reading(int starts, Duration processorTime) {}
 
     private final Map<ProcessHandle, Duration> nodes = new HashMap<>();
+    private final Set<ProcessHandle> adopted = new HashSet<>();
 
     /** Creates a meter that keeps looking until the JVM ends. */
     static NodeMeter start() {
@@ -34,7 +37,14 @@ final class NodeMeter {
         return meter;
     }
 
+    /** Includes a process that is no descendant, because its parent has exited. */
+    synchronized void adopt(ProcessHandle process) {
+        adopted.add(process);
+    }
+
     synchronized Reading read() {
+        adopted.removeIf(process -> !process.isAlive());
+        adopted.forEach(this::look);
         ProcessHandle.current().descendants().forEach(this::look);
         return new Reading(
                 nodes.size(), nodes.values().stream().reduce(Duration.ZERO, Duration::plus));

@@ -2,6 +2,7 @@ package io.nextval.server.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.costs.ClassCosts;
 import io.nextval.timeouts.Timeouts;
 
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -100,7 +102,9 @@ final class OperatedMachine implements AutoCloseable {
         environment.put("JAVA_HOME", System.getProperty("java.home"));
         environment.put(
                 "NEXTVAL_JAVA_OPTS",
-                "-Xms64m -Xmx256m -XX:TieredStopAtLevel=1 -Dnextval.warmUp=false");
+                "-Xms64m -Xmx256m -XX:TieredStopAtLevel=1 -Dnextval.warmUp=false"
+                        + " -Dnextval.shortWaits=true -XX:CompileThresholdScaling=1"
+                        + " -XX:C1MaxInlineSize=8 -XX:ReservedCodeCacheSize=240m");
         environment.put("NEXTVAL_HTTP", host() + ":" + ports.get(2));
         environment.put(
                 "PATH",
@@ -112,20 +116,24 @@ final class OperatedMachine implements AutoCloseable {
             throw new IllegalStateException(
                     commands + "\nhas not ended on db" + number + "\n" + output());
         }
+        node().ifPresent(ClassCosts::countDetached);
         return process.exitValue() == 0;
     }
 
     /** Kills the node, as a power loss would. */
     void kill() throws IOException {
+        node().ifPresent(
+                        node -> {
+                            node.destroyForcibly();
+                            node.onExit().join();
+                        });
+    }
+
+    private Optional<ProcessHandle> node() throws IOException {
         Path pid = root.resolve("pid");
-        if (Files.exists(pid)) {
-            ProcessHandle.of(Long.parseLong(Files.readString(pid).strip()))
-                    .ifPresent(
-                            node -> {
-                                node.destroyForcibly();
-                                node.onExit().join();
-                            });
-        }
+        return Files.exists(pid)
+                ? ProcessHandle.of(Long.parseLong(Files.readString(pid).strip()))
+                : Optional.empty();
     }
 
     /** The exit code of the node, empty while it runs. */

@@ -18,7 +18,7 @@ start() {
     if [ -f "$environment" ]; then
         while read -r line; do export "$line"; done <"$environment"
     fi
-    rm -f "$ROOT/exit"
+    rm -f "$ROOT/exit" "$ROOT/pid"
     # The words of the command are split on purpose.
     # shellcheck disable=SC2016,SC2046
     {
@@ -26,6 +26,7 @@ start() {
             code=$?
         echo "${code:-0}" >"$ROOT/exit"
     } </dev/null >>"$ROOT/journal" 2>&1 &
+    while [ ! -s "$ROOT/pid" ]; do sleep 0.1; done
 }
 
 stop() {
