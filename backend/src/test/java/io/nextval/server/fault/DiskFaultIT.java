@@ -143,28 +143,21 @@ class DiskFaultIT {
         }
     }
 
-    /** The log is on disk by then, and a leader that is not ready accepts no further entry. */
+    /**
+     * Transfers leadership to a node whose disk hangs at the fsync of each path in turn: twice
+     * while the candidate stores its term or vote, and then while the new leader applies its first
+     * entry. The log is on disk by then, and a leader that is not ready accepts no further entry.
+     */
     @Test
     @Alone
-    void aNewLeaderWhoseDiskHangsWhileItAppliesItsFirstEntryStepsDown() throws Exception {
-        hangDuringTakeover("*/raft-meta.conf*");
-    }
-
-    @Test
-    @Alone
-    void aCandidateWhoseDiskHangsWhileItStoresItsTermOrVoteStallsNoGroup() throws Exception {
-        hangDuringTakeover("*/raft-meta.tmp", "*/current");
-    }
-
-    /** Transfers leadership to a node whose disk hangs at the fsync of each path in turn. */
-    private void hangDuringTakeover(String... patterns) throws Exception {
+    void aDiskThatHangsDuringATakeoverStallsNoGroup() throws Exception {
         TestCluster cluster = start(3);
         NodeProcess first = cluster.nodes().get(0);
         NodeProcess sick = cluster.nodes().get(2);
         try (DiskCallers callers = new DiskCallers("orders")) {
             callers.jdbc(cluster.url());
             callers.http(sick);
-            for (String pattern : patterns) {
+            for (String pattern : List.of("*/raft-meta.tmp", "*/current", "*/raft-meta.conf*")) {
                 prefer(cluster, first);
                 await().during(Duration.ofSeconds(1))
                         .atMost(PATIENCE)

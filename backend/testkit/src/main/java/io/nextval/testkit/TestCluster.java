@@ -287,6 +287,7 @@ public final class TestCluster implements AutoCloseable {
     public static <T> T onceAllAreSeen(Callable<T> call) {
         AtomicReference<@Nullable T> result = new AtomicReference<>();
         await("all nodes are seen in their new version")
+                .pollDelay(Duration.ZERO)
                 .atMost(START_LIMIT)
                 .ignoreExceptionsMatching(
                         e -> UPGRADE_INCOMPLETE.matcher(String.valueOf(e.getMessage())).find())
