@@ -61,9 +61,10 @@
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
     <maven.test.skip>${skipTests}</maven.test.skip>
-    <!-- The profile lint turns these on. -->
-    <spotless.check.skip>true</spotless.check.skip>
+    <!-- The profiles thorough, queue and release turn this on. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
+    <!-- For .ci/lint. -->
+    <errorprone.skip>false</errorprone.skip>
     <errorprone.options>-XepDisableWarningsInGeneratedCode</errorprone.options>
     <!-- libraries -->
     <ratis.version>3.3.0</ratis.version>
@@ -564,15 +565,6 @@
               </googleJavaFormat>
             </java>
           </configuration>
-          <executions>
-            <execution>
-              <id>check-format</id>
-              <phase>verify</phase>
-              <goals>
-                <goal>check</goal>
-              </goals>
-            </execution>
-          </executions>
         </plugin>
         <plugin>
           <!-- XTest: no servers. -->
@@ -842,43 +834,6 @@
       </modules>
     </profile>
     <profile>
-      <!-- The static checks: Error Prone, NullAway, the formatter and Javadoc. -->
-      <id>lint</id>
-      <properties>
-        <spotless.check.skip>false</spotless.check.skip>
-        <maven.javadoc.skip>false</maven.javadoc.skip>
-      </properties>
-      <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-compiler-plugin</artifactId>
-              <configuration>
-                <compilerArgs combine.children="append">
-                  <arg>-XDcompilePolicy=simple</arg>
-                  <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true ${errorprone.options}</arg>
-                </compilerArgs>
-                <annotationProcessorPaths>
-                  <path>
-                    <groupId>com.google.errorprone</groupId>
-                    <artifactId>error_prone_core</artifactId>
-                    <version>${errorprone.version}</version>
-                  </path>
-                  <path>
-                    <groupId>com.uber.nullaway</groupId>
-                    <artifactId>nullaway</artifactId>
-                    <version>${nullaway.version}</version>
-                  </path>
-                </annotationProcessorPaths>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
-    </profile>
-    <profile>
       <!-- The tests that the quick check leaves out: those tagged "thorough", and all tests of the
            modules for other databases, frameworks and examples. -->
       <id>thorough</id>
@@ -911,7 +866,7 @@
       </modules>
     </profile>
     <profile>
-      <!-- Runs the quick tests, and describes each module's tests for .ci/queue. With -Pthorough, it
+      <!-- Runs the quick tests, and describes each module for .ci/queue and .ci/lint. With -Pthorough, it
            also builds the modules of that tier. -->
       <id>queue</id>
       <properties>
@@ -922,6 +877,7 @@
         <maven.javadoc.skip>${unpublished}</maven.javadoc.skip>
       </properties>
       <modules>
+        <module>backend/lint</module>
         <module>backend/test-queue</module>
       </modules>
       <build>
@@ -940,6 +896,8 @@
                   <target>
                     <echo file="${project.build.directory}/queue.properties" encoding="UTF-8">
                       classpath=${toString:maven.test.classpath}
+                      errorprone.skip=${errorprone.skip}
+                      errorprone.options=${errorprone.options}
                       thorough.tags=${thorough.tags}
                       ordinary.tags=${ordinary.tags}
                       unit-test.options=${test.argLine} ${thorough-unit-test.compiler}

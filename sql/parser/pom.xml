@@ -13,6 +13,7 @@
   <description>Calcite's parser template with Nextval's statements: generated code only.</description>
 
   <properties>
+    <errorprone.skip>true</errorprone.skip>
     <codegen.directory>${project.build.directory}/codegen</codegen.directory>
     <fmpp.directory>${project.build.directory}/generated-sources/fmpp</fmpp.directory>
   </properties>

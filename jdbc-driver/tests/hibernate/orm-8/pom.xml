@@ -12,7 +12,7 @@
   <properties>
     <unpublished>true</unpublished>
     <!-- Error Prone checks the same sources in orm-7. -->
-    <errorprone.options>-XepExcludedPaths:.*</errorprone.options>
+    <errorprone.skip>true</errorprone.skip>
   </properties>
   <dependencies>
     <dependency>

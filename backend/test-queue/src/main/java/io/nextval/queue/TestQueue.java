@@ -1,11 +1,8 @@
 package io.nextval.queue;
 
-import com.sun.management.OperatingSystemMXBean;
-
 import io.nextval.queue.Plan.Start;
 
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -83,8 +80,6 @@ public final class TestQueue {
     }
 
     void run() throws IOException, InterruptedException {
-        OperatingSystemMXBean system =
-                ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
         int cores = Runtime.getRuntime().availableProcessors();
         double load = 1;
         while (!waiting.isEmpty() || !running.isEmpty()) {
@@ -94,11 +89,10 @@ public final class TestQueue {
                 start(next.get());
                 continue;
             }
-            system.getCpuLoad(); // the next call returns the load since this one
+            ProcessorTimes before = ProcessorTimes.read();
             WorkerProcess worker = finished.poll(LOAD_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
             if (worker == null) {
-                double measured = system.getCpuLoad();
-                load = measured < 0 ? 1 : measured;
+                load = ProcessorTimes.read().loadSince(before);
             } else {
                 retire(worker);
             }
