@@ -269,7 +269,7 @@ public final class NodeGroups implements AutoCloseable {
                 new MaintenanceLoop(
                         opened,
                         nodes,
-                        new NodeRegistration(opened, known, record, config.zone(), fatal),
+                        new NodeRegistration(opened, record, config.zone(), fatal),
                         bootstrap,
                         !config.embedded(),
                         groups::markWarm);

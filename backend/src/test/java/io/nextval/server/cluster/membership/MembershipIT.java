@@ -259,8 +259,7 @@ class MembershipIT {
                             node.peers(),
                             ServerTls.OFF,
                             ends::add)) {
-                NodeRegistration registration =
-                        new NodeRegistration(raft, node, moved, "", ends::add);
+                NodeRegistration registration = new NodeRegistration(raft, moved, "", ends::add);
                 await("the catalog rejects the node")
                         .atMost(LIMIT)
                         .until(

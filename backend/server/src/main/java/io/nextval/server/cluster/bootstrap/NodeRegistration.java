@@ -1,6 +1,5 @@
 package io.nextval.server.cluster.bootstrap;
 
-import io.nextval.server.cluster.directory.NodeIdentity;
 import io.nextval.server.cluster.health.Timing;
 import io.nextval.server.command.AdmitNodeCommand;
 import io.nextval.server.command.Command;
@@ -33,7 +32,6 @@ public final class NodeRegistration {
     private static final long WARN_AFTER_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final RaftNode raft;
-    private final NodeIdentity identity;
     private final NodeRecord record;
     private final String zone;
     private final Consumer<StartupException> fatal;
@@ -45,13 +43,8 @@ public final class NodeRegistration {
      * @param fatal receives the catalog's rejection
      */
     public NodeRegistration(
-            RaftNode raft,
-            NodeIdentity identity,
-            NodeRecord record,
-            String zone,
-            Consumer<StartupException> fatal) {
+            RaftNode raft, NodeRecord record, String zone, Consumer<StartupException> fatal) {
         this.raft = raft;
-        this.identity = identity;
         this.record = record;
         this.zone = zone;
         this.fatal = fatal;
@@ -125,14 +118,16 @@ public final class NodeRegistration {
         }
     }
 
+    /**
+     * A node can be removed before it has applied its own record. Only the text shows that reason,
+     * and it begins alike in every release. Asking the peers instead would delay the stop of a node
+     * with a wrong data directory.
+     */
     private void stopIfRejected(String rejection) {
-        if (!rejection.isEmpty()) {
-            // The catalog also rejects a node that was removed before it had applied its own
-            // record.
-            fatal.accept(
-                    RemovalCheck.removed(raft, identity)
-                            ? RemovalCheck.removal(identity.id())
-                            : new StartupException(StartupException.EXIT_DATA, rejection));
+        if (rejection.startsWith("node \"" + record.id() + "\" was removed from the cluster")) {
+            fatal.accept(RemovalCheck.removal(record.id()));
+        } else if (!rejection.isEmpty()) {
+            fatal.accept(new StartupException(StartupException.EXIT_DATA, rejection));
         }
     }
 }
