@@ -44,7 +44,7 @@ public final class Lint {
             lint.checkModule(module);
         }
         if (lint.checked.isEmpty()) {
-            refuse("Maven has compiled no source file that needs a check");
+            refuse("there is no source file to check; name a module such as backend/cli");
         }
         System.out.println(
                 "Error Prone on "
@@ -56,13 +56,16 @@ public final class Lint {
 
     private void checkModule(Path module) throws IOException {
         if (!Files.exists(module.resolve(DESCRIPTION))) {
-            refuse(module + " is not the directory of a module that was built");
+            refuse(
+                    module
+                            + " is not the directory of a module that was built; correct the name, or run mvn -B -ntp -Pall,thorough,queue -DskipTests package");
         }
         Properties description = new Properties();
         try (Reader reader = Files.newBufferedReader(module.resolve(DESCRIPTION))) {
             description.load(reader);
         }
         if (Boolean.parseBoolean(description.getProperty("errorprone.skip"))) {
+            System.out.println(module + " is left out: its pom sets errorprone.skip");
             return;
         }
         for (Path list : sourceLists(module)) {
@@ -136,9 +139,7 @@ public final class Lint {
     }
 
     private static void refuse(String problem) {
-        System.err.println(
-                problem
-                        + "; name a module such as backend/cli, after mvn -B -ntp -Pall,thorough,queue -DskipTests package");
+        System.err.println(problem);
         System.exit(EXIT_USAGE);
     }
 }
