@@ -57,8 +57,9 @@ public final class StatusPoller implements AutoCloseable {
         String hint = "";
         for (HostPort address : List.copyOf(addresses)) {
             try {
+                boolean first = connection == null;
                 Connection open = connected(address);
-                ClusterStatus status = StatusQueries.read(open, cluster);
+                ClusterStatus status = StatusQueries.read(open, cluster, first);
                 remember(address, status);
                 boolean older = status.nodes().stream().allMatch(n -> n.activity() == null);
                 return (probeAll || older

@@ -35,13 +35,18 @@ public final class StatusQueries {
     /** A healthy node responds within a second, regardless of the other nodes. */
     private static final int TIMEOUT_SECONDS = 3;
 
+    /** A node that has just started loads its query planner first, slowly on a busy machine. */
+    private static final int FIRST_TIMEOUT_SECONDS = 15;
+
     /** The reason shown for a node that its peers cannot reach. A direct probe may replace it. */
     private static final String SILENT = "the other nodes cannot reach it";
 
     private final Connection connection;
+    private final int timeoutSeconds;
 
-    private StatusQueries(Connection connection) {
+    private StatusQueries(Connection connection, int timeoutSeconds) {
         this.connection = connection;
+        this.timeoutSeconds = timeoutSeconds;
     }
 
     /** A callback for each row of a result. */
@@ -53,10 +58,13 @@ public final class StatusQueries {
      * Reads the status.
      *
      * @param cluster the cluster id, which these queries do not return
+     * @param first whether the connection is new, so that its node has just answered a probe
      * @throws SQLException if a query fails or times out
      */
-    public static ClusterStatus read(Connection connection, String cluster) throws SQLException {
-        return new StatusQueries(connection).read(cluster);
+    public static ClusterStatus read(Connection connection, String cluster, boolean first)
+            throws SQLException {
+        int timeoutSeconds = first ? FIRST_TIMEOUT_SECONDS : TIMEOUT_SECONDS;
+        return new StatusQueries(connection, timeoutSeconds).read(cluster);
     }
 
     private ClusterStatus read(String cluster) throws SQLException {
@@ -285,7 +293,7 @@ public final class StatusQueries {
 
     private void each(String sql, Row rows) throws SQLException {
         try (Statement statement = connection.createStatement()) {
-            statement.setQueryTimeout(TIMEOUT_SECONDS);
+            statement.setQueryTimeout(timeoutSeconds);
             try (ResultSet found = statement.executeQuery(sql)) {
                 while (found.next()) {
                     rows.read(found);
