@@ -87,7 +87,7 @@ spec:
                 matchLabels: *labels
       containers:
         - name: nextval
-          image: nextval/nextval:0.4.0
+          image: nextval/nextval:0.5.0
           env:
             - name: NAMESPACE
               valueFrom:

@@ -31,7 +31,7 @@ final class ManualTest {
             Pattern.compile("nextval(?:-[a-z]+)*[-:](\\d+\\.\\d+\\.\\d+)");
 
     private static final Pattern CITATION = Pattern.compile("(docs/[\\w/-]+\\.md)");
-    private static final Pattern COMMIT = Pattern.compile("(a1944e3|5b4221f3|115272bc|077db2ad)");
+    private static final Pattern COMMIT = Pattern.compile("(a1944e3|5b4221f3|115272bc|077db2ad|0a8a31f6)");
     private static final List<String> MODULES =
             List.of(
                     "sql",

@@ -138,14 +138,14 @@ class UpgradeFaultIT {
 
     @Test
     void aNodeOfAnOlderReleaseCannotJoin() throws SQLException {
-        assumeTrue(
-                Distribution.released().isPresent(), "no released version in -Dnextval.released");
+        Optional<Distribution> release = Distribution.releaseWithoutProtection();
+        assumeTrue(release.isPresent(), "no released version in -Dnextval.released");
         TestCluster cluster = clusters.start(1);
         String url = cluster.url();
         Sql.execute(url, "CREATE SEQUENCE invoices PROTECTED");
         NodeProcess old =
                 cluster.prepareJoin(
-                        Distribution.released().orElseThrow(),
+                        release.get(),
                         NodeAddress.create("n2", clusters.newDirectory()));
 
         old.start();

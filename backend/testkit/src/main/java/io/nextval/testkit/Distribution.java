@@ -81,6 +81,14 @@ public final class Distribution {
         return releasedDirectories().skip(1).findFirst().map(Distribution::release);
     }
 
+    /** Release 0.3.0, the last one whose nodes cannot read a protected sequence. */
+    public static Optional<Distribution> releaseWithoutProtection() {
+        return releasedDirectories()
+                .filter(directory -> directory.endsWith("nextval-0.3.0"))
+                .findFirst()
+                .map(Distribution::release);
+    }
+
     /** The newest of the {@link #releases}. */
     public static Optional<Distribution> released() {
         return releasedDirectories().reduce((older, newer) -> newer).map(Distribution::release);
