@@ -114,6 +114,12 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
+      <!-- At its path in the repository, so that the manual's links work in both places. -->
+      <source>${maven.multiModuleProjectDirectory}/.github/SECURITY.md</source>
+      <outputDirectory>.github</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>src/main/assembly/NOTICE</source>
       <outputDirectory>.</outputDirectory>
       <fileMode>0644</fileMode>

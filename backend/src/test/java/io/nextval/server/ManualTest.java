@@ -31,7 +31,8 @@ final class ManualTest {
             Pattern.compile("nextval(?:-[a-z]+)*[-:](\\d+\\.\\d+\\.\\d+)");
 
     private static final Pattern CITATION = Pattern.compile("(docs/[\\w/-]+\\.md)");
-    private static final Pattern COMMIT = Pattern.compile("(a1944e3|5b4221f3|115272bc|077db2ad|0a8a31f6)");
+    private static final Pattern COMMIT =
+            Pattern.compile("(a1944e3|5b4221f3|115272bc|077db2ad|0a8a31f6)");
     private static final List<String> MODULES =
             List.of(
                     "sql",
@@ -120,7 +121,9 @@ final class ManualTest {
     void everyQuotedVersionIsThisOne() throws IOException {
         List<String> quoted = new ArrayList<>();
         for (Path page : pages()) {
-            quoted.addAll(matches(VERSION, Files.readString(page)));
+            if (!page.endsWith("changelog.md")) {
+                quoted.addAll(matches(VERSION, Files.readString(page)));
+            }
         }
         assertThat(quoted).containsOnly(ServerVersion.current());
     }
@@ -140,7 +143,7 @@ final class ManualTest {
                         "concepts/glossary.md",
                         "internals/architecture.md",
                         "internals/control-plane.md",
-                        "internals/contributing.md",
+                        "../.github/CONTRIBUTING.md",
                         "internals/tests.md",
                         "internals/harnesses.md",
                         "internals/raft.md")) {
@@ -154,6 +157,7 @@ final class ManualTest {
     private static List<Path> pages() throws IOException {
         List<Path> pages = new ArrayList<>(files(DOCS, ".md"));
         pages.add(ROOT.resolve("README.md"));
+        pages.addAll(files(ROOT.resolve(".github"), ".md"));
         try (Stream<Path> examples = Files.list(ROOT.resolve("examples"))) {
             examples.map(each -> Files.isDirectory(each) ? each.resolve("README.md") : each)
                     .filter(Files::exists)

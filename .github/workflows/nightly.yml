@@ -1,0 +1,29 @@
+# The second tier of tests, with a fresh seed. See docs/internals/tests.md.
+name: Nightly
+
+on:
+  schedule:
+    - cron: '17 2 * * *'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 240
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # the tests build the earlier releases from the history
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: | # the last one builds; the script finds the other
+            25
+            17
+      - uses: mamba-org/setup-micromamba@v2
+      # As root, because the script installs packages and the disk tests mount file systems.
+      - run: sudo --preserve-env env "PATH=$PATH" "JAVA25_HOME=$JAVA_HOME_25_X64" .ci/run --rest
