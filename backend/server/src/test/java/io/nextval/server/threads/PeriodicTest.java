@@ -6,17 +6,23 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 
+import io.nextval.timeouts.Timeouts;
+
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
+import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 
 @Timeout(30)
 class PeriodicTest {
+    private static final Duration RUN_AGAIN = Duration.ofSeconds(2);
+
     @ParameterizedTest
     @ValueSource(strings = {"withDelay", "atRate", "selfPaced"})
     void anErrorIsLoggedAndTheTaskRunsAgain(String kind) throws InterruptedException {
@@ -46,7 +52,9 @@ class PeriodicTest {
                                     return 1;
                                 });
             }
-            runs.await();
+            assertThat(runs.await(Timeouts.scaled(RUN_AGAIN).toMillis(), TimeUnit.MILLISECONDS))
+                    .as("the task ran again")
+                    .isTrue();
         } finally {
             thread.shutdownNow();
             logger.detachAppender(log);
