@@ -158,14 +158,17 @@
     <nextval.faults.long>false</nextval.faults.long>
     <!-- JUnit's expression for the tags of the tests that run: the quick check. -->
     <tests.run>!thorough</tests.run>
-    <!-- A module's tests in the thorough tier, and those of them that .ci/run takes without its option. -->
+    <!-- A module's thorough tests, and those of them in the first tier. The others are for .ci/run's second. -->
     <thorough.tags>thorough &amp; !kubernetes</thorough.tags>
-    <ordinary.tags>!matrix</ordinary.tags>
-    <!-- Whether .ci/queue runs the thorough tier, so that Maven must not. -->
+    <ordinary.tags>!nightly</ordinary.tags>
+    <!-- The phase in which the tests of -Dtest and -Dit.test are looked up. -->
+    <named-tests.phase>none</named-tests.phase>
+    <!-- Whether .ci/queue runs the thorough tests, so that Maven must not. -->
     <queued>false</queued>
     <!-- How many classes of the module backend run at a time. A cluster needs about one core. -->
     <integration-test.forks>2</integration-test.forks>
     <!-- build: the newest that run on JDK 17 -->
+    <surefire.version>3.6.1</surefire.version>
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <japicmp.version>0.27.0</japicmp.version>
@@ -474,6 +477,10 @@
       </plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
       </plugin>
       <plugin>
@@ -570,11 +577,12 @@
           <!-- XTest: no servers. -->
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>${surefire.version}</version>
           <configuration>
             <jvm>${test.jvm}</jvm>
             <argLine>${test.argLine} ${unit-test.compiler} -XX:+EnableDynamicAgentLoading -Djdk.attach.allowAttachSelf=true</argLine>
             <groups>${tests.run}</groups>
+            <failIfNoTests>${surefire.hasNamedTest}</failIfNoTests>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <trimStackTrace>false</trimStackTrace>
             <includes>
@@ -590,11 +598,12 @@
           <!-- XIT: whole nodes; XFaultIT: server processes from the distribution. -->
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>${surefire.version}</version>
           <configuration>
             <jvm>${test.jvm}</jvm>
             <argLine>${test.argLine} ${test.compiler}</argLine>
             <groups>${tests.run}</groups>
+            <failIfNoTests>${failsafe.hasNamedTest}</failIfNoTests>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <trimStackTrace>false</trimStackTrace>
             <includes>
@@ -666,6 +675,25 @@
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
           <version>3.6.2</version>
+          <dependencies>
+            <dependency>
+              <groupId>org.apache.maven.surefire</groupId>
+              <artifactId>surefire-api</artifactId>
+              <version>${surefire.version}</version>
+            </dependency>
+          </dependencies>
+          <executions>
+            <execution>
+              <id>named-tests</id>
+              <phase>${named-tests.phase}</phase>
+              <goals>
+                <goal>bsh-property</goal>
+              </goals>
+              <configuration>
+                <source>source(session.request.multiModuleProjectDirectory + "/.mvn/named-tests.bsh");</source>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -835,8 +863,13 @@
     </profile>
     <profile>
       <!-- The tests that the quick check leaves out: those tagged "thorough", and all tests of the
-           modules for other databases, frameworks and examples. -->
+           modules for other databases, frameworks and examples. -Dit.test can name any of them. -->
       <id>thorough</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
       <properties>
         <tests.run>${thorough.tags}</tests.run>
         <!-- Only .ci/queue knows which tests may run beside each other. -->
@@ -927,6 +960,7 @@
       </activation>
       <properties>
         <tests.run>any() | none()</tests.run>
+        <named-tests.phase>validate</named-tests.phase>
       </properties>
     </profile>
     <profile>
@@ -939,6 +973,7 @@
       </activation>
       <properties>
         <tests.run>any() | none()</tests.run>
+        <named-tests.phase>validate</named-tests.phase>
       </properties>
     </profile>
     <profile>
@@ -985,7 +1020,6 @@
                   <include>**/*Soak.java</include>
                 </includes>
                 <reuseForks>false</reuseForks>
-                <failIfNoTests>false</failIfNoTests>
                 <redirectTestOutputToFile>false</redirectTestOutputToFile>
               </configuration>
             </plugin>
@@ -1057,9 +1091,8 @@
               <artifactId>maven-failsafe-plugin</artifactId>
               <configuration>
                 <includes combine.self="override">
-                  <include>**/PostgresRulesIT.java</include>
+                  <include>**/benchmarks/*IT.java</include>
                 </includes>
-                <failIfNoTests>false</failIfNoTests>
               </configuration>
             </plugin>
           </plugins>
@@ -1092,7 +1125,6 @@
                 <includes combine.self="override">
                   <include>**/*Bench.java</include>
                 </includes>
-                <failIfNoTests>false</failIfNoTests>
                 <redirectTestOutputToFile>false</redirectTestOutputToFile>
               </configuration>
             </plugin>

@@ -21,7 +21,7 @@ import javax.xml.parsers.DocumentBuilderFactory;
  * </pre>
  *
  * Exits with 1 if the tests have started more node processes than the file BUDGET allows. With a
- * budget, the run is a whole one, so this also writes target/durations in the format of
+ * budget, the run has the whole first tier, so this also writes target/durations in the format of
  * .ci/durations.
  */
 final class Costs {
@@ -100,6 +100,12 @@ final class Costs {
     }
 
     private static void writeDurations() throws IOException {
+        for (String line : Files.readAllLines(Path.of(".ci", "durations"))) {
+            if (!line.startsWith("#")) { // keeps the classes of the second tier
+                String[] fields = line.split(" ", 2);
+                QUEUED.putIfAbsent(fields[1], Double.valueOf(fields[0]));
+            }
+        }
         List<String> lines = new ArrayList<>();
         lines.add(
                 "# SECONDS MODULE CLASS: orders the jobs of .ci/queue. To refresh it, copy target/durations after .ci/run.");

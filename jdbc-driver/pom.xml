@@ -12,7 +12,7 @@
   <name>Nextval JDBC driver</name>
   <description>Unique, strictly ordered and durable numbers from a Nextval cluster, over JDBC.</description>
   <properties>
-    <!-- Users choose the driver's Java, so the thorough tier has all its tests: CI runs it on the newest. -->
+    <!-- Users choose the driver's Java, so all its tests count as thorough: CI runs those on the newest. -->
     <thorough.tags>any() | none()</thorough.tags>
     <module.directory>${project.build.directory}/module</module.directory>
     <osgi.imports>javax.crypto,javax.crypto.spec,javax.net,javax.net.ssl,javax.security.auth.x500,javax.sql</osgi.imports>

@@ -21,7 +21,7 @@
     <!-- these modules are parts of -Pthorough -->
     <!-- Server processes are killed with one version only: it is the driver that copes with it. -->
     <thorough.tags>!one-version</thorough.tags>
-    <ordinary.tags>every-version</ordinary.tags>
+    <ordinary.tags>every-version &amp; !nightly</ordinary.tags>
     <skipTests>${queued}</skipTests>
     <unpublished>true</unpublished>
     <!-- Whether tests write the tables of docs/develop/hibernate.md, instead of comparing them only. -->

@@ -13,7 +13,7 @@
     <unpublished>true</unpublished>
     <!-- The version on which every CI run has all tests. -->
     <thorough.tags>any() | none()</thorough.tags>
-    <ordinary.tags>any() | none()</ordinary.tags>
+    <ordinary.tags>!nightly</ordinary.tags>
   </properties>
   <dependencies>
     <dependency>

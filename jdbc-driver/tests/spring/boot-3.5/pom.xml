@@ -14,7 +14,7 @@
   <properties>
     <!-- the whole module is a part of -Pthorough -->
     <thorough.tags>any() | none()</thorough.tags>
-    <ordinary.tags>every-version</ordinary.tags>
+    <ordinary.tags>every-version &amp; !nightly</ordinary.tags>
     <skipTests>${queued}</skipTests>
     <unpublished>true</unpublished>
   </properties>

@@ -32,6 +32,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 @Timeout(120)
 @Tag("thorough")
+@Tag("nightly")
 class ManyHostsTest {
     private static final int ATTEMPT_MILLIS = 600_000;
 

@@ -1,5 +1,7 @@
 package io.nextval.server.cache;
 
+import io.nextval.testkit.Size;
+
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +22,7 @@ import java.util.concurrent.locks.LockSupport;
  * monotonic clock, or {@code not BEGAN RETURNED SQLSTATE TEXT}.
  */
 final class DrawingDriver {
-    private static final long PAUSE_NANOS = 4_000_000;
+    private static final long PAUSE_NANOS = Size.of(4_000_000, 500_000);
     private static final long PAUSE_AFTER_ERROR_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final String END = "";
 

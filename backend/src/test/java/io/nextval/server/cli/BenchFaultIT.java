@@ -45,6 +45,7 @@ final class BenchFaultIT {
     }
 
     @Test
+    @Tag("nightly")
     void measuresKeysAndPrintsGroupsAndCallsPerEntry() throws Exception {
         try (NextvalCommand bench =
                 bench("--nodes 1 --threads 2 --warmup 1 --first 0 --seconds 2 --keys")) {
@@ -57,6 +58,7 @@ final class BenchFaultIT {
     }
 
     @Test
+    @Tag("nightly")
     void reportsAnInvalidValueAndStartsNothing() throws Exception {
         try (NextvalCommand bench = bench("--threads 1,0")) {
             assertThat(bench.awaitExit()).isEqualTo(2);

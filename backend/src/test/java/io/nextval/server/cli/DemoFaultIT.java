@@ -51,6 +51,7 @@ final class DemoFaultIT {
     }
 
     @Test
+    @Tag("nightly")
     void endsAtTheFirstFailingStatement() throws Exception {
         try (NextvalCommand demo =
                 NextvalCommand.start(directory, Map.of(), "demo", "--nodes", "1")) {
@@ -63,6 +64,7 @@ final class DemoFaultIT {
     }
 
     @Test
+    @Tag("nightly")
     void losesNoNumberWhenTheLeaderIsKilledAndRestartedOnFixedPorts() throws Exception {
         int port = freePortRange();
         Path data = directory.resolve("data");
@@ -129,6 +131,7 @@ final class DemoFaultIT {
     }
 
     @Test
+    @Tag("nightly")
     void refusesAFixedPortThatIsInUseAndStoresNoLayout() throws Exception {
         int port = freePortRange();
         Path data = directory.resolve("data");
@@ -145,6 +148,7 @@ final class DemoFaultIT {
 
     @ParameterizedTest
     @CsvSource({"INT, 1", "TERM, 3", "HUP, 1", "KILL, 1"})
+    @Tag("nightly")
     void leavesNoProcessBehindHoweverItEnds(String signal, int nodes) throws Exception {
         try (NextvalCommand demo =
                 NextvalCommand.start(
@@ -164,6 +168,7 @@ final class DemoFaultIT {
     }
 
     @Test
+    @Tag("nightly")
     void reportsTheRequiredJavaVersion() throws Exception {
         Path bin = Files.createDirectories(directory.resolve("jdk11/bin"));
         Path java =
@@ -179,6 +184,7 @@ final class DemoFaultIT {
     }
 
     @Test
+    @Tag("nightly")
     void printsNoWarningsOfTheJvm() throws Exception {
         try (NextvalCommand version = NextvalCommand.start(directory, Map.of(), "version")) {
             assertThat(version.awaitExit()).isZero();

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 /** The operator's {@code conf/logback.xml} controls the destination and level of a server's log. */
 @Timeout(120)
 @Tag("thorough")
+@Tag("nightly")
 final class LoggingFaultIT {
     private static final String CONF = "logback.xml";
     private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 /** {@code nextval prepare} in a distribution of its own. */
 @Timeout(120)
 @Tag("thorough")
+@Tag("nightly")
 class PrepareFaultIT {
     @TempDir private Path directory;
 

@@ -29,6 +29,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  */
 @Timeout(180)
 @Tag("thorough")
+@Tag("nightly")
 class EmbeddedFaultIT {
     @TempDir Path directory;
 

@@ -33,6 +33,7 @@ import java.util.concurrent.TimeUnit;
 /** Statements that invalidate cached blocks return only after all leases have expired. */
 @Timeout(120)
 @Tag("thorough")
+@Tag("nightly")
 class HeldStatementsIT {
     private static final long VALID_MILLIS = 1_500;
 

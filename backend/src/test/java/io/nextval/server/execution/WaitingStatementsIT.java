@@ -28,6 +28,7 @@ import java.util.function.IntFunction;
 /** More statements than the threads that parse, plan and run them can take. */
 @Timeout(240)
 @Tag("thorough")
+@Tag("nightly")
 class WaitingStatementsIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 

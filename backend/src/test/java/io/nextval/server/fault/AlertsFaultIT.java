@@ -116,6 +116,7 @@ class AlertsFaultIT {
 
     /** The node has a slow disk, a full disk, too many requests, and an expiring certificate. */
     @Test
+    @Tag("nightly")
     void singleNodeAlertsFireOnlyAfterTheirCause() throws Exception {
         Path programs = programs();
         assumeTrue(FaultyMachine.isPossible(), "no C compiler");
@@ -145,6 +146,7 @@ class AlertsFaultIT {
 
     /** The leader changes again and again, one node is cut off and killed, then all are killed. */
     @Test
+    @Tag("nightly")
     void nodeLossAlertsFireOnlyAfterTheirCause() throws Exception {
         Path programs = programs();
         TestCluster cluster =
@@ -175,6 +177,7 @@ class AlertsFaultIT {
     }
 
     @Test
+    @Tag("nightly")
     void aDivergedReplicaAndAWrongNodeFireTheirAlerts() throws Exception {
         Path programs = programs();
         TestCluster cluster = clusters.start(3, Inconsistencies.SETTINGS);
@@ -236,6 +239,7 @@ class AlertsFaultIT {
     }
 
     @Test
+    @Tag("nightly")
     void theDocumentedSettingsScrapeOverTls() throws Exception {
         Path programs = programs();
         String page = Files.readString(OperatingPage.DOCS.resolve("reference/metrics.md"));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.testkit.ClusterPool;
 import io.nextval.testkit.Seed;
+import io.nextval.testkit.Size;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
 import io.nextval.testkit.Workload;
@@ -21,6 +22,7 @@ import java.util.List;
 /** All nodes are killed at once while calls are in flight, and then restarted. */
 @Timeout(180)
 @Tag("thorough")
+@Tag("sized")
 class AllKilledFaultIT {
     private static final List<String> SEQUENCES = List.of("orders", "bills", "tickets");
 
@@ -40,13 +42,13 @@ class AllKilledFaultIT {
         try (Workload workload =
                 new Workload("caller", cluster.url(), SEQUENCES, 32, seed, recorder)) {
             for (int round = 1; round <= 2; round++) {
-                workload.awaitAnswers(200);
+                workload.awaitAnswers(Size.of(200, 500));
                 List<Integer> codes = cluster.killAll();
                 assertThat(codes).containsOnly(137);
                 recorder.fired("all killed at once", "round " + round + " exit codes " + codes);
                 cluster.restartAll();
             }
-            workload.awaitAnswers(200);
+            workload.awaitAnswers(Size.of(200, 500));
             workload.stop();
             assertThat(workload.exceptions()).isEmpty();
         }

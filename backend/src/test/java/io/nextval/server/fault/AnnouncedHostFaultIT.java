@@ -31,6 +31,7 @@ import java.util.stream.IntStream;
  */
 @Timeout(500)
 @Tag("thorough")
+@Tag("nightly")
 class AnnouncedHostFaultIT {
     private static final Duration LIMIT = Duration.ofSeconds(150);
 

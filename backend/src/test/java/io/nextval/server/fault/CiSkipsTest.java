@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  */
 @Timeout(240)
 @Tag("thorough")
+@Tag("nightly")
 class CiSkipsTest {
     private static final Path ROOT = OperatingPage.DOCS.resolve("..").toAbsolutePath().normalize();
     private static final Path SAMPLES =

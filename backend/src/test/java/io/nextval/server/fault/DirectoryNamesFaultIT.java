@@ -22,6 +22,7 @@ import java.util.List;
 /** The path of a data directory is taken literally, though Ratis' settings have a syntax. */
 @Timeout(120)
 @Tag("thorough")
+@Tag("nightly")
 class DirectoryNamesFaultIT {
     @RegisterExtension final Clusters clusters = new Clusters();
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.Size;
 
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -30,7 +31,7 @@ import java.util.regex.Pattern;
 /** Callers of one sequence through each protocol, which record their longest wait. */
 final class DiskCallers implements AutoCloseable {
     private static final Pattern POSTGRES = Pattern.compile("postgres (127\\.0\\.0\\.1:\\d+)");
-    private static final long PAUSE_NANOS = 40_000_000;
+    private static final long PAUSE_NANOS = Size.of(40_000_000, 10_000_000);
 
     private record Caller(String name, AtomicLong answers, AtomicLong longestNanos) {}
 

@@ -44,6 +44,7 @@ import java.util.stream.Stream;
 /** Disks that hang, are slow, fail or fill up under running nodes. */
 @Timeout(240)
 @Tag("thorough")
+@Tag("sized")
 class DiskFaultIT {
     private static final Duration WAIT_MAX = Duration.ofSeconds(5);
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -108,6 +109,7 @@ class DiskFaultIT {
     /** The clients are idle during the election, so they still treat that node as the leader. */
     @Test
     @Alone
+    @Tag("nightly")
     void aFormerLeaderWhoseDiskHangsDuringItsRestartHoldsUpNoClient() throws Exception {
         TestCluster cluster = start(3);
         NodeProcess sick = cluster.nodes().get(0);
@@ -150,6 +152,7 @@ class DiskFaultIT {
      */
     @Test
     @Alone
+    @Tag("nightly")
     void aDiskThatHangsDuringATakeoverStallsNoGroup() throws Exception {
         TestCluster cluster = start(3);
         NodeProcess first = cluster.nodes().get(0);
@@ -191,6 +194,7 @@ class DiskFaultIT {
     /** A leader accepts no writes during a transfer, which only its timeout ends here. */
     @Test
     @Alone
+    @Tag("nightly")
     void aTransferTimesOutAlthoughTheClockOfTheLeaderGoesBack() throws Exception {
         TestCluster cluster = start(3);
         NodeProcess leader = cluster.nodes().get(0);
@@ -227,6 +231,7 @@ class DiskFaultIT {
 
     @Test
     @Alone
+    @Tag("nightly")
     void aLeaderWithASlowDiskHandsItsGroupsToFasterNodes() throws Exception {
         TestCluster cluster = start(3);
         cluster.awaitLeadersWhereTheyBelong();
@@ -253,6 +258,7 @@ class DiskFaultIT {
 
     @Test
     @Alone
+    @Tag("nightly")
     void slowDisksKeepServingAndSoDoDisksThatAllHangAndRecover() throws Exception {
         TestCluster cluster = start(3);
         cluster.awaitLeadersWhereTheyBelong();
@@ -281,6 +287,7 @@ class DiskFaultIT {
 
     /** On such disks a vote outlasts the election timeout, so no leader may step down. */
     @Test
+    @Tag("nightly")
     void disksThatAreAllOverdueKeepServingAndElectALeaderAfterTheyRecover() throws Exception {
         TestCluster cluster = start(3);
         cluster.awaitLeadersWhereTheyBelong();
@@ -310,6 +317,7 @@ class DiskFaultIT {
 
     @Test
     @Alone
+    @Tag("nightly")
     void aLeaderWhoseDiskFailsOrIsFullStopsAndStartsAgainAfterTheRepair() throws Exception {
         TestCluster cluster = start(3);
         int group = cluster.groupOf("orders");
@@ -335,6 +343,7 @@ class DiskFaultIT {
 
     /** Ratis renames its file of term and vote into place even if it could not write it. */
     @Test
+    @Tag("nightly")
     void nodesWhoseDisksFillUpDuringAnElectionStartAgain() throws Exception {
         TestCluster cluster = start(3);
         cluster.awaitLeadersWhereTheyBelong();
@@ -361,6 +370,7 @@ class DiskFaultIT {
     }
 
     @Test
+    @Tag("nightly")
     void aSingleNodeServesFromASlowDiskAndAfterAHang() throws Exception {
         TestCluster cluster = start(1);
         NodeProcess node = cluster.nodes().get(0);

@@ -31,6 +31,7 @@ import java.util.List;
 @Timeout(1800)
 @Tag("thorough")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "others have no 127.0.0.2")
+@Tag("nightly")
 final class DocumentedOperationsFaultIT {
     private static final String VERSION = "nextval-0.5.0";
     private static final long DUMP_MARGIN = 1000;

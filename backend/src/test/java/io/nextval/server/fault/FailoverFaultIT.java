@@ -26,6 +26,7 @@ import java.util.List;
 /** When leadership passes to another node, and when it must not. */
 @Timeout(180)
 @Tag("thorough")
+@Tag("nightly")
 class FailoverFaultIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -66,11 +67,11 @@ class FailoverFaultIT {
         cluster.awaitLeadersWhereTheyBelong();
         try (SteadyCaller caller = new SteadyCaller(cluster.url(), "orders")) {
             for (NodeProcess node : cluster.nodes()) {
-                caller.awaitAnswers(40);
+                caller.awaitAnswers(100);
                 caller.forgetWaits();
 
                 assertThat(node.terminate()).isZero();
-                caller.awaitAnswers(40);
+                caller.awaitAnswers(100);
 
                 assertThat(caller.longestWait()).as(node.id()).isLessThan(HAND_OVER_MAX);
                 cluster.restart(node);

@@ -8,6 +8,7 @@ import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Distribution;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Seed;
+import io.nextval.testkit.Size;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
 import io.nextval.testkit.Voters;
@@ -29,6 +30,7 @@ import java.util.stream.IntStream;
 /** Five nodes tolerate two failures by default, in a new cluster and in an upgraded one. */
 @Timeout(400)
 @Tag("thorough")
+@Tag("sized")
 class FiveNodesFaultIT {
     private static final List<String> SEQUENCES =
             IntStream.range(0, 20).mapToObj(i -> "s" + i).toList();
@@ -48,11 +50,11 @@ class FiveNodesFaultIT {
         cluster.awaitLeadersWhereTheyBelong();
         recorder.plan("two killed");
         try (Workload load = new Workload("caller", cluster.url(), SEQUENCES, 4, seed, recorder)) {
-            load.awaitAnswers(150);
+            load.awaitAnswers(Size.of(150, 300));
             List<NodeProcess> two = cluster.nodes().subList(1, 3);
             recorder.fired("two killed", "exit codes " + cluster.killTogether(two));
             cluster.awaitLeaders();
-            load.awaitAnswers(150);
+            load.awaitAnswers(Size.of(150, 300));
             load.stop();
             assertThat(load.exceptions()).isEmpty();
         }
@@ -73,7 +75,7 @@ class FiveNodesFaultIT {
     }
 
     @Test
-    @Tag("matrix")
+    @Tag("nightly")
     void anUpgradedClusterGetsFiveVotersOnceItsLastNodeIsUpgraded() throws SQLException {
         Optional<Distribution> released = Distribution.secondRelease();
         assumeTrue(released.isPresent(), "no released version in -Dnextval.released");

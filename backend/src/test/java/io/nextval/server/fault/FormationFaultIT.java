@@ -26,6 +26,7 @@ import java.util.stream.Collectors;
 /** The first start of a cluster needs all initial nodes, which may start in any order. */
 @Timeout(240)
 @Tag("thorough")
+@Tag("nightly")
 class FormationFaultIT {
     private static final int BAD_USAGE = 2;
     private static final Duration REPORT_LIMIT = Duration.ofSeconds(60);

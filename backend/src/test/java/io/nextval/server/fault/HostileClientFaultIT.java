@@ -41,6 +41,7 @@ import java.util.stream.Stream;
  */
 @Timeout(300)
 @Tag("thorough")
+@Tag("nightly")
 class HostileClientFaultIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String USER = "nextval";

@@ -10,6 +10,7 @@ import io.nextval.testkit.ClusterPool;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Distribution;
 import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.Size;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
 
@@ -39,10 +40,11 @@ import java.util.stream.LongStream;
 /** Keys keep their numbers across node failures, and the numbers have no gaps. */
 @Timeout(400)
 @Tag("thorough")
+@Tag("sized")
 class KeysFaultIT {
     private static final int CALLERS = 8;
     private static final int KILLS = 2;
-    private static final int KEYS = 50;
+    private static final int KEYS = Size.of(50, 200);
 
     @RegisterExtension final Clusters clusters = new Clusters();
     @RegisterExtension final ClusterPool pool = new ClusterPool();
@@ -119,7 +121,7 @@ class KeysFaultIT {
     }
 
     @Test
-    @Tag("matrix")
+    @Tag("nightly")
     void keysAreRefusedWithAnOlderNodeAndWorkWithTheOlderDriverAfterTheUpgrade() throws Exception {
         Optional<Distribution> given = Distribution.firstRelease();
         assumeTrue(given.isPresent(), "no released version in -Dnextval.released");

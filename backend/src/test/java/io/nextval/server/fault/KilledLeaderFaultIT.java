@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nextval.testkit.Alone;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.Size;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.SteadyCaller;
 import io.nextval.testkit.TestCluster;
@@ -23,6 +24,7 @@ import java.util.List;
 /** How long a caller waits when its leader is killed. */
 @Timeout(300)
 @Tag("thorough")
+@Tag("sized")
 class KilledLeaderFaultIT {
     private static final int KILLS = 6;
 
@@ -51,7 +53,7 @@ class KilledLeaderFaultIT {
         List<String> lost = new ArrayList<>();
         try (SteadyCaller caller = new SteadyCaller(cluster.url(), "orders")) {
             for (int i = 0; i < KILLS; i++) {
-                caller.awaitAnswers(40);
+                caller.awaitAnswers(Size.of(40, 100));
                 NodeProcess leader = cluster.leaderOf(group);
                 List<NodeProcess> others = new ArrayList<>(cluster.nodes());
                 others.remove(leader);
@@ -59,7 +61,7 @@ class KilledLeaderFaultIT {
                 caller.forgetWaits();
 
                 leader.kill();
-                caller.awaitAnswers(40);
+                caller.awaitAnswers(Size.of(40, 100));
 
                 waits.add(caller.longestWait());
                 List<String> logs =

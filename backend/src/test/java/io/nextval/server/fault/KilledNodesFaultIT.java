@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Seed;
+import io.nextval.testkit.Size;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
 import io.nextval.testkit.Workload;
@@ -13,6 +14,7 @@ import io.nextval.testkit.history.Outcome;
 import io.nextval.testkit.history.Report;
 import io.nextval.testkit.history.SequenceRule;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -23,9 +25,10 @@ import java.util.List;
 
 /** One node after the other is killed and restarted while callers draw numbers. */
 @Timeout(240)
+@Tag("sized")
 class KilledNodesFaultIT {
     private static final List<String> SEQUENCES = List.of("orders", "bills", "tickets");
-    private static final int ANSWERS_BETWEEN_FAULTS = 200;
+    private static final int ANSWERS_BETWEEN_FAULTS = Size.of(200, 500);
     private static final int KILL_NINE = 137;
 
     @RegisterExtension final Clusters clusters = new Clusters();

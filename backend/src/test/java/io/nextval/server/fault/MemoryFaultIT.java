@@ -201,6 +201,7 @@ class MemoryFaultIT {
     }
 
     @Test
+    @Tag("nightly")
     void theBudgetFollowsTheSmallestHeapAmongTheLiveNodes() throws Exception {
         TestCluster cluster = clusters.start(3, "-Dnextval.memory.graceSeconds=3");
         NodeProcess first = cluster.node("n1");
@@ -218,6 +219,7 @@ class MemoryFaultIT {
 
     /** The dead node may come back in the released version, which could not read a budget. */
     @Test
+    @Tag("nightly")
     void aDeadNodeOfAnOlderVersionDoesNotLeaveTheOthersUnprotected() throws Exception {
         Assumptions.assumeTrue(
                 Distribution.secondRelease().isPresent(),

@@ -32,6 +32,7 @@ import java.util.Map;
 /** A node that cannot serve from its data directory stops and names the real reason. */
 @Timeout(300)
 @Tag("thorough")
+@Tag("nightly")
 class MisleadingStartFaultIT {
     private static final HostPort ANY = new HostPort("127.0.0.1", 0);
 
@@ -39,7 +40,7 @@ class MisleadingStartFaultIT {
 
     @Test
     void aDirectoryOfAnEarlierClusterIsRefusedBesideARunningCluster() throws Exception {
-        TestCluster cluster = clusters.start(3, Clusters.DEFAULT_GROUPS);
+        TestCluster cluster = clusters.start(3);
         cluster.killAll();
         Path earlier = clusters.newDirectory();
         for (NodeProcess node : cluster.nodes()) {

@@ -25,6 +25,7 @@ import java.util.List;
 /** Nodes that come back at other addresses are the same members of the same cluster. */
 @Timeout(240)
 @Tag("thorough")
+@Tag("nightly")
 class MovedNodesFaultIT {
     private static final int KILL_NINE = 137;
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -37,7 +38,7 @@ class MovedNodesFaultIT {
      */
     @Test
     void aMovedNodeCountsTowardsTheQuorum() throws SQLException {
-        TestCluster cluster = clusters.start(3, Clusters.DEFAULT_GROUPS);
+        TestCluster cluster = clusters.start(3);
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
         assertThat(Sql.next(cluster.url(), "orders")).isEqualTo(1);
         List<NodeAddress> places = addresses(cluster);
@@ -58,7 +59,7 @@ class MovedNodesFaultIT {
      */
     @Test
     void staleAddressesOfOneNodeDoNotDisconnectTheOthers() throws SQLException {
-        TestCluster cluster = clusters.start(3, Clusters.DEFAULT_GROUPS);
+        TestCluster cluster = clusters.start(3);
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
         assertThat(Sql.next(cluster.url(), "orders")).isEqualTo(1);
         cluster.nodes().forEach(MovedNodesFaultIT::awaitSavedCatalog);
@@ -83,7 +84,7 @@ class MovedNodesFaultIT {
      */
     @Test
     void nodesThatWereKilledRightAfterTheyMovedFindEachOtherAgain() throws SQLException {
-        TestCluster cluster = clusters.start(3, Clusters.DEFAULT_GROUPS);
+        TestCluster cluster = clusters.start(3);
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
         assertThat(Sql.next(cluster.url(), "orders")).isEqualTo(1);
         cluster.nodes().forEach(MovedNodesFaultIT::awaitSavedCatalog);

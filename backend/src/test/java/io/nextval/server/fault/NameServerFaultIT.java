@@ -30,6 +30,7 @@ import java.util.stream.Stream;
 @Timeout(240)
 @Tag("thorough")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "others have no 127.0.0.2")
+@Tag("nightly")
 final class NameServerFaultIT {
     private static final String HOST = "db3.test";
 

@@ -46,6 +46,7 @@ import java.util.stream.LongStream;
  */
 @Timeout(300)
 @Tag("thorough")
+@Tag("nightly")
 class NewYearFaultIT {
     private static final ZoneId ZONE = ZoneId.of("Asia/Kolkata");
     private static final LocalDate FIRST_DAY = LocalDate.of(2031, 1, 1);

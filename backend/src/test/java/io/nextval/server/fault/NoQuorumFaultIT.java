@@ -52,6 +52,7 @@ class NoQuorumFaultIT {
 
     @Test
     @Alone
+    @Tag("nightly")
     void callersGetNv001WithinTheRetryTimeoutAndNoValueIsHandedOutTwiceAfterwards()
             throws Exception {
         TestCluster cluster = pool.lease();

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Seed;
+import io.nextval.testkit.Size;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
 import io.nextval.testkit.Workload;
@@ -28,6 +29,7 @@ import java.util.List;
 /** A node starts from an old copy of its data directory, as after a file-level restore. */
 @Timeout(300)
 @Tag("thorough")
+@Tag("sized")
 class OldDirectoryFaultIT {
     private static final int BAD_DATA = 3;
     private static final int KILL_NINE = 137;
@@ -47,10 +49,10 @@ class OldDirectoryFaultIT {
         NodeProcess node = cluster.nodes().get(2);
         Path data = node.address().data();
         try (Workload workload = load(cluster)) {
-            workload.awaitAnswers(200);
+            workload.awaitAnswers(Size.of(200, 500));
             Path copy = copy(node);
             Path other = copy(node);
-            workload.awaitAnswers(200);
+            workload.awaitAnswers(Size.of(200, 500));
             assertThat(node.kill()).isEqualTo(KILL_NINE);
             Path original = Files.move(data, data.resolveSibling("original"));
             Files.move(copy, data);
@@ -70,7 +72,7 @@ class OldDirectoryFaultIT {
             node.start();
 
             assertRefused(node);
-            workload.awaitAnswers(200);
+            workload.awaitAnswers(Size.of(200, 500));
             workload.stop();
             assertThat(workload.exceptions()).isEmpty();
         }
@@ -88,9 +90,9 @@ class OldDirectoryFaultIT {
         NodeProcess node = cluster.nodes().get(2);
         List<NodeProcess> others = cluster.nodes().subList(0, 2);
         try (Workload workload = load(cluster)) {
-            workload.awaitAnswers(200);
+            workload.awaitAnswers(Size.of(200, 500));
             Path copy = copy(node);
-            workload.awaitAnswers(200);
+            workload.awaitAnswers(Size.of(200, 500));
             awaitNotes(others);
             assertThat(cluster.killAll()).containsOnly(KILL_NINE);
             Path data = node.address().data();
@@ -100,7 +102,7 @@ class OldDirectoryFaultIT {
             cluster.nodes().forEach(NodeProcess::start);
 
             assertRefused(node);
-            workload.awaitAnswers(200);
+            workload.awaitAnswers(Size.of(200, 500));
             workload.stop();
             assertThat(workload.exceptions()).isEmpty();
         }

@@ -62,6 +62,7 @@ class PartialPartitionFaultIT {
 
     /** Such a leader never hears of its successor, so Ratis reports each transfer as failed. */
     @Test
+    @Tag("nightly")
     void aLeaderThatNoNodeCanConnectToHandsAllItsGroupsToTheOnlyNodeItReaches() {
         try (Testbed bed = new Testbed(clusters, 3, Equipment.NONE)) {
             bed.start();
@@ -93,6 +94,7 @@ class PartialPartitionFaultIT {
 
     /** The bridge hears the leader and so refuses its vote, until the leader steps down. */
     @Test
+    @Tag("nightly")
     void aLeaderWithAHungDiskStepsDownThoughItReachesOnlyOneVoter() throws SQLException {
         assumeTrue(FaultyMachine.isPossible(), "needs Linux and a C compiler");
         try (Testbed bed = new Testbed(clusters, 3, Equipment.C_COMPILER)) {
@@ -115,6 +117,7 @@ class PartialPartitionFaultIT {
 
     /** The leaving node never learns that the other group has removed it. */
     @Test
+    @Tag("nightly")
     void theOnlyVoterLeavesOverASlowLink() throws SQLException {
         try (Testbed bed = new Testbed(clusters, 1, Equipment.NONE)) {
             bed.start();

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.nextval.testkit.ClusterPool;
 import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.Size;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
 import io.nextval.timeouts.Timeouts;
@@ -29,10 +30,11 @@ import java.util.stream.IntStream;
 /** During a failover, psql waits briefly and loses no number. */
 @Timeout(240)
 @Tag("thorough")
+@Tag("sized")
 class PostgresFaultIT {
     private static final Pattern ADDRESS = Pattern.compile("postgres 127\\.0\\.0\\.1:(\\d+)");
     private static final Path PSQL = Path.of("/usr/bin/psql");
-    private static final int NUMBERS = 800;
+    private static final int NUMBERS = Size.of(800, 3_000);
 
     @RegisterExtension final ClusterPool pool = new ClusterPool();
 

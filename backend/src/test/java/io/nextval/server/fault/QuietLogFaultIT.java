@@ -24,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 /** The log of a healthy cluster has no warnings. */
 @Timeout(480)
 @Tag("thorough")
+@Tag("nightly")
 class QuietLogFaultIT {
     @RegisterExtension final Clusters clusters = new Clusters();
 

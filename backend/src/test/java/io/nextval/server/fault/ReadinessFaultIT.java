@@ -22,6 +22,7 @@ import java.util.List;
 /** What load balancers and rolling updates see while a part of the cluster is unavailable. */
 @Timeout(400)
 @Tag("thorough")
+@Tag("nightly")
 class ReadinessFaultIT {
     private static final Duration LIMIT = Duration.ofSeconds(90);
     private static final String READY_LINE = " ready: jdbc:nextval://";

@@ -48,11 +48,12 @@ import java.util.stream.Stream;
  */
 @Timeout(400)
 @Tag("thorough")
+@Tag("nightly")
 class RegroupingFaultIT {
     private static final List<String> SEQUENCES =
             IntStream.range(0, 60).mapToObj(i -> "s" + i).toList();
-    private static final int ANSWERS_BETWEEN_STEPS = 150;
-    private static final long PAUSE_NANOS = 200_000_000;
+    private static final int ANSWERS_BETWEEN_STEPS = 500;
+    private static final long PAUSE_NANOS = 40_000_000;
 
     /** The aim is one second. This bound also holds on a machine that is busy with other work. */
     private static final Duration WAIT_MAX = Duration.ofSeconds(5);

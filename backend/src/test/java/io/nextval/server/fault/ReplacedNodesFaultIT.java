@@ -6,6 +6,7 @@ import io.nextval.testkit.Clusters;
 import io.nextval.testkit.NodeAddress;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Seed;
+import io.nextval.testkit.Size;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
 import io.nextval.testkit.Workload;
@@ -29,9 +30,10 @@ import java.util.concurrent.TimeUnit;
 /** Nodes join and leave under load, and callers notice no more than a pause. */
 @Timeout(400)
 @Tag("thorough")
+@Tag("sized")
 class ReplacedNodesFaultIT {
     private static final List<String> SEQUENCES = List.of("orders", "bills", "tickets");
-    private static final int ANSWERS_BETWEEN_CHANGES = 100;
+    private static final int ANSWERS_BETWEEN_CHANGES = Size.of(100, 300);
     private static final int CALLERS = 12;
     private static final int KILL_NINE = 137;
 

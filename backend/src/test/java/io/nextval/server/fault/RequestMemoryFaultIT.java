@@ -38,6 +38,7 @@ import java.util.TreeSet;
 /** Clients whose requests, rather than their data, would fill a small heap. */
 @Timeout(300)
 @Tag("thorough")
+@Tag("nightly")
 class RequestMemoryFaultIT {
     private static final int PROTOCOL_3 = 196_608;
 

@@ -8,6 +8,7 @@ import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Health;
 import io.nextval.testkit.NextvalScript;
 import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.Size;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
 import io.nextval.testkit.Workload;
@@ -32,6 +33,7 @@ import java.util.List;
  */
 @Tag("thorough")
 @Timeout(300)
+@Tag("sized")
 class StatusFaultIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final List<String> ORDERS = List.of("orders");
@@ -50,7 +52,7 @@ class StatusFaultIT {
         HistoryRecorder recorder =
                 new HistoryRecorder(1, List.of(SequenceRule.ascending("orders")));
         try (Workload load = new Workload("load", cluster.url(), ORDERS, 8, 1, recorder)) {
-            load.awaitAnswers(200);
+            load.awaitAnswers(Size.of(200, 1_000));
             await("the nodes have counted a few seconds")
                     .atMost(LIMIT)
                     .untilAsserted(

@@ -11,12 +11,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Reads from the sources, the poms and {@code .ci} whether CI runs a test. A test that an
+ * Reads from the sources, the poms and {@code .ci} which tier of CI runs a test. A test that an
  * assumption skips needs no check here, because such a skip fails CI unless it is listed.
  */
 final class TestsOfCi {
+    static final String SECOND_TIER = "it is in the second tier";
+
     private static final Pattern OTHER_PROFILE =
-            Pattern.compile("(?s)<profile>(?:(?!</profile>|<id>(?:all|thorough)<).)*+</profile>");
+            Pattern.compile(
+                    "(?s)<profile>(?:(?!</profile>|<id>(?:all|thorough|queue|postgres-comparison)<).)*+</profile>");
     private static final Pattern MODULE = Pattern.compile("<module>(.*)</module>");
     private static final Pattern EXCLUDED_TAGS =
             Pattern.compile("<(?:thorough|ordinary)\\.tags>[^<]*!([\\w-]+)<");
@@ -24,14 +27,18 @@ final class TestsOfCi {
             Pattern.compile("(?m)^(?:quick|thorough)\\s+(\\S+)");
     private static final Pattern CLASS = Pattern.compile("(?m)^(?:public |final )*class ");
     private static final Pattern TEST =
-            Pattern.compile("@(Test|ParameterizedTest|RepeatedTest|Property|FuzzTest)\\b");
+            Pattern.compile(
+                    "@(Test|ParameterizedTest|RepeatedTest|TestFactory|Property|Example|FuzzTest)\\b");
+    private static final Pattern DECLARED_TEST = Pattern.compile("(?m)^ *" + TEST.pattern());
 
+    private final Path root;
     private final List<Path> sources = new ArrayList<>();
     private final String classNames;
     private final List<String> excludedTags;
     private final List<String> allowedSkips;
 
     TestsOfCi(Path root) throws IOException {
+        this.root = root;
         String pom =
                 OTHER_PROFILE.matcher(Files.readString(root.resolve("pom.xml"))).replaceAll("");
         for (String module : matches(MODULE, pom)) {
@@ -48,8 +55,46 @@ final class TestsOfCi {
         allowedSkips = matches(ALLOWED_SKIP, Files.readString(root.resolve(".ci/allowed-skips")));
     }
 
-    /** Why CI does not run a method of the class with this simple name; empty if it does. */
-    Optional<String> whyNotRun(String type, String method) throws IOException {
+    /**
+     * The classes with tests that neither tier runs, because of their name or their module. A tag
+     * cannot hide a test: the second tier takes every thorough test that the first leaves out.
+     * Benchmarks are not tests.
+     */
+    List<String> classesWithoutATier() throws IOException {
+        List<String> classes = new ArrayList<>();
+        for (Path file : testSources(root)) {
+            String type = file.getFileName().toString().replace(".java", "");
+            if (!type.endsWith("Bench")
+                    && !(type.matches(classNames) && sources.contains(file))
+                    && DECLARED_TEST.matcher(Files.readString(file)).find()) {
+                classes.add(type);
+            }
+        }
+        return classes;
+    }
+
+    /** Leaves out the directories in which a build may be writing. */
+    private static List<Path> testSources(Path directory) throws IOException {
+        List<Path> found = new ArrayList<>();
+        try (Stream<Path> entries = Files.list(directory)) {
+            for (Path entry : entries.toList()) {
+                if (entry.toString().matches(".*/src/test/java/.*\\.java")) {
+                    found.add(entry);
+                } else if (Files.isDirectory(entry)
+                        && !entry.endsWith("target")
+                        && !entry.endsWith(".git")) {
+                    found.addAll(testSources(entry));
+                }
+            }
+        }
+        return found;
+    }
+
+    /**
+     * Why the first tier does not run a method of the class with this simple name; empty if it
+     * does.
+     */
+    Optional<String> whyNotInTheFirstTier(String type, String method) throws IOException {
         if (!type.matches(classNames)) {
             return Optional.of("CI runs no class of this kind");
         }
@@ -58,14 +103,15 @@ final class TestsOfCi {
                 String source = Files.readString(file);
                 int declaration = source.indexOf("void " + method + "(");
                 if (declaration >= 0) {
-                    return whyNotRun(annotations(source, declaration), name(file), method);
+                    return whyNotInTheFirstTier(
+                            annotations(source, declaration), name(file), method);
                 }
             }
         }
         return Optional.of("no module that CI builds has it");
     }
 
-    private Optional<String> whyNotRun(String annotations, String type, String method) {
+    private Optional<String> whyNotInTheFirstTier(String annotations, String type, String method) {
         if (!TEST.matcher(annotations).find()) {
             return Optional.of("it is not a test");
         }
@@ -73,7 +119,7 @@ final class TestsOfCi {
             return Optional.of("it is disabled");
         }
         if (excludedTags.stream().anyMatch(tag -> annotations.contains("@Tag(\"" + tag + "\")"))) {
-            return Optional.of("CI excludes its tag");
+            return Optional.of(SECOND_TIER);
         }
         for (String skip : allowedSkips) {
             if ((type + "#" + method)

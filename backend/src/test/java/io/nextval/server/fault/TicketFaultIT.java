@@ -8,6 +8,7 @@ import io.nextval.testkit.Clusters;
 import io.nextval.testkit.GroupClient;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Seed;
+import io.nextval.testkit.Size;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
 import io.nextval.testkit.WireClient;
@@ -31,9 +32,10 @@ import java.util.Optional;
 /** A retried request id gets its first answer, whatever has happened to the nodes since. */
 @Timeout(300)
 @Tag("thorough")
+@Tag("sized")
 class TicketFaultIT {
     /** Enough for more than three snapshots. */
-    private static final int ENTRIES = 175;
+    private static final int ENTRIES = Size.of(175, 700);
 
     private static final int UNDER_WAY = 100;
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -117,7 +119,9 @@ class TicketFaultIT {
         Seed.next("ticket after snapshot install");
         TestCluster cluster =
                 clusters.start(
-                        3, "-Dnextval.raft.snapshotThreshold=50", "-Dnextval.raft.logPreserve=5");
+                        3,
+                        "-Dnextval.raft.snapshotThreshold=" + Size.of(50, 200),
+                        "-Dnextval.raft.logPreserve=" + Size.of(5, 20));
         GroupClient group = createOrders(cluster);
         long registration = group.register();
         NextByName request = next(group, registration, 1);

@@ -39,6 +39,7 @@ import java.util.List;
 /** Nodes that use mutual TLS, and nodes that must be rejected. */
 @Timeout(240)
 @Tag("thorough")
+@Tag("nightly")
 class TlsFaultIT {
     private static final String NAMES = "DNS:localhost,IP:127.0.0.1";
     private static final byte[] PREFACE = "NXVR\1".getBytes(StandardCharsets.US_ASCII);
@@ -72,18 +73,18 @@ class TlsFaultIT {
 
         try (Workload workload =
                 new Workload("caller", url, List.of("orders"), 16, seed, recorder)) {
-            workload.awaitAnswers(150);
+            workload.awaitAnswers(500);
             assertNoIntruder(attacked, authority);
-            workload.awaitAnswers(150);
+            workload.awaitAnswers(500);
             int group = cluster.groupOf("orders");
             cluster.awaitLeadersWhereTheyBelong();
             NodeProcess leader = cluster.leaderOf(group);
             leader.kill();
             recorder.fired("leader killed", leader.id());
             cluster.awaitOtherLeader(group, leader);
-            workload.awaitAnswers(150);
+            workload.awaitAnswers(500);
             cluster.restart(leader);
-            workload.awaitAnswers(150);
+            workload.awaitAnswers(500);
             workload.stop();
             assertThat(workload.exceptions()).isEmpty();
         }

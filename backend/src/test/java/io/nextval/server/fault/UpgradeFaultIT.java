@@ -9,6 +9,7 @@ import io.nextval.testkit.Distribution;
 import io.nextval.testkit.NodeAddress;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Seed;
+import io.nextval.testkit.Size;
 import io.nextval.testkit.Spread;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
@@ -39,9 +40,10 @@ import java.util.stream.IntStream;
  */
 @Timeout(600)
 @Tag("thorough")
+@Tag("sized")
 class UpgradeFaultIT {
     private static final List<String> SEQUENCES = List.of("orders", "bills", "tickets");
-    private static final int ANSWERS_BETWEEN_CHANGES = 100;
+    private static final int ANSWERS_BETWEEN_CHANGES = Size.of(100, 300);
     private static final int CALLERS = 6;
     private static final String CREATE_CODES =
             "CREATE SEQUENCE codes WITH SERIES PER YEAR FORMAT '{YYYY}-{N:3}'";
@@ -69,7 +71,7 @@ class UpgradeFaultIT {
 
     @ParameterizedTest
     @MethodSource("olderReleases")
-    @Tag("matrix")
+    @Tag("nightly")
     void upgradesFromOlderReleases(Optional<Distribution> given) throws SQLException {
         upgrade(given);
     }
@@ -137,6 +139,7 @@ class UpgradeFaultIT {
     }
 
     @Test
+    @Tag("nightly")
     void aNodeOfAnOlderReleaseCannotJoin() throws SQLException {
         Optional<Distribution> release = Distribution.releaseWithoutProtection();
         assumeTrue(release.isPresent(), "no released version in -Dnextval.released");
@@ -145,8 +148,7 @@ class UpgradeFaultIT {
         Sql.execute(url, "CREATE SEQUENCE invoices PROTECTED");
         NodeProcess old =
                 cluster.prepareJoin(
-                        release.get(),
-                        NodeAddress.create("n2", clusters.newDirectory()));
+                        release.get(), NodeAddress.create("n2", clusters.newDirectory()));
 
         old.start();
 

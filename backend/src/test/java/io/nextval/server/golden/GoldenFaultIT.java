@@ -18,6 +18,7 @@ import java.util.List;
 /** The golden files, over JDBC, on three server processes. */
 @Timeout(300)
 @Tag("thorough")
+@Tag("nightly")
 class GoldenFaultIT {
     @RegisterExtension final Clusters clusters = new Clusters();
 

@@ -23,6 +23,7 @@ import java.util.concurrent.Future;
 /** DatabaseMetaData with more sequences than fit into one result from the server. */
 @Timeout(300)
 @Tag("thorough")
+@Tag("nightly")
 class LargeCatalogIT {
     private static final String URL = "jdbc:nextval:mem:large-catalog";
     private static final int SEQUENCES = 12_000;

@@ -25,6 +25,7 @@ import java.util.List;
  */
 @Timeout(240)
 @Tag("thorough")
+@Tag("nightly")
 final class LastKnownIT {
     private static final List<String> LISTS =
             List.of(

@@ -2,10 +2,10 @@ package io.nextval.queue;
 
 /** Which of a module's tests a run takes. */
 enum Selection {
-    /** The thorough tier, as far as every CI run has it. */
+    /** The thorough tests of the first tier, which {@code .ci/run} takes for each change. */
     ORDINARY,
-    /** The rest of the thorough tier, which {@code .ci/run --all} adds. */
-    MATRIX,
+    /** The second tier: the other thorough tests, and the tests that have a larger size. */
+    REST,
     /** Any test, whatever its tags. */
     ANY;
 
@@ -13,7 +13,7 @@ enum Selection {
     String tags(String thorough, String ordinary) {
         return switch (this) {
             case ORDINARY -> "(" + thorough + ") & (" + ordinary + ")";
-            case MATRIX -> "(" + thorough + ") & !(" + ordinary + ")";
+            case REST -> "((" + thorough + ") & !(" + ordinary + ")) | sized";
             case ANY -> "any() | none()";
         };
     }

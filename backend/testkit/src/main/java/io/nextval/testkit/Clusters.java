@@ -39,6 +39,10 @@ public final class Clusters implements BeforeEachCallback, AfterEachCallback {
 
     private static final String SHORT_WAITS = "-Dnextval.shortWaits=true";
     private static final String GROUPS = "-Dnextval.raft.groups=";
+
+    /** A setting for one group in a small run, and for three in a {@linkplain Size full} one. */
+    public static final String SIZED_GROUPS = Size.of(DEFAULT_GROUPS, GROUPS + 3);
+
     private static final int TAIL_LINES = 80;
 
     private final List<Path> directories = new ArrayList<>();

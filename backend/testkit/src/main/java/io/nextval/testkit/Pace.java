@@ -9,12 +9,12 @@ import java.util.concurrent.TimeUnit;
  */
 public final class Pace {
     private static final long SHORT_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(3);
-    private static final long FULL_SPEED_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long FULL_SPEED_NANOS = TimeUnit.SECONDS.toNanos(Size.of(1, 2));
 
     /**
      * A call costs a new cluster up to 30 ms of processor time, because its code is interpreted.
      */
-    private static final int SLOW_CALLS_PER_SECOND = 20;
+    private static final int SLOW_CALLS_PER_SECOND = Size.of(20, 100);
 
     /** A node takes several times as long to start beside busy callers. */
     private static final long PAUSE_DURING_START_NANOS = TimeUnit.MILLISECONDS.toNanos(250);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -25,6 +26,7 @@ import java.util.Objects;
 /** Runs queries of dates in PostgreSQL and in an embedded node, and compares the outcomes. */
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("nightly")
 final class PostgresDatesIT {
     private static final long SEED = Long.getLong("nextval.seed", 2026);
     private static final int EXPRESSIONS = Integer.getInteger("nextval.expressions", 300);

@@ -14,6 +14,7 @@ import io.nextval.sql.Parser;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.statement.CreateSequence;
+import io.nextval.testkit.Size;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -31,8 +32,9 @@ import java.util.concurrent.atomic.AtomicLong;
 
 @Timeout(120)
 @Tag("thorough")
+@Tag("sized")
 final class CatalogQueriesTest {
-    private static final int DIFFERENT_QUERIES = 500;
+    private static final int DIFFERENT_QUERIES = Size.of(500, 2_000);
     private static final int LATE_CLASSES_MAX = 50;
 
     private final ListedSource catalog = new ListedSource();

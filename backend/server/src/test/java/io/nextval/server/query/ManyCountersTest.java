@@ -183,6 +183,7 @@ final class ManyCountersTest {
     /** A query that exceeds the limits of time or memory fails. */
     @Test
     @Tag("thorough")
+    @Tag("nightly")
     void aMillionCountersStayWithinTheQueryLimits() throws Exception {
         create("many", 1, false);
         for (int first = 0; first < 1_000_000; first += 1_000) {

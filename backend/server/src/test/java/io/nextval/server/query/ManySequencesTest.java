@@ -77,6 +77,7 @@ final class ManySequencesTest {
     /** Measures processor time, because other processes may share the machine. */
     @Test
     @Tag("thorough")
+    @Tag("nightly")
     void aHundredThousandAreListedWithinASecond() throws Exception {
         StoredSource catalog = new StoredSource(100_000);
         try (CatalogQueries queries = new CatalogQueries(catalog, Clock.systemUTC())) {

@@ -101,6 +101,7 @@ final class WorstQueriesTest {
                 "SELECT * FROM (VALUES @(#, 'a')@,@) v@@",
             })
     @Tag("thorough")
+    @Tag("nightly")
     void noLongQueryIsSlowToPlan(String pattern) throws Exception {
         assertPlannedInTime(pattern, 9_990, 1660, 990, 490, 330, 160, 120, 82, 62, 40);
     }
@@ -122,6 +123,7 @@ final class WorstQueriesTest {
                 "SELECT @abs(@@last_value@)@ FROM s",
             })
     @Tag("thorough")
+    @Tag("nightly")
     void noDeepQueryIsSlowToPlan(String pattern) throws Exception {
         assertPlannedInTime(pattern, 63, 60, 31, 14, 12, 8, 4);
     }

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 /** Dumps, imports and reconciliations that must be refused before they change anything. */
 @Timeout(120)
 @Tag("thorough")
+@Tag("nightly")
 final class ConflictsIT {
     private final String old = "jdbc:nextval:mem:conflicts-" + UUID.randomUUID();
     private final String here = old + "-here";

@@ -32,6 +32,7 @@ import java.util.stream.Stream;
 /** Dumps, imports and reconciliations of sequences with series and periods. */
 @Timeout(180)
 @Tag("thorough")
+@Tag("nightly")
 final class CounterBackupIT {
     private static final String OLD = "jdbc:nextval:mem:counters-old";
     private static final String HERE = "jdbc:nextval:mem:counters-here";

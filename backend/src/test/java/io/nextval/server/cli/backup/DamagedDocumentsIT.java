@@ -30,6 +30,7 @@ import java.util.stream.Stream;
  */
 @Timeout(1_200)
 @Tag("thorough")
+@Tag("nightly")
 final class DamagedDocumentsIT {
 
     private static final String SOURCE = "jdbc:nextval:mem:DamagedDocumentsIT";

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 /** {@code nextval dump} of a cluster that lost two of its three nodes. */
 @Timeout(240)
 @Tag("thorough")
+@Tag("nightly")
 final class DumpFaultIT {
     @RegisterExtension final ClusterPool pool = new ClusterPool();
 

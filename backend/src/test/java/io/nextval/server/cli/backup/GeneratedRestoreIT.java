@@ -21,6 +21,7 @@ import io.nextval.server.state.model.ModelCluster;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.Identifier;
+import io.nextval.testkit.Size;
 import io.nextval.testkit.Sql;
 
 import org.junit.jupiter.api.AfterAll;
@@ -59,10 +60,11 @@ import java.util.stream.Stream;
  */
 @Timeout(300)
 @Tag("thorough")
+@Tag("sized")
 final class GeneratedRestoreIT {
 
     private static final long SEED = Long.getLong("nextval.seed", 1);
-    private static final int SEQUENCES = Integer.getInteger("nextval.sequences", 50);
+    private static final int SEQUENCES = Integer.getInteger("nextval.sequences", Size.of(50, 100));
     private static final int INTERRUPTIONS = 4;
     private static final ReadOptions ALL =
             new ReadOptions(name -> true, ReadOptions.COLUMN_NAMES, true);
@@ -170,6 +172,7 @@ final class GeneratedRestoreIT {
     /** The restore takes the dump's own margin back. */
     @ParameterizedTest
     @ValueSource(longs = {0, 3, Long.MAX_VALUE / 2})
+    @Tag("nightly")
     void restoresTheExactPositions(long marginOfDump) throws Exception {
         String file = dump(marginOfDump).toString();
         try (LocalNode target = LocalNode.start(own)) {
@@ -222,6 +225,7 @@ final class GeneratedRestoreIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("nightly")
     void runsTheDumpAsAScript(boolean interrupted) throws Exception {
         try (LocalNode target = LocalNode.start(own.resolve("data"))) {
             if (interrupted) {
@@ -254,6 +258,7 @@ final class GeneratedRestoreIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("nightly")
     void importsTheRunningCluster(boolean interrupted) throws Exception {
         try (LocalNode target = LocalNode.start(own)) {
             for (int i = 0; interrupted && i < INTERRUPTIONS; i++) {
@@ -272,6 +277,7 @@ final class GeneratedRestoreIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("nightly")
     void recoversTheDataDirectory(boolean interrupted) throws Exception {
         Path data = own.resolve("data");
         copy(shared.resolve("stopped"), data);
@@ -302,6 +308,7 @@ final class GeneratedRestoreIT {
     }
 
     @Test
+    @Tag("nightly")
     void aMarginKeepsEveryKeyAndAccount() throws Exception {
         try (LocalNode target = LocalNode.start(own)) {
             String file = dump(3).toString();

@@ -31,6 +31,7 @@ import java.util.concurrent.Future;
 /** Queries, lookups by name and dumps, while all slots move and a sequence is renamed. */
 @Timeout(240)
 @Tag("thorough")
+@Tag("nightly")
 final class ReadsDuringMovesIT {
     private static final int SEQUENCES = 40;
     private static final int KEYS = 6;

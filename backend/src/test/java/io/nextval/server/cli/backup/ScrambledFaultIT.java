@@ -36,9 +36,10 @@ import java.util.concurrent.CompletableFuture;
  */
 @Timeout(900)
 @Tag("thorough")
+@Tag("nightly")
 final class ScrambledFaultIT {
     private static final int DOMAIN = 1_000_000;
-    private static final int TEXTS = Integer.getInteger("nextval.texts", 2_000);
+    private static final int TEXTS = Integer.getInteger("nextval.texts", 8_000);
     private static final int TURNS = 20;
 
     @RegisterExtension final Clusters clusters = new Clusters();

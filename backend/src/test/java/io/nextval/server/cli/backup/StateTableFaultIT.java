@@ -145,7 +145,7 @@ final class StateTableFaultIT {
 
     @ParameterizedTest
     @MethodSource("olderReleases")
-    @Tag("matrix")
+    @Tag("nightly")
     void theDataOfAnOlderReleaseIsCopiedMovedAndRenamed(Optional<Distribution> release)
             throws Exception {
         upgrade(release, true);
@@ -196,6 +196,7 @@ final class StateTableFaultIT {
     }
 
     @Test
+    @Tag("nightly")
     void datesFollowTheWallClockAcrossAFailoverAndARestart() throws Exception {
         TestCluster cluster = clusters.start(3, Clusters.DEFAULT_GROUPS);
         String url = cluster.url();

@@ -27,6 +27,7 @@ import java.util.UUID;
 /** Imports of closed periods, imports with refused batches, and imports into a cluster in use. */
 @Timeout(120)
 @Tag("thorough")
+@Tag("nightly")
 final class UnfinishedLoadIT {
 
     private static final String YEARLY = "CREATE SEQUENCE inv PER YEAR FORMAT '{YYYY}-{N:4}'";

@@ -9,6 +9,7 @@ import io.nextval.testkit.NextvalScript;
 import io.nextval.testkit.NodeAddress;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Seed;
+import io.nextval.testkit.Size;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
 import io.nextval.testkit.Voters;
@@ -41,6 +42,7 @@ import java.util.stream.IntStream;
  */
 @Timeout(400)
 @Tag("thorough")
+@Tag("sized")
 final class LostGroupFaultIT {
     private static final Duration LIMIT = Duration.ofSeconds(90);
     private static final String TWO_GROUPS = "-Dnextval.raft.groups=2";
@@ -111,7 +113,7 @@ final class LostGroupFaultIT {
         }
         recorder.plan("two killed");
         try (Workload load = new Workload("caller", cluster.url(), SEQUENCES, 4, seed, recorder)) {
-            load.awaitAnswers(100);
+            load.awaitAnswers(Size.of(100, 300));
             List<NodeProcess> two = cluster.nodes().subList(1, 3);
             recorder.fired("two killed", "exit codes " + cluster.killTogether(two));
         }
@@ -153,7 +155,7 @@ final class LostGroupFaultIT {
                                         .allMatch(group -> group.members().size() == 3));
         String url = "jdbc:nextval://" + first.client() + "/public";
         try (Workload load = new Workload("later", url, SEQUENCES, 4, seed + 100, recorder)) {
-            load.awaitAnswers(100);
+            load.awaitAnswers(Size.of(100, 300));
             load.stop();
             assertThat(load.exceptions()).isEmpty();
         }

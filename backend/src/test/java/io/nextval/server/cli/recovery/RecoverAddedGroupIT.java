@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 /** {@code nextval recover} after a group was added, slots have moved and sequences were renamed. */
 @Timeout(180)
 @Tag("thorough")
+@Tag("nightly")
 final class RecoverAddedGroupIT {
     private static final HostPort ANY = new HostPort("127.0.0.1", 0);
     private static final Duration LIMIT = Duration.ofSeconds(90);

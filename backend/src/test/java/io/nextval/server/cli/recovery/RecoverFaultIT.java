@@ -7,6 +7,7 @@ import io.nextval.testkit.Clusters;
 import io.nextval.testkit.NodeAddress;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Seed;
+import io.nextval.testkit.Size;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
 import io.nextval.testkit.Workload;
@@ -35,6 +36,7 @@ import java.util.stream.Stream;
 /** A cluster under load loses its quorum permanently, and is recovered from one directory. */
 @Timeout(300)
 @Tag("thorough")
+@Tag("sized")
 final class RecoverFaultIT {
     private static final List<String> SEQUENCES = List.of("orders", "bills", "fast");
 
@@ -62,7 +64,7 @@ final class RecoverFaultIT {
         TestCluster cluster = cluster();
         recorder.plan("all killed");
         try (Workload load = new Workload("caller", cluster.url(), SEQUENCES, 16, seed, recorder)) {
-            load.awaitAnswers(400);
+            load.awaitAnswers(Size.of(400, 2_000));
             recorder.fired("all killed", "exit codes " + cluster.killAll());
         }
         delete(cluster.nodes().get(0).address().data());
@@ -81,9 +83,9 @@ final class RecoverFaultIT {
         NodeProcess left = cluster.nodes().get(0);
         recorder.plan("left behind");
         try (Workload load = new Workload("caller", cluster.url(), SEQUENCES, 16, seed, recorder)) {
-            load.awaitAnswers(200);
+            load.awaitAnswers(Size.of(200, 500));
             assertThat(left.kill()).isEqualTo(137);
-            load.awaitAnswers(400);
+            load.awaitAnswers(Size.of(400, 2_000));
             List<NodeProcess> others = cluster.nodes().subList(1, 3);
             recorder.fired("left behind", "exit codes " + cluster.killTogether(others));
         }
@@ -109,7 +111,7 @@ final class RecoverFaultIT {
     private void assertGoesOn(NodeProcess node) {
         String url = "jdbc:nextval://" + node.address().client() + "/public";
         try (Workload load = new Workload("later", url, SEQUENCES, 16, seed + 100, recorder)) {
-            load.awaitAnswers(400);
+            load.awaitAnswers(Size.of(400, 2_000));
             load.stop();
             assertThat(load.exceptions()).isEmpty();
         }

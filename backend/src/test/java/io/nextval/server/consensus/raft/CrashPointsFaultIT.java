@@ -13,6 +13,7 @@ import io.nextval.testkit.NodeAddress;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Seed;
 import io.nextval.testkit.SimulatedDisk;
+import io.nextval.testkit.Size;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
 
@@ -51,12 +52,13 @@ import java.util.stream.Stream;
  */
 @Tag("thorough")
 @SuppressWarnings("try") // a reserved port is only held
+@Tag("sized")
 class CrashPointsFaultIT {
     private static final boolean ALL = Boolean.getBoolean("nextval.faults.long");
-    private static final int SAMPLE_PER_KIND = 12;
+    private static final int SAMPLE_PER_KIND = Size.of(12, 20);
 
     /** A join takes ten times as long as another start. */
-    private static final int SAMPLE_OF_JOINS = 3;
+    private static final int SAMPLE_OF_JOINS = Size.of(3, 5);
 
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final int SNAPSHOT_ENTRIES = 30;

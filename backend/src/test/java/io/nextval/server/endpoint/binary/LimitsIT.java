@@ -50,6 +50,7 @@ import java.util.concurrent.TimeUnit;
 /** A hostile client exceeds each limit of a connection, on real sockets. */
 @Timeout(120)
 @Tag("thorough")
+@Tag("nightly")
 class LimitsIT {
     private static final Duration LIMIT = Duration.ofSeconds(40);
     private static final Frame DONE = new Result(List.of(), List.of(), 0, List.of());

@@ -148,6 +148,7 @@ final class PageIT {
     }
 
     @Test
+    @Tag("nightly")
     void showsTheCountersOfASequence() {
         search("bills");
         awaitText("#found", "1 of ");
@@ -178,6 +179,7 @@ final class PageIT {
     }
 
     @Test
+    @Tag("nightly")
     void showsLargeNumbersExactly() {
         search("exact");
         awaitText("#sequences tbody tr", "9,007,199,254,740,993");
@@ -185,6 +187,7 @@ final class PageIT {
     }
 
     @Test
+    @Tag("nightly")
     void supportsTheKeyboardAndKeepsTypedInput() {
         StringBuilder way = new StringBuilder();
         for (int i = 0; i < 20; i++) {
@@ -213,6 +216,7 @@ final class PageIT {
     }
 
     @Test
+    @Tag("nightly")
     void supportsAPhoneScreenAndDarkMode() {
         browser.screen(390, 844, false);
         String wide = "return document.documentElement.scrollWidth + ' ' + innerWidth";
@@ -225,6 +229,7 @@ final class PageIT {
 
     @Test
     @Order(Integer.MAX_VALUE)
+    @Tag("nightly")
     void reportsWhenAnotherNodeOrItsOwnNodeIsDown() {
         nodes.node(3).close();
         awaitText("#problems", "Node n3 does not answer");

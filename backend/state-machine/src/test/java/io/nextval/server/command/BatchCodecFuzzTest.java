@@ -12,10 +12,11 @@ import java.util.SplittableRandom;
 
 /** Any input is either a log entry that round-trips exactly, or is refused with a format error. */
 @Tag("thorough")
+@Tag("nightly")
 class BatchCodecFuzzTest {
     private static final byte[] ENTRY = BatchCodec.encode(new Batch(9, SampleCommands.all()));
 
-    @Property(tries = 5_000)
+    @Property(tries = 20_000)
     void randomBytesAreAnEntryOrRefused(@ForAll byte[] bytes) {
         decodeOrRefuse(bytes);
         if (bytes.length > 2) {
@@ -25,7 +26,7 @@ class BatchCodecFuzzTest {
         }
     }
 
-    @Property(tries = 12_500)
+    @Property(tries = 50_000)
     void changedEntriesAreAnEntryOrRefused(@ForAll long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         byte[] bytes = ENTRY.clone();

@@ -22,6 +22,7 @@ import java.util.SplittableRandom;
  * before it is written.
  */
 @Tag("thorough")
+@Tag("nightly")
 class FrozenStateTest {
     private static final int ENTRIES = 80;
     private static long written;
@@ -29,12 +30,12 @@ class FrozenStateTest {
 
     private record Begun(int entry, SnapshotWriter snapshot) {}
 
-    @Property(tries = 500)
+    @Property(tries = 1_000)
     void aSequencerSnapshotIgnoresEntriesAppliedAfterItBegan(@ForAll long seed) throws IOException {
         check(1, seed);
     }
 
-    @Property(tries = 100)
+    @Property(tries = 200)
     void aCatalogSnapshotIgnoresEntriesAppliedAfterItBegan(@ForAll long seed) throws IOException {
         check(GroupState.CATALOG_GROUP, seed);
     }

@@ -189,6 +189,7 @@ class LimitsTest {
 
     @Test
     @Tag("thorough")
+    @Tag("nightly")
     void refusesASequenceBeyondTheLimitAndRestoresAsManyAsTheLimit() {
         int limit = StateLimits.SEQUENCES_PER_GROUP_MAX;
         for (int i = 1; i <= limit; i++) {

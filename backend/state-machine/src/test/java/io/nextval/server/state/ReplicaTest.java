@@ -18,6 +18,7 @@ import java.util.SplittableRandom;
 
 /** Replicas of one history have equal answers and snapshots, and keep the guarantees to clients. */
 @Tag("thorough")
+@Tag("nightly")
 class ReplicaTest {
     private static long retries;
     private static long grants;

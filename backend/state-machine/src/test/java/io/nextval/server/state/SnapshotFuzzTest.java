@@ -16,12 +16,13 @@ import java.util.SplittableRandom;
 
 /** Any input is either a snapshot that round-trips exactly, or is refused with a format error. */
 @Tag("thorough")
+@Tag("nightly")
 class SnapshotFuzzTest {
     private static final byte[][] SNAPSHOTS = {
         snapshot(0, 3), snapshot(1, 4), snapshot(1, 5), newest(), withCounters()
     };
 
-    @Property(tries = 5_000)
+    @Property(tries = 20_000)
     void randomBytesAreRefused(@ForAll byte[] bytes) {
         restoreOrRefuse(bytes);
         byte[] headed = Arrays.copyOf(SNAPSHOTS[0], 8 + bytes.length);
@@ -29,7 +30,7 @@ class SnapshotFuzzTest {
         restoreOrRefuse(withChecksum(headed));
     }
 
-    @Property(tries = 500)
+    @Property(tries = 2_000)
     void anyDamageIsNoticed(@ForAll long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         byte[] bytes = SNAPSHOTS[random.nextInt(SNAPSHOTS.length)].clone();
@@ -37,7 +38,7 @@ class SnapshotFuzzTest {
         assertThat(restoreOrRefuse(bytes)).isFalse();
     }
 
-    @Property(tries = 10_000)
+    @Property(tries = 40_000)
     void mutatedSnapshotsWithAValidChecksumRoundTripOrAreRefused(@ForAll long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         byte[] bytes = SNAPSHOTS[random.nextInt(SNAPSHOTS.length)].clone();

@@ -22,6 +22,7 @@ import java.util.List;
  */
 @Timeout(120)
 @Tag("thorough")
+@Tag("nightly")
 class TaskInterleavingTest {
     private static final String LEFT = nameIn(1);
     private static final String RIGHT = nameIn(2);

@@ -7,6 +7,7 @@ import io.nextval.examples.harness.Run;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Sql;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 @Timeout(180)
+@Tag("nightly")
 final class BuildsFaultIT {
     private static final int BUILDS = 8;
     private static final Path LAUNCHER =

@@ -6,6 +6,7 @@ import io.nextval.examples.harness.Readme;
 import io.nextval.examples.harness.Run;
 import io.nextval.testkit.Clusters;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import java.util.Map;
 
 @Timeout(180)
+@Tag("nightly")
 final class FencingFaultIT {
     @RegisterExtension final Clusters clusters = new Clusters();
 

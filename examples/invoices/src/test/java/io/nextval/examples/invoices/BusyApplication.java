@@ -8,6 +8,7 @@ import com.zaxxer.hikari.HikariDataSource;
 
 import io.nextval.hibernate.NextvalDocuments;
 import io.nextval.numbering.Backlog;
+import io.nextval.testkit.Size;
 import io.nextval.testkit.Sql;
 
 import org.hibernate.Session;
@@ -49,7 +50,7 @@ final class BusyApplication {
     static final int THREADS = 2;
 
     /** Leaves processor time for the instance that is starting. */
-    private static final long PAUSE_NANOS = 100_000_000;
+    private static final long PAUSE_NANOS = Size.of(100_000_000, 40_000_000);
 
     private static final LocalDate DAY = LocalDate.of(2027, 3, 31);
 

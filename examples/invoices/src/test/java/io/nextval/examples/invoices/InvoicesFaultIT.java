@@ -15,6 +15,7 @@ import io.nextval.testkit.TestCluster;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -37,6 +38,7 @@ import java.util.stream.Stream;
  * -Ddrill.outageSeconds=120}.
  */
 @Timeout(400)
+@Tag("sized")
 final class InvoicesFaultIT {
     private static final String FAST_START = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
     private static final int KILLED = 137;
@@ -63,7 +65,7 @@ final class InvoicesFaultIT {
     @Test
     void noNumberIsMissingAfterTheDeathOfTheLeaderAndOfAClerk(@TempDir Path directory)
             throws Exception {
-        TestCluster cluster = clusters.start(3, Clusters.DEFAULT_GROUPS);
+        TestCluster cluster = clusters.start(3, Clusters.SIZED_GROUPS);
         url = cluster.url();
         try (EmbeddedPostgres postgres =
                 EmbeddedPostgres.builder().setPGStartupWait(Duration.ofSeconds(60)).start()) {

@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * A process that writes invoices until its input ends or it is killed. Each is written first and
@@ -29,9 +28,6 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class KeyedClerk {
     private static final int LINES = 10;
-
-    /** Leaves processor time for the clerk or node that is starting. */
-    private static final long PAUSE_NANOS = 150_000_000;
 
     private final String clerk;
     private final Connection database;
@@ -76,7 +72,6 @@ final class KeyedClerk {
         CompletableFuture<Void> end = CompletableFuture.runAsync(KeyedClerk::awaitEndOfInput);
         while (!end.isDone()) {
             number(begin());
-            LockSupport.parkNanos(PAUSE_NANOS);
         }
     }
 

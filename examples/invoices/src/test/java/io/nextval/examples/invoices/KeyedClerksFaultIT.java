@@ -10,6 +10,7 @@ import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -29,11 +30,12 @@ import java.util.stream.LongStream;
 
 /** Invoices get numbers by their keys, while clerks and nodes are killed at random. */
 @Timeout(240)
+@Tag("nightly")
 final class KeyedClerksFaultIT {
     private static final int CLERKS = 4;
     private static final int DEATHS_WITH_A_NODE_LOST = 2;
     private static final int DEATHS_WITH_ALL_NODES = 2;
-    private static final int STEPS_MAX = 10;
+    private static final int STEPS_MAX = 30;
     private static final int KILLED = 137;
 
     @RegisterExtension final Clusters clusters = new Clusters();
@@ -44,7 +46,7 @@ final class KeyedClerksFaultIT {
     @Test
     void everyNumberIsOnOneInvoiceThoughClerksDieWithNumbersInHand() throws Exception {
         Random random = new Random(Seed.next("keys"));
-        TestCluster cluster = clusters.start(3, Clusters.DEFAULT_GROUPS);
+        TestCluster cluster = clusters.start(3);
         Sql.execute(cluster.url(), "CREATE SEQUENCE keyed");
         try (EmbeddedPostgres postgres =
                         EmbeddedPostgres.builder()

@@ -7,6 +7,7 @@ import io.nextval.examples.harness.Run;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Sql;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 @Timeout(180)
+@Tag("nightly")
 final class LedgerFaultIT {
     private static final String REPLICA =
             "\\d+ numbers, \\d+ void, [1-9]\\d* skipped, \\d+ refused,"

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.nextval.testkit.Clusters;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -27,6 +28,7 @@ import java.util.regex.Pattern;
 
 /** Sends the README's requests to the packaged application. */
 @Timeout(240)
+@Tag("nightly")
 final class OrdersFaultIT {
     private static final Pattern PORT = Pattern.compile("Tomcat started on port (\\d+)");
     private static final Pattern CURL =

@@ -7,6 +7,7 @@ import io.nextval.examples.harness.Run;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Sql;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import java.util.Map;
 
 @Timeout(180)
+@Tag("nightly")
 final class TicketsFaultIT {
     @RegisterExtension final Clusters clusters = new Clusters();
 

@@ -10,6 +10,7 @@ import org.apache.commons.dbcp2.BasicDataSource;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ import javax.sql.DataSource;
 
 /** The error that a pool's borrower gets when no node is reachable. */
 @Timeout(60)
+@Tag("nightly")
 final class LostClusterIT {
     /** How long HikariCP lends a connection again without validating it. */
     private static final String TRUSTED = "com.zaxxer.hikari.aliveBypassWindowMs";

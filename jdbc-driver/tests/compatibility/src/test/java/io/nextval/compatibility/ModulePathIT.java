@@ -2,6 +2,7 @@ package io.nextval.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
 
 /** A program of modules, compiled and run by the JDK of the tests. */
 @Timeout(120)
+@Tag("nightly")
 final class ModulePathIT {
     /** Like a typical application, this module does not depend on the driver. */
     private static final String MODULE = "module shop { requires java.sql; }";

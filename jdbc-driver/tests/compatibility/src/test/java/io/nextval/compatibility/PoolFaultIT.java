@@ -8,6 +8,7 @@ import io.nextval.testkit.NodeAddress;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.TestCluster;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -28,11 +29,12 @@ import java.util.concurrent.TimeUnit;
 
 /** Pools under load while servers fail: what the application behind them sees. */
 @Timeout(400)
+@Tag("nightly")
 final class PoolFaultIT {
     private static final String SEQUENCE = "orders";
     private static final int CONNECTIONS = 8;
     private static final int THREADS = 16;
-    private static final int ANSWERS = 200;
+    private static final int ANSWERS = 500;
     private static final int RESETS = 5;
     private static final int KILL_NINE = 137;
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -42,7 +44,7 @@ final class PoolFaultIT {
 
     @Test
     void noErrorReachesTheApplicationWhateverHappensToTheNodes() throws Exception {
-        TestCluster cluster = clusters.start(3, Clusters.DEFAULT_GROUPS);
+        TestCluster cluster = clusters.start(3);
         int group;
         try (Connection connection = DriverManager.getConnection(cluster.url())) {
             Sql.execute(connection, "CREATE SEQUENCE " + SEQUENCE);

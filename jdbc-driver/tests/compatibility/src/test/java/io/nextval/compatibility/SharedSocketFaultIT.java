@@ -9,6 +9,7 @@ import io.nextval.testkit.Clusters;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.TestCluster;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -31,6 +32,7 @@ import java.util.TreeMap;
 /** Counts the sockets of a large pool, as the operating system reports them. */
 @Timeout(180)
 @EnabledOnOs(OS.LINUX)
+@Tag("nightly")
 final class SharedSocketFaultIT {
     private static final int CONNECTIONS = 200;
     private static final int SEQUENCES = 12;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.nextval.timeouts.Timeouts;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
  * 25 or newer that is this one, is named by JAVA25_HOME, or is installed beside this one.
  */
 @Timeout(300)
+@Tag("nightly")
 final class VirtualThreadsIT {
     private static final int FEATURE_MIN = 25;
     private static final Pattern VERSION = Pattern.compile("JAVA_VERSION=\"(\\d+)");

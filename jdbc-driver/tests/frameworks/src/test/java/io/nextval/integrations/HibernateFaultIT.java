@@ -10,6 +10,7 @@ import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.TestCluster;
 
 import org.hibernate.SessionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -26,6 +27,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Hibernate inserts into PostgreSQL through the wrapping driver while the cluster fails over. */
 @Timeout(240)
+@Tag("nightly")
 final class HibernateFaultIT {
     private static final int WRITERS = 4;
     private static final int ROWS_EACH = 3;
@@ -42,7 +44,7 @@ final class HibernateFaultIT {
 
     @Test
     void noErrorAndNoDuplicateWhenTheLeaderIsKilled() throws Exception {
-        TestCluster cluster = clusters.start(3, Clusters.DEFAULT_GROUPS);
+        TestCluster cluster = clusters.start(3);
         String hosts = cluster.url().replace("jdbc:nextval://", "").replace("/public", "");
         ExecutorService threads = Executors.newFixedThreadPool(WRITERS);
         try (HikariDataSource pool = Pools.open(POSTGRES.wrappedUrl(hosts, "ticket_*"));

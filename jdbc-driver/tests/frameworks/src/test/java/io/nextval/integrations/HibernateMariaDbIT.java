@@ -13,6 +13,7 @@ import org.hibernate.MappingException;
 import org.hibernate.SessionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -35,6 +36,7 @@ import java.util.stream.LongStream;
 /** Hibernate and plain JDBC on MariaDB through the wrapping driver. */
 @Timeout(120)
 @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
+@Tag("nightly")
 final class HibernateMariaDbIT {
     private static final String NEXTVAL = "jdbc:nextval:mem:HibernateMariaDbIT";
     private static final String LOCAL =

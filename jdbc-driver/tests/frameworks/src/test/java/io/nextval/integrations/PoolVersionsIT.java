@@ -9,6 +9,7 @@ import org.hibernate.dialect.PostgreSQLDialect;
 import org.hibernate.exception.spi.SQLExceptionConversionDelegate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ import java.util.stream.Stream;
 
 /** Pools of several versions keep the database's connection when the cluster takes too long. */
 @Timeout(60)
+@Tag("nightly")
 final class PoolVersionsIT {
     @RegisterExtension static final Postgres POSTGRES = new Postgres("pool_versions");
 

@@ -18,7 +18,7 @@ import java.util.Optional;
 
 /** The cluster does not track databases while a node runs a release without that feature. */
 @Timeout(240)
-@Tag("matrix")
+@Tag("nightly")
 final class SharedSequencesFaultIT {
     @RegisterExtension static final Postgres POSTGRES = new Postgres("shared_fault");
     @RegisterExtension final Clusters clusters = new Clusters();

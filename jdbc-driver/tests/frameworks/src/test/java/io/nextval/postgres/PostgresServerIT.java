@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -20,6 +21,7 @@ import java.util.List;
 
 /** The tests' PostgreSQL server, when another process has its port. */
 @Timeout(180)
+@Tag("nightly")
 final class PostgresServerIT {
     private static final Duration SHORT = Duration.ofSeconds(2);
 

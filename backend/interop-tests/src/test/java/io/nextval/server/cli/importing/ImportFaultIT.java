@@ -7,6 +7,7 @@ import io.nextval.server.config.NodeConfig;
 import io.nextval.server.node.Node;
 
 import org.h2.tools.Server;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +19,7 @@ import java.util.Map;
 
 /** {@code nextval import} as a process of the distribution, with a driver that it does not have. */
 @Timeout(300)
+@Tag("nightly")
 final class ImportFaultIT {
     private static final HostPort ANY = new HostPort("127.0.0.1", 0);
 

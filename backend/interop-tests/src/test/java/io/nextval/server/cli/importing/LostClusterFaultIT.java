@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.TestCluster;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -23,6 +24,7 @@ import java.util.TreeMap;
 
 /** The cluster fails during {@code nextval import}. */
 @Timeout(400)
+@Tag("nightly")
 final class LostClusterFaultIT {
     /** How many sequences come before and after the one at which the nodes are killed. */
     private static final int EACH = 20;
@@ -39,7 +41,7 @@ final class LostClusterFaultIT {
      */
     @Test
     void resumesAfterAllNodesAreKilledDuringTheImport() throws Exception {
-        TestCluster cluster = clusters.start(1, "--block_validity=60000");
+        TestCluster cluster = clusters.start(3, "--block_validity=60000");
         String source = source();
         try (Connection holder = DriverManager.getConnection(cluster.url())) {
             Sql.run(holder, "CREATE SEQUENCE middle CACHE 50");

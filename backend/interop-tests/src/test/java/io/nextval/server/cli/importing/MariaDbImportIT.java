@@ -9,6 +9,7 @@ import io.nextval.server.cli.importing.script.Dialect;
 import io.nextval.testkit.FreePorts;
 
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -26,6 +27,7 @@ import java.sql.SQLException;
 @Timeout(240)
 @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("nightly")
 final class MariaDbImportIT {
     private static final String TO = "jdbc:nextval:mem:import-mariadb";
 

@@ -13,6 +13,7 @@ import io.nextval.timeouts.Timeouts;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +36,7 @@ import java.util.concurrent.TimeUnit;
  * environment. None is ever shown, nor among the arguments of a process.
  */
 @Timeout(300)
+@Tag("nightly")
 final class PasswordFaultIT {
     private static final HostPort ANY = new HostPort("127.0.0.1", 0);
     private static final Duration PATIENCE = Duration.ofMinutes(1);

@@ -3,9 +3,11 @@ package io.nextval.server.cli.importing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.testkit.Clusters;
+import io.nextval.testkit.Size;
 import io.nextval.testkit.TestCluster;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -28,6 +30,7 @@ import java.util.UUID;
  * destroyed after more invoices were written than its backup has.
  */
 @Timeout(300)
+@Tag("sized")
 final class RestoreDrillFaultIT {
 
     @RegisterExtension final Clusters clusters = new Clusters();
@@ -40,7 +43,7 @@ final class RestoreDrillFaultIT {
                 Connection shop = postgres.getPostgresDatabase().getConnection()) {
             // No unique constraints: a second number, or a number used twice, must show.
             Sql.run(shop, "CREATE TABLE invoices (order_id uuid, number bigint)");
-            TestCluster lost = clusters.start(3, Clusters.DEFAULT_GROUPS);
+            TestCluster lost = clusters.start(3, Clusters.SIZED_GROUPS);
             String backup = directory.resolve("backup.sql").toString();
             try (Connection cluster = DriverManager.getConnection(lost.url())) {
                 TestCluster.onceAllAreSeen(
@@ -61,7 +64,7 @@ final class RestoreDrillFaultIT {
             }
             lost.killAll();
 
-            String url = clusters.start(1).url();
+            String url = clusters.start(Size.of(1, 3)).url();
             assertThat(run("sql", url, "-q", "-f", backup).err())
                     .contains("would get a new number");
             Path pairs = directory.resolve("pairs.csv");

@@ -14,6 +14,7 @@ import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +41,7 @@ import java.util.concurrent.TimeUnit;
  * docs/develop/postgres.md has the results.
  */
 @Timeout(180)
+@Tag("nightly")
 final class ClientsIT {
     private static final Path DOC = Path.of("../../docs/develop/postgres.md");
     private static final String TABLE = "<!-- clients -->\n";

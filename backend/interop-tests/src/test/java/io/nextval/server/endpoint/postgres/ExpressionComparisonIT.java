@@ -6,6 +6,7 @@ import io.nextval.server.config.SecurityConfig;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -38,6 +39,7 @@ import java.util.Objects;
  */
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("nightly")
 final class ExpressionComparisonIT {
     private static final long SEED = Long.getLong("nextval.seed", 2026);
     private static final int EXPRESSIONS = Integer.getInteger("nextval.expressions", 200);

@@ -7,7 +7,9 @@ import io.nextval.server.command.RemoveNodeCommand;
 import io.nextval.server.command.Replicas;
 import io.nextval.server.command.SetLeaderZoneCommand;
 import io.nextval.server.command.SetReplicasCommand;
+import io.nextval.testkit.Size;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +25,7 @@ import java.util.stream.Collectors;
 
 /** Counts the leadership transfers of simulated clusters under noisy loads, and with zones. */
 @Timeout(120)
+@Tag("sized")
 final class LoadBalancingTest {
     private static final double BUSY = 5_000;
     private static final double[] EVEN = {0, BUSY, BUSY, BUSY, BUSY, BUSY, BUSY};
@@ -112,7 +115,7 @@ final class LoadBalancingTest {
 
     @Test
     void settlesUnderRandomLoadsWithOrWithoutADeadNode() {
-        for (int run = 0; run < 4; run++) {
+        for (int run = 0; run < Size.of(4, 10); run++) {
             SimulatedCluster five = cluster("aaaaa", 8);
             double[] rates = random.doubles(9).map(x -> x * x * x * 2 * BUSY).toArray();
             if (run % 2 == 0) {

@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 /** HTTP calls to the last of three nodes, after the quorum is lost. */
 @Tag("thorough")
 @Timeout(240)
+@Tag("nightly")
 final class LostMajorityIT {
     private static final int BEYOND = 20;
     private static final String NEXT = "/v1/sequences/builds/next";

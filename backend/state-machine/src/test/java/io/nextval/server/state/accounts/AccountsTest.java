@@ -30,6 +30,8 @@ import java.util.SplittableRandom;
 @Timeout(60)
 @Tag("thorough")
 @net.jqwik.api.Tag("thorough")
+@Tag("nightly")
+@net.jqwik.api.Tag("nightly")
 class AccountsTest {
     private static final long USER = 7;
 

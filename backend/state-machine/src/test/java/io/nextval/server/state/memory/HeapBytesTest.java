@@ -52,6 +52,7 @@ import java.util.function.IntConsumer;
 @Timeout(300)
 @Tag("thorough")
 @Isolated
+@Tag("nightly")
 class HeapBytesTest {
     /** Unpacked pages of accounts and the key table's segments, which HeapPlan counts as fixed. */
     private static final long FIXED_BYTES = 5 << 20;

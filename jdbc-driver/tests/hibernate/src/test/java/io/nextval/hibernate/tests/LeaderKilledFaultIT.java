@@ -27,6 +27,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /** Entities that are persisted while the leader of their sequence is killed. */
 @Timeout(180)
 @Tag("one-version")
+@Tag("nightly")
 final class LeaderKilledFaultIT {
     private static final int THREADS = 4;
     private static final int ENOUGH = 300;
@@ -39,7 +40,7 @@ final class LeaderKilledFaultIT {
 
     @Test
     void insertsGoOnWithoutAnErrorWhenTheLeaderIsKilled() throws Exception {
-        TestCluster cluster = clusters.start(3, Clusters.DEFAULT_GROUPS);
+        TestCluster cluster = clusters.start(3);
         Map<String, Object> settings =
                 Map.of(
                         Orm.ENTITIES,

@@ -13,6 +13,7 @@ import io.nextval.server.node.Node;
 import org.hibernate.SessionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -34,6 +35,7 @@ import java.util.function.Supplier;
  */
 @Timeout(300)
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("nightly")
 final class RoundTripsIT {
     private static final int ROWS = 10_000;
     private static final String HEAD = "| generator |";

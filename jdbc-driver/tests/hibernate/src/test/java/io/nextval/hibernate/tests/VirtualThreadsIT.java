@@ -6,6 +6,7 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 
 import org.hibernate.SessionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
@@ -24,6 +25,7 @@ import java.util.concurrent.Future;
 /** Two hundred virtual threads that persist at once over one connection of the entities. */
 @Timeout(180)
 @EnabledForJreRange(min = JRE.JAVA_21)
+@Tag("nightly")
 final class VirtualThreadsIT {
     private static final int THREADS = 200;
     private static final int TRANSACTIONS_EACH = 3;

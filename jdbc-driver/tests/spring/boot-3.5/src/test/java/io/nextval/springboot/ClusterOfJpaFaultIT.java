@@ -33,6 +33,7 @@ import java.util.concurrent.TimeUnit;
 /** Transactions, metrics and health of an application that has only {@code nextval.url}. */
 @Timeout(240)
 @Tag("every-version")
+@Tag("nightly")
 final class ClusterOfJpaFaultIT {
     private static final String HEALTH = "/actuator/health";
 

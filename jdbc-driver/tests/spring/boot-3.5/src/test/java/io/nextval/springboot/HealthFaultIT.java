@@ -9,6 +9,7 @@ import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -24,6 +25,7 @@ import java.util.Objects;
 
 /** {@code /actuator/health} over a pool of Nextval while servers fail and return. */
 @Timeout(240)
+@Tag("nightly")
 final class HealthFaultIT {
     private static final String DB = "/actuator/health/db";
     private static final String ORDERS = "/actuator/health/orders";

@@ -8,6 +8,7 @@ import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -22,6 +23,7 @@ import java.util.List;
 
 /** Rows in PostgreSQL and numbers from Nextval: with two data sources, and with a wrapping URL. */
 @Timeout(120)
+@Tag("nightly")
 final class TwoDataSourcesIT {
     private static EmbeddedPostgres postgres;
 

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 /** No file makes the reader fail, hang, or retain table data. */
 @Timeout(60)
 @Tag("thorough")
+@Tag("nightly")
 final class DumpFuzzTest {
     private static final Path DUMPS =
             Path.of(

@@ -14,24 +14,59 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** CI runs every test that the documents cite as evidence, as {@code Class#method}. */
+/**
+ * Every test belongs to a tier of CI, and the first tier has a test for each guarantee and each
+ * planted bug. The documents cite a test as {@code Class#method}.
+ */
 @Timeout(30)
-class DocumentedTestsTest {
+class TiersTest {
     private static final Path ROOT = OperatingPage.DOCS.resolve("..").toAbsolutePath().normalize();
     private static final Pattern NAME =
             Pattern.compile("\\b([A-Z]\\w+(?:Test|IT|Soak|Bench))#(\\w+)");
 
+    private static final Pattern GUARANTEE = Pattern.compile("(?m)^## (\\d+)\\. ");
+
+    @Test
+    void everyTestClassBelongsToATier() throws IOException {
+        assertThat(new TestsOfCi(ROOT).classesWithoutATier()).isEmpty();
+    }
+
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "docs/internals/guarantee-tests.md",
-                "docs/internals/raft.md",
-                "backend/src/test/planted-bugs"
-            })
-    void ciRunsEveryCitedTest(String documents) throws IOException {
+    @ValueSource(strings = {"docs/internals/guarantee-tests.md", "docs/internals/raft.md"})
+    void aTierRunsEveryCitedTest(String page) throws IOException {
+        assertThat(outsideTheFirstTier(ROOT, read(page)))
+                .allMatch(problem -> problem.endsWith(TestsOfCi.SECOND_TIER));
+    }
+
+    @Test
+    void theFirstTierRunsTheTestOfEveryPlantedBug() throws IOException {
+        assertThat(outsideTheFirstTier(ROOT, read("backend/src/test/planted-bugs"))).isEmpty();
+    }
+
+    @Test
+    void theFirstTierTestsEveryGuarantee() throws IOException {
+        TestsOfCi ci = new TestsOfCi(ROOT);
+        List<String> tested = new ArrayList<>();
+        for (String row : read("docs/internals/guarantee-tests.md").lines().toList()) {
+            Matcher name = NAME.matcher(row);
+            if (row.startsWith("| ")
+                    && name.find()
+                    && ci.whyNotInTheFirstTier(name.group(1), name.group(2)).isEmpty()) {
+                tested.addAll(List.of(row.substring(2, row.indexOf(" |")).split(", ", -1)));
+            }
+        }
+
+        String guarantees = Files.readString(ROOT.resolve("docs/concepts/guarantees.md"));
+        assertThat(GUARANTEE.matcher(guarantees).results().map(match -> match.group(1)))
+                .isNotEmpty()
+                .isSubsetOf(tested);
+    }
+
+    private static String read(String documents) throws IOException {
         StringBuilder text = new StringBuilder();
         try (Stream<Path> files = Files.walk(ROOT.resolve(documents))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
@@ -39,24 +74,24 @@ class DocumentedTestsTest {
             }
         }
         assertThat(text).containsPattern(NAME);
-        assertThat(notRun(ROOT, text.toString())).isEmpty();
+        return text.toString();
     }
 
     @Test
-    void reportsCitedTestsThatThisBuildLeavesOut() throws IOException {
+    void reportsCitedTestsThatTheFirstTierLeavesOut() throws IOException {
         String text =
                 """
                 KubernetesFaultIT#eachCommandDoesWhatThePageSays
                 UpgradeFaultIT#upgradesFromOlderReleases
-                DocumentedTestsTest#ciRunsEveryCitedTest
-                DocumentedTestsTest#renamed
-                DocumentedTestsTest#write
+                TiersTest#aTierRunsEveryCitedTest
+                TiersTest#renamed
+                TiersTest#write
                 EtcdBench#measures
                 """;
-        assertThat(notRun(ROOT, text))
+        assertThat(outsideTheFirstTier(ROOT, text))
                 .containsExactly(
-                        "eachCommandDoesWhatThePageSays: CI excludes its tag",
-                        "upgradesFromOlderReleases: CI excludes its tag",
+                        "eachCommandDoesWhatThePageSays: it is in the second tier",
+                        "upgradesFromOlderReleases: it is in the second tier",
                         "renamed: no module that CI builds has it",
                         "write: it is not a test",
                         "measures: CI runs no class of this kind");
@@ -74,6 +109,7 @@ class DocumentedTestsTest {
         write(root.resolve(".ci/run"), "");
         write(root.resolve(".ci/allowed-skips"), "thorough a.*IT#skipped a reason");
         write(root.resolve("other/src/test/java/OtherIT.java"), "@Test void elsewhere() {}");
+        write(root.resolve("built/src/test/java/MisnamedTests.java"), "@Test void never() {}");
         write(
                 root.resolve("built/src/test/java/a/BuiltIT.java"),
                 """
@@ -86,18 +122,22 @@ class DocumentedTestsTest {
                 }
                 """);
 
-        assertThat(notRun(root, "BuiltIT#off BuiltIT#runs BuiltIT#skipped OtherIT#elsewhere"))
+        assertThat(
+                        outsideTheFirstTier(
+                                root, "BuiltIT#off BuiltIT#runs BuiltIT#skipped OtherIT#elsewhere"))
                 .containsExactly(
                         "off: it is disabled",
                         "skipped: CI may skip it",
                         "elsewhere: no module that CI builds has it");
+        assertThat(new TestsOfCi(root).classesWithoutATier())
+                .containsExactlyInAnyOrder("OtherIT", "MisnamedTests");
     }
 
-    private static List<String> notRun(Path root, String text) throws IOException {
+    private static List<String> outsideTheFirstTier(Path root, String text) throws IOException {
         TestsOfCi ci = new TestsOfCi(root);
         List<String> problems = new ArrayList<>();
         for (MatchResult name : NAME.matcher(text).results().toList()) {
-            ci.whyNotRun(name.group(1), name.group(2))
+            ci.whyNotInTheFirstTier(name.group(1), name.group(2))
                     .ifPresent(reason -> problems.add(name.group(2) + ": " + reason));
         }
         return problems;
