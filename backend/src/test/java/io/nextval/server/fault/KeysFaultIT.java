@@ -80,7 +80,9 @@ class KeysFaultIT {
             }
             assertThat(numbers.values())
                     .containsExactlyInAnyOrderElementsOf(
-                            LongStream.rangeClosed(1, KILLS * CALLERS / 2 * KEYS).boxed().toList());
+                            LongStream.rangeClosed(1, (long) KILLS * CALLERS / 2 * KEYS)
+                                    .boxed()
+                                    .toList());
             cluster.killAll();
             cluster.restartAll();
             assertThat(ask(cluster.url(), 0, () -> {}))
