@@ -107,6 +107,12 @@ final class Advice {
                         + cause.getMessage());
     }
 
+    static void generatedKey(Definition definition) {
+        LOGGER.warning(
+                definition.where()
+                        + ": the key is a generated id, which changes at each retry, so every rollback leaves a number open. Use afterCommit = true in place of key and settle, or a key that exists before the transaction");
+    }
+
     static void unguardedKey(Definition definition) {
         LOGGER.warning(
                 definition.where()

@@ -1,10 +1,11 @@
 package io.nextval.hibernate;
 
-import io.nextval.numbering.Databases;
 import io.nextval.numbering.UrlConnector;
+import io.nextval.numbering.sql.TableOrigin;
 
 import org.jspecify.annotations.Nullable;
 
+import java.net.URL;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -127,7 +128,7 @@ record ClusterSettings(
 
     private static @Nullable String database(Map<String, Object> settings) {
         String name = text(settings.get(DATABASE));
-        if (name != null && !Databases.isName(name)) {
+        if (name != null && !TableOrigin.isName(name)) {
             throw ClusterErrors.setting(
                     DATABASE
                             + " must be a name of 1 to 63 letters, digits, dots, hyphens or underscores");

@@ -37,9 +37,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 final class CommitListeners
         implements PostInsertEventListener, PostUpdateEventListener, PostLoadEventListener {
     private final FactoryDocuments documents;
-
-    /** By entity name. */
-    private final Map<String, MappedAttribute> attributes = new HashMap<>();
+    private final NumberedTables tables;
 
     private final WeakIdentityMap<Watch> bySession = new WeakIdentityMap<>();
     private final WeakIdentityMap<Watch> byEntity = new WeakIdentityMap<>();
@@ -47,7 +45,7 @@ final class CommitListeners
     /** The return type of an event's {@code getSession} differs between Hibernate's versions. */
     private final Map<Class<?>, Method> sessionGetters = new ConcurrentHashMap<>();
 
-    private record Written(MappedAttribute attribute, EntityPersister persister, Object id) {}
+    private record Written(MappedTable table, EntityPersister persister, Object id) {}
 
     /** One session. Hibernate calls it after it has updated the cache, unlike a synchronization. */
     static final class Watch implements SessionEventListener {
@@ -74,36 +72,32 @@ final class CommitListeners
             if (numbering == null) {
                 return;
             }
-            Map<MappedAttribute, List<Object>> ids = new HashMap<>();
+            Map<MappedTable, List<Object>> ids = new HashMap<>();
             for (Written each = written.poll(); each != null; each = written.poll()) {
                 evict(each.persister, each.id, tenant);
-                ids.computeIfAbsent(each.attribute, first -> new ArrayList<>()).add(each.id);
+                ids.computeIfAbsent(each.table, first -> new ArrayList<>()).add(each.id);
             }
             if (successful) {
                 ids.forEach(
-                        (attribute, some) ->
-                                numbering.numbering(attribute, tenant).numberer().committed(some));
+                        (table, some) ->
+                                numbering
+                                        .tables()
+                                        .committed(table, numbering.ofConnections(tenant), some));
             }
         }
     }
 
-    CommitListeners(FactoryDocuments documents, List<MappedAttribute> all) {
+    CommitListeners(FactoryDocuments documents, NumberedTables tables) {
         this.documents = documents;
-        all.stream()
-                .filter(each -> each.definition().afterCommit())
-                .forEach(each -> each.entityNames().forEach(name -> attributes.put(name, each)));
+        this.tables = tables;
     }
 
     void addTo(EventListenerRegistry registry) {
-        if (!attributes.isEmpty()) {
+        if (!tables.isEmpty()) {
             registry.getEventListenerGroup(EventType.POST_INSERT).appendListener(this);
             registry.getEventListenerGroup(EventType.POST_UPDATE).appendListener(this);
             registry.getEventListenerGroup(EventType.POST_LOAD).appendListener(this);
         }
-    }
-
-    @Nullable MappedAttribute attribute(String entityName) {
-        return attributes.get(entityName);
     }
 
     /**
@@ -140,8 +134,8 @@ final class CommitListeners
     }
 
     private void note(Object event, EntityPersister persister, Object entity, Object id) {
-        MappedAttribute attribute = attributes.get(persister.getEntityName());
-        if (attribute == null || isComplete(attribute, persister, entity)) {
+        MappedTable table = tables.of(persister.getEntityName());
+        if (table == null || isComplete(table.attribute(), persister, entity)) {
             return;
         }
         SharedSessionContractImplementor given = sessionOf(event);
@@ -153,7 +147,7 @@ final class CommitListeners
             evict(persister, id, watch == null ? null : watch.tenant);
             return;
         }
-        watch.written.add(new Written(attribute, persister, id));
+        watch.written.add(new Written(table, persister, id));
         SharedSessionContractImplementor session = watch.session.get();
         if (session == null || !session.isTransactionInProgress()) {
             watch.transactionCompletion(true);
@@ -167,7 +161,7 @@ final class CommitListeners
                 && (date.isEmpty() || persister.getPropertyValue(entity, date) != null);
     }
 
-    private @Nullable SharedSessionContractImplementor sessionOf(Object event) {
+    @Nullable SharedSessionContractImplementor sessionOf(Object event) {
         try {
             Method getter = sessionGetters.get(event.getClass());
             if (getter == null) {

@@ -78,6 +78,13 @@ record Definition(
         return keepsAccounts() || !when.isEmpty();
     }
 
+    /** Whether {@code when} is a condition for the database, and not the name of a member. */
+    boolean whenIsSql() {
+        return afterCommit
+                && !when.isEmpty()
+                && !when.chars().allMatch(Character::isJavaIdentifierPart);
+    }
+
     boolean keepsAccounts() {
         return settle || afterCommit;
     }

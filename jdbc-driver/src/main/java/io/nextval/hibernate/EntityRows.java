@@ -2,27 +2,23 @@ package io.nextval.hibernate;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nextval.hibernate.ArgumentAttribute.Role;
-import io.nextval.jdbc.values.Parameters;
 import io.nextval.numbering.Batches;
-import io.nextval.numbering.Databases;
 import io.nextval.numbering.Document;
 import io.nextval.numbering.SequenceName;
+import io.nextval.numbering.sql.JdbcColumns;
 
-import org.hibernate.Hibernate;
 import org.hibernate.Session;
 import org.hibernate.persister.entity.EntityPersister;
 import org.jspecify.annotations.Nullable;
 
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
- * Reads the rows of one numbered attribute in one database, without loading entities where it can.
- * Thread-safe.
+ * Reads the numbers of one attribute with {@code settle} in one database, without loading entities
+ * where it can. Thread-safe.
  */
 final class EntityRows {
     final EntitySessions sessions;
@@ -32,19 +28,6 @@ final class EntityRows {
     /** The tenant of the database; null if all tenants share one. */
     final @Nullable Object tenant;
 
-    /** Null unless only a method of the entity tells a draft. */
-    final @Nullable Finality inJava;
-
-    /** The HQL condition for a final document; null if there is none. */
-    final @Nullable String isFinal;
-
-    private final List<String> selected = new ArrayList<>();
-    private final int numberAt;
-    private final int seriesAt;
-    private final int dateAt;
-    private final int tenantAt;
-    private final int finalAt;
-    private final String byIds;
     private volatile boolean isolationChecked;
 
     EntityRows(EntitySessions sessions, MappedAttribute attribute, @Nullable Object tenant) {
@@ -52,40 +35,6 @@ final class EntityRows {
         this.attribute = attribute;
         this.tenant = tenant;
         this.persister = attribute.persister(sessions.factory());
-        Definition definition = attribute.definition();
-        boolean all = definition.afterCommit();
-        Finality finality =
-                all && !definition.when().isEmpty()
-                        ? new Finality(definition, persister.getMappedClass())
-                        : null;
-        boolean inTable = List.of(persister.getPropertyNames()).contains(definition.when());
-        this.inJava = inTable ? null : finality;
-        this.isFinal =
-                finality != null && inTable
-                        ? "e."
-                                + definition.when()
-                                + (finality.isBoolean() ? " = true" : " is not null")
-                        : null;
-        ArgumentAttribute series = ArgumentAttribute.of(definition, Role.SERIES);
-        String ofTenant = attribute.tenantAttribute();
-        selected.add(id());
-        numberAt = select("e." + attribute.name());
-        seriesAt = all && series != null ? select("e." + series.path(persister).getKey()) : -1;
-        dateAt = all && !definition.date().isEmpty() ? select("e." + definition.date()) : -1;
-        tenantAt = all && ofTenant != null ? select("e." + ofTenant) : -1;
-        finalAt =
-                finality == null
-                        ? -1
-                        : select(
-                                isFinal == null
-                                        ? "e"
-                                        : "case when " + isFinal + " then 1 else 0 end");
-        byIds = "select " + String.join(", ", selected) + from() + " where " + id() + " in (:ids)";
-    }
-
-    private int select(String item) {
-        selected.add(item);
-        return selected.size() - 1;
     }
 
     String name() {
@@ -95,10 +44,6 @@ final class EntityRows {
 
     String from() {
         return " from " + requireNonNull(attribute.entity()).getJpaEntityName() + " e";
-    }
-
-    String id() {
-        return "e." + persister.getIdentifierPropertyName();
     }
 
     SequenceName sequence() {
@@ -112,7 +57,7 @@ final class EntityRows {
 
     Map<Object, Document> read(Session session, List<Object> ids) {
         if (!isolationChecked) {
-            session.doWork(Databases::requireCommittedReads);
+            int unused = session.doReturningWork(JdbcColumns::requireCommittedReads);
             isolationChecked = true;
         }
         Map<Object, Document> found = new HashMap<>();
@@ -120,44 +65,30 @@ final class EntityRows {
             for (Object id : ids) {
                 Object entity = session.find(persister.getMappedClass(), id);
                 if (entity != null) {
-                    found.put(
-                            id,
-                            new Document(
-                                    id,
-                                    tenant,
-                                    null,
-                                    null,
-                                    Databases.text(
-                                            attribute.isId()
-                                                    ? id
-                                                    : persister.getPropertyValue(
-                                                            entity, attribute.name())),
-                                    true));
+                    Object number =
+                            attribute.isId()
+                                    ? id
+                                    : persister.getPropertyValue(entity, attribute.name());
+                    found.put(id, Document.of(id, Document.text(number)));
                 }
             }
             return found;
         }
+        String id = "e." + persister.getIdentifierPropertyName();
         for (Object[] row :
-                session.createSelectionQuery(byIds, Object[].class)
+                session.createSelectionQuery(
+                                "select "
+                                        + id
+                                        + ", e."
+                                        + attribute.name()
+                                        + from()
+                                        + " where "
+                                        + id
+                                        + " in (:ids)",
+                                Object[].class)
                         .setParameterList("ids", Batches.padded(ids))
                         .getResultList()) {
-            Object series = seriesAt < 0 ? null : row[seriesAt];
-            Document document =
-                    new Document(
-                            row[0],
-                            tenantAt < 0 ? tenant : row[tenantAt],
-                            series == null
-                                    ? null
-                                    : series instanceof byte[] bytes
-                                            ? Parameters.text(bytes)
-                                            : series.toString().stripTrailing(),
-                            dateAt < 0 ? null : day(row[dateAt]),
-                            Databases.text(row[numberAt]),
-                            finalAt < 0
-                                    || (inJava != null
-                                            ? inJava.isFinal(Hibernate.unproxy(row[finalAt]))
-                                            : ((Number) row[finalAt]).intValue() == 1));
-            found.put(row[0], document);
+            found.put(row[0], Document.of(row[0], Document.text(row[1])));
         }
         return found;
     }

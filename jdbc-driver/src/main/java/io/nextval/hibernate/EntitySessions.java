@@ -1,20 +1,16 @@
 package io.nextval.hibernate;
 
-import jakarta.transaction.HeuristicMixedException;
-import jakarta.transaction.HeuristicRollbackException;
-import jakarta.transaction.NotSupportedException;
-import jakarta.transaction.RollbackException;
-import jakarta.transaction.SystemException;
-import jakarta.transaction.TransactionManager;
+import io.nextval.numbering.sql.Connections;
 
 import org.hibernate.CacheMode;
 import org.hibernate.FlushMode;
+import org.hibernate.JDBCException;
 import org.hibernate.Session;
 import org.hibernate.SessionBuilder;
 import org.hibernate.SessionFactory;
 import org.hibernate.Transaction;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
-import org.hibernate.engine.transaction.jta.platform.spi.JtaPlatform;
+import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.hibernate.resource.transaction.spi.TransactionCoordinatorBuilder;
 import org.jspecify.annotations.Nullable;
 
@@ -25,8 +21,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Opens the sessions in which documents are read and numbered. They have no filter, so they see the
- * rows of all tenants that share a table, and they bypass the second-level cache. Thread-safe.
+ * Opens the sessions in which documents are read. They have no filter, so they see the rows of all
+ * tenants that share a table, and they bypass the second-level cache. Thread-safe.
  */
 final class EntitySessions {
     private static final String TENANT_FILTER = "_tenantId";
@@ -96,7 +92,7 @@ final class EntitySessions {
                 return work.apply(session);
             }
         }
-        return inTransaction(tenant, work, false);
+        return inTransaction(tenant, work);
     }
 
     /** Reads with a connection of the caller, in whatever transaction that has. */
@@ -107,44 +103,34 @@ final class EntitySessions {
         }
     }
 
-    <T> T write(@Nullable Object tenant, Function<Session, T> work) throws SQLException {
-        if (!isJta) {
-            return inTransaction(tenant, work, true);
-        }
-        TransactionManager manager =
-                factory.getServiceRegistry()
-                        .requireService(JtaPlatform.class)
-                        .retrieveTransactionManager();
-        try {
-            manager.begin();
-            try (Session session = open(builder(tenant))) {
-                T result = work.apply(session);
-                manager.commit();
-                return result;
-            } finally {
-                if (manager.getTransaction() != null) {
-                    manager.rollback();
+    /** The connections of a tenant, outside any transaction of Hibernate or JTA. */
+    Connections connections(@Nullable Object tenant) {
+        return new Connections() {
+            @Override
+            public <T> T lend(Work<T> work) throws SQLException {
+                try (Session session = open(tenant)) {
+                    // Hibernate would log and convert the errors that the numbering expects.
+                    return work.with(
+                            ((SharedSessionContractImplementor) session)
+                                    .getJdbcCoordinator()
+                                    .getLogicalConnection()
+                                    .getPhysicalConnection());
+                } catch (JDBCException e) {
+                    throw e.getSQLException();
                 }
             }
-        } catch (NotSupportedException
-                | SystemException
-                | RollbackException
-                | HeuristicMixedException
-                | HeuristicRollbackException e) {
-            throw new SQLException("the JTA transaction failed: " + e, e);
-        }
+        };
     }
 
-    private <T> T inTransaction(
-            @Nullable Object tenant, Function<Session, T> work, boolean commits) {
+    Session open(@Nullable Object tenant) {
+        return open(builder(tenant));
+    }
+
+    private <T> T inTransaction(@Nullable Object tenant, Function<Session, T> work) {
         try (Session session = open(builder(tenant))) {
             Transaction transaction = session.beginTransaction();
             try {
-                T result = work.apply(session);
-                if (commits) {
-                    transaction.commit();
-                }
-                return result;
+                return work.apply(session);
             } finally {
                 if (transaction.isActive()) {
                     transaction.rollback();

@@ -2,23 +2,20 @@ package io.nextval.hibernate;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nextval.jdbc.DocumentNumberer;
 import io.nextval.numbering.Account;
 import io.nextval.numbering.Claim;
 import io.nextval.numbering.Document;
 import io.nextval.numbering.NumberRef;
-import io.nextval.numbering.Numberer;
 import io.nextval.numbering.SequenceName;
 import io.nextval.numbering.Settler;
 import io.nextval.numbering.Workers;
 
 import org.hibernate.HibernateException;
 import org.hibernate.Session;
+import org.hibernate.boot.Metadata;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.hibernate.persister.entity.EntityPersister;
-import org.hibernate.resource.beans.spi.ManagedBean;
-import org.hibernate.resource.beans.spi.ManagedBeanRegistry;
 import org.hibernate.resource.jdbc.spi.LogicalConnectionImplementor;
 import org.jspecify.annotations.Nullable;
 
@@ -37,8 +34,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.logging.Level;
 
 /**
- * The workers of one session factory: one for each attribute with settle or afterCommit, in each
- * database. Thread-safe.
+ * The workers of one session factory: a {@link Settler} for each attribute with settle in each
+ * database, and the {@link NumberedTables}. Thread-safe.
  */
 final class FactoryDocuments {
     private static final Duration DEFAULT_INTERVAL = Duration.ofMinutes(1);
@@ -47,20 +44,17 @@ final class FactoryDocuments {
     private final List<MappedAttribute> attributes;
     private final EntitySessions sessions;
     private final Workers workers;
+    private final NumberedTables tables;
     private final CommitListeners commits;
     private final WeakIdentityMap<Object> awaited;
     private final Map<SequenceName, Set<String>> entities = new HashMap<>();
-    private final Map<MappedAttribute, DocumentNumberer.Listener> listeners = new HashMap<>();
 
     /** By tenant; one entry without a tenant if all share a database. */
     private final Map<Optional<Object>, Database> databases = new ConcurrentHashMap<>();
 
-    record Numbering(DueEntities rows, Numberer numberer) {}
-
     private record Settling(SettledRows rows, Settler settler) {}
 
-    private record Database(
-            Map<MappedAttribute, Numbering> numbering, Map<MappedAttribute, Settling> settling) {}
+    private record Database(Map<MappedAttribute, Settling> settling) {}
 
     /** A row that has a number. */
     record Holder(String entity, @Nullable Object id) {
@@ -82,6 +76,7 @@ final class FactoryDocuments {
     FactoryDocuments(
             NextvalCluster cluster,
             SessionFactoryImplementor factory,
+            Metadata metadata,
             List<MappedAttribute> attributes,
             WeakIdentityMap<Object> awaited) {
         this.cluster = cluster;
@@ -89,25 +84,27 @@ final class FactoryDocuments {
         this.awaited = awaited;
         this.sessions = new EntitySessions(factory);
         this.workers = new Workers(cluster::open, cluster.log());
-        this.commits = new CommitListeners(this, attributes);
+        this.tables =
+                new NumberedTables(
+                        cluster,
+                        sessions,
+                        workers,
+                        metadata,
+                        attributes.stream()
+                                .filter(each -> each.definition().afterCommit())
+                                .toList(),
+                        numberingInterval());
+        this.commits = new CommitListeners(this, tables);
         for (MappedAttribute each : attributes) {
             entities.computeIfAbsent(each.definition().sequence(), first -> new HashSet<>())
                     .addAll(each.entityNames());
-            if (each.definition().hasListener()) {
-                // A CDI container may create the instance only after the factory.
-                ManagedBean<? extends DocumentNumberer.Listener> bean =
-                        factory.getServiceRegistry()
-                                .requireService(ManagedBeanRegistry.class)
-                                .getBean(each.definition().listener());
-                listeners.put(each, document -> bean.getBeanInstance().numbered(document));
-            }
         }
     }
 
     void start() {
         commits.addTo(sessions.factory().getEventEngine().getListenerRegistry());
         if (sessions.hasDatabasePerTenant()) {
-            workers.repeat(this::findTenants, numberingInterval());
+            workers.task(this::findTenants).runWithin(0);
         } else {
             addTenant(null);
         }
@@ -115,6 +112,10 @@ final class FactoryDocuments {
 
     void stop() {
         workers.close();
+    }
+
+    NumberedTables tables() {
+        return tables;
     }
 
     CommitListeners commits() {
@@ -138,7 +139,7 @@ final class FactoryDocuments {
     }
 
     /** Hibernate cannot list its tenants, but the names of sequences and series may show them. */
-    private void findTenants() {
+    private long findTenants() {
         for (MappedAttribute each : attributes) {
             SequenceName sequence = each.definition().sequence();
             String action = "list the tenants of the Nextval sequence " + sequence;
@@ -158,29 +159,29 @@ final class FactoryDocuments {
                 cluster.log().failed(action, e);
             }
         }
+        return numberingInterval().toNanos();
     }
 
-    private Database database(@Nullable Object tenant) {
+    /** The tenant that selects the connections; null if all tenants have the same. */
+    @Nullable Object ofConnections(@Nullable Object tenant) {
         if (tenant == null && sessions.hasDatabasePerTenant()) {
             throw new HibernateException(
                     "the document's tenant is unknown; pass an object that a session has read or written");
         }
+        return sessions.hasDatabasePerTenant() ? tenant : null;
+    }
+
+    private Database database(@Nullable Object tenant) {
         return databases.computeIfAbsent(
-                Optional.ofNullable(sessions.hasDatabasePerTenant() ? tenant : null),
-                first -> open(first.orElse(null)));
+                Optional.ofNullable(ofConnections(tenant)), first -> open(first.orElse(null)));
     }
 
     private Database open(@Nullable Object tenant) {
-        Database database = new Database(new HashMap<>(), new HashMap<>());
+        Database database = new Database(new HashMap<>());
+        tables.addTenant(tenant);
         for (MappedAttribute each : attributes) {
-            EntityRows rows = new EntityRows(sessions, each, tenant);
-            if (each.definition().afterCommit()) {
-                DueEntities due =
-                        new DueEntities(
-                                cluster, rows, listeners.getOrDefault(each, document -> {}));
-                database.numbering.put(
-                        each, new Numbering(due, workers.number(due, numberingInterval())));
-            } else {
+            if (each.definition().settle()) {
+                EntityRows rows = new EntityRows(sessions, each, tenant);
                 SettledRows settled =
                         new SettledRows(
                                 cluster, rows, claims -> reportDuplicates(each, tenant, claims));
@@ -203,10 +204,6 @@ final class FactoryDocuments {
     private Duration numberingInterval() {
         int seconds = cluster.settings().settleSeconds();
         return seconds == 0 ? DEFAULT_INTERVAL : Duration.ofSeconds(seconds);
-    }
-
-    Numbering numbering(MappedAttribute attribute, @Nullable Object tenant) {
-        return requireNonNull(database(tenant).numbering.get(attribute));
     }
 
     /** Call it when the session's transaction has just committed. Never throws. */

@@ -32,7 +32,12 @@ final class MappingRules {
     }
 
     static void check(List<MappedAttribute> all, SessionFactoryImplementor factory) {
+        boolean isReactive = factory.getClass().getName().startsWith("org.hibernate.reactive.");
         for (MappedAttribute each : all) {
+            refuseIf(
+                    isReactive && (!each.isId() || each.definition().isFixed()),
+                    each,
+                    "with Hibernate Reactive, @NextvalSequence works only on an id, and without settle; to number documents, remove the annotation and use DocumentNumberer with a JDBC data source");
             refuseIf(
                     each.definition().hasListener() && !each.definition().afterCommit(),
                     each,
@@ -133,10 +138,9 @@ final class MappingRules {
             SessionFactoryImplementor factory) {
         Definition definition = attribute.definition();
         if (hasGeneratedKey(attribute, factory)) {
-            refuseIf(
-                    definition.when().isEmpty(),
-                    attribute,
-                    "the key is a generated id, which changes at each retry, so every rollback would leave a number open; use afterCommit = true in place of key and settle, or a key that exists before the transaction");
+            if (definition.when().isEmpty()) {
+                Advice.generatedKey(definition);
+            }
             for (MappedAttribute other : all) {
                 refuseIf(
                         other.definition().sequence().equals(definition.sequence())

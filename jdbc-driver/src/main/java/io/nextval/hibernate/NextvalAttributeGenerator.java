@@ -22,7 +22,7 @@ public final class NextvalAttributeGenerator
         implements AnnotationBasedGenerator<NextvalSequence>, BeforeExecutionGenerator {
     private static final long serialVersionUID = 1L;
 
-    private transient @Nullable AttributeNumbers numbers;
+    private transient @Nullable NumberMode numbers;
     private transient @Nullable Definition definition;
     private transient @Nullable Finality finality;
 
@@ -38,16 +38,17 @@ public final class NextvalAttributeGenerator
                         context.getProperty().getType().getReturnedClass(),
                         "a number",
                         definition.where());
-        if (!definition.when().isEmpty()) {
-            finality =
+        if (!definition.when().isEmpty() && !definition.whenIsSql()) {
+            Finality checked =
                     new Finality(
                             definition,
                             context.getPersistentClass() == null
                                     ? member.getDeclaringClass()
                                     : context.getPersistentClass().getMappedClass());
+            finality = definition.afterCommit() ? null : checked; // the numbering asks, later
         }
         numbers =
-                AttributeNumbers.of(
+                NumberMode.of(
                         context.getServiceRegistry(),
                         MappedAttribute.of(definition, type, false, context));
     }
@@ -58,16 +59,12 @@ public final class NextvalAttributeGenerator
             Object owner,
             @Nullable Object current,
             EventType event) {
-        if (requireNonNull(definition).afterCommit()) {
-            requireNonNull(numbers).defer(session, owner);
-            return definition.isUnset(current) ? null : current;
-        }
         if (current == null || requireNonNull(definition).isUnset(current)) {
             return finality == null || finality.isFinal(owner)
                     ? requireNonNull(numbers).next(session, owner)
                     : current;
         }
-        if (event == EventType.INSERT && requireNonNull(definition).settle()) {
+        if (event == EventType.INSERT) {
             requireNonNull(numbers).adopt(session, owner, current);
         }
         return current;
@@ -75,8 +72,6 @@ public final class NextvalAttributeGenerator
 
     @Override
     public EnumSet<EventType> getEventTypes() {
-        return finality == null || requireNonNull(definition).afterCommit()
-                ? EventTypeSets.INSERT_ONLY
-                : EventTypeSets.INSERT_AND_UPDATE;
+        return finality == null ? EventTypeSets.INSERT_ONLY : EventTypeSets.INSERT_AND_UPDATE;
     }
 }

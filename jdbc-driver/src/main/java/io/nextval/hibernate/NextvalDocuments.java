@@ -28,18 +28,20 @@ public final class NextvalDocuments {
      * @throws IllegalStateException if the entity's session is in a transaction
      * @throws IllegalArgumentException if the entity has no id, or no attribute with afterCommit
      * @throws org.hibernate.JDBCException with 02000 if there is no committed row, 55000 if it is a
-     *     draft, or the error with which the cluster or the database refuses its number
+     *     draft or is held, or the error with which the cluster or the database refuses its number
      */
     public static boolean await(EntityManagerFactory factory, Object entity, Duration timeout) {
         SessionFactoryImplementor sessions = factory.unwrap(SessionFactoryImplementor.class);
         FactoryDocuments documents = documents(sessions);
         Object target = Hibernate.unproxy(requireNonNull(entity, "entity"));
-        MappedAttribute attribute = documents.commits().attribute(target.getClass().getName());
-        if (attribute == null) {
+        MappedTable table = documents.tables().of(target.getClass().getName());
+        if (table == null) {
             throw new IllegalArgumentException(
                     target.getClass().getName()
                             + " is no entity with @NextvalSequence(afterCommit = true)");
-        } else if (!attribute
+        }
+        MappedAttribute attribute = table.attribute();
+        if (!attribute
                 .definition()
                 .isUnset(
                         attribute.persister(sessions).getPropertyValue(target, attribute.name()))) {
@@ -57,23 +59,22 @@ public final class NextvalDocuments {
             releaseConnection(watch.session.get());
         }
         var resolver = sessions.getCurrentTenantIdentifierResolver();
-        FactoryDocuments.Numbering numbering =
-                documents.numbering(
-                        attribute,
+        Object tenant =
+                documents.ofConnections(
                         watch != null
                                 ? watch.tenant
                                 : resolver == null
                                         ? null
                                         : resolver.resolveCurrentTenantIdentifier());
         try {
-            Document row = numbering.numberer().await(id, timeout);
+            Document row = documents.tables().await(table, tenant, id, timeout);
             if (row != null) {
-                documents.awaited().put(target, numbering.rows().copy(row, target));
+                documents.awaited().put(target, table.copy(row, target));
             }
             return row != null;
         } catch (SQLException e) {
             throw ClusterErrors.of(
-                    "could not get a number of sequence " + numbering.rows().sequence(), e);
+                    "could not get a number of sequence " + attribute.definition().sequence(), e);
         }
     }
 

@@ -100,14 +100,14 @@ public final class NextvalMappings implements Integrator {
             List<MappedAttribute> fixed =
                     attributes.stream().filter(each -> each.definition().isFixed()).toList();
             if (!fixed.isEmpty()) {
-                new SettlementListeners(cluster, fixed)
+                new SettlementListeners(cluster, factory, fixed)
                         .addTo(factory.getEventEngine().getListenerRegistry());
             }
             List<MappedAttribute> withAccounts =
                     fixed.stream().filter(each -> each.definition().keepsAccounts()).toList();
             if (!withAccounts.isEmpty()) {
                 FactoryDocuments documents =
-                        new FactoryDocuments(cluster, factory, withAccounts, awaited);
+                        new FactoryDocuments(cluster, factory, metadata, withAccounts, awaited);
                 cluster.documents().put(factory, documents);
                 stop =
                         () -> {

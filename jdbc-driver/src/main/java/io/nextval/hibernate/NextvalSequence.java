@@ -124,6 +124,9 @@ public @interface NextvalSequence {
      * true, and any other value must not be null. Without {@link #afterCommit()}, the entity needs
      * a {@link #key()} or a {@code @Version}, so that two concurrent transactions cannot each store
      * a number.
+     *
+     * <p>With {@link #afterCommit()}, it can also be a SQL condition on the table's columns, such
+     * as {@code status <> 'draft'}. A final document must stay final.
      */
     String when() default "";
 

@@ -39,7 +39,7 @@ public final class NextvalSequenceGenerator
     private transient @Nullable GeneratorCreationContext context;
     private transient Class<?> declared = Object.class;
     private transient IdType idType = IdType.LONG;
-    private transient @Nullable AttributeNumbers numbers;
+    private transient @Nullable NumberMode numbers;
 
     /** Creates a generator; called by Hibernate. */
     public NextvalSequenceGenerator() {}
@@ -75,14 +75,14 @@ public final class NextvalSequenceGenerator
     public void initialize(SqlStringGenerationContext names) {
         GeneratorCreationContext creation = requireNonNull(context);
         numbers =
-                AttributeNumbers.of(
+                NumberMode.of(
                         creation.getServiceRegistry(),
                         MappedAttribute.of(requireNonNull(definition), idType, true, creation));
     }
 
     @Override
     public Object generate(SharedSessionContractImplementor session, @Nullable Object entity) {
-        return requireNonNull(numbers).next(session, entity);
+        return requireNonNull(requireNonNull(numbers).next(session, entity));
     }
 
     @Override

@@ -170,8 +170,8 @@ final class SequencePlaces {
         }
     }
 
-    /** Fails if the attribute would get other numbers than its annotation describes, or none. */
-    private static void compareOptions(MappedAttribute attribute, SeriesOptions actual) {
+    /** Says why the attribute would get other numbers than its annotation describes, or none. */
+    static List<String> differences(MappedAttribute attribute, SeriesOptions actual) {
         Definition definition = attribute.definition();
         List<String> problems = new ArrayList<>(definition.options().differences(actual));
         boolean hasDate = !definition.date().isEmpty();
@@ -186,6 +186,12 @@ final class SequencePlaces {
             problems.add(
                     "a block of numbers could outlast its period unless date, per or allocationSize = 1 is set");
         }
+        return problems;
+    }
+
+    private static void compareOptions(MappedAttribute attribute, SeriesOptions actual) {
+        Definition definition = attribute.definition();
+        List<String> problems = differences(attribute, actual);
         if (!problems.isEmpty()) {
             throw new SchemaManagementException(
                     "Schema validation: the sequence ["

@@ -7,7 +7,6 @@ import io.nextval.numbering.Account;
 import io.nextval.numbering.Batches;
 import io.nextval.numbering.Claim;
 import io.nextval.numbering.CommittedRows;
-import io.nextval.numbering.Databases;
 import io.nextval.numbering.Document;
 import io.nextval.numbering.KeyedDraws;
 import io.nextval.numbering.SequenceName;
@@ -92,12 +91,7 @@ final class SettledRows implements CommittedRows {
         List<Claim> claims = new ArrayList<>();
         for (Match match : matches) {
             if (belongs(match) && !mayBeRedated(match, matches)) {
-                claims.add(
-                        new Claim(
-                                match.id,
-                                match.account.value(asText()),
-                                match.account.ref(),
-                                false));
+                claims.add(new Claim(match.id, match.account.value(asText()), match.account.ref()));
             }
         }
         return claims;
@@ -194,12 +188,12 @@ final class SettledRows implements CommittedRows {
         Object value =
                 attribute.isId() ? id : rows.persister.getPropertyValue(entity, attribute.name());
         String date = text(Role.DATE, session, entity);
-        for (Account account : byValue.getOrDefault(Databases.text(value), List.of())) {
+        for (Account account : byValue.getOrDefault(Document.text(value), List.of())) {
             boolean ofTenant =
                     !attribute.definition().sequence().hasTenant()
                             || tenantAttribute == null
                             || String.valueOf(
-                                            Databases.text(
+                                            Document.text(
                                                     rows.persister.getPropertyValue(
                                                             entity, tenantAttribute)))
                                     .equals(

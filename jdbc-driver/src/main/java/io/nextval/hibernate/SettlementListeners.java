@@ -1,8 +1,11 @@
 package io.nextval.hibernate;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import org.hibernate.HibernateException;
+import org.hibernate.SessionFactory;
+import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.hibernate.event.service.spi.EventListenerRegistry;
 import org.hibernate.event.spi.EventType;
 import org.hibernate.event.spi.PostInsertEvent;
@@ -14,6 +17,7 @@ import org.hibernate.event.spi.PreUpdateEventListener;
 import org.hibernate.event.spi.PreUpsertEvent;
 import org.hibernate.event.spi.PreUpsertEventListener;
 import org.hibernate.persister.entity.EntityPersister;
+import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
 import java.time.LocalDate;
@@ -32,12 +36,15 @@ final class SettlementListeners
                 PreUpdateEventListener,
                 PreUpsertEventListener {
     private final NextvalCluster cluster;
+    private final SessionFactory factory;
     private final Settlements settlements;
 
     /** The attributes with settle, when or afterCommit, by entity name. */
     private final Map<String, List<MappedAttribute>> entities = new HashMap<>();
 
-    SettlementListeners(NextvalCluster cluster, List<MappedAttribute> attributes) {
+    SettlementListeners(
+            NextvalCluster cluster, SessionFactory factory, List<MappedAttribute> attributes) {
+        this.factory = factory;
         this.cluster = cluster;
         this.settlements = cluster.settlements();
         for (MappedAttribute each : attributes) {
@@ -90,7 +97,7 @@ final class SettlementListeners
                 attribute.isId()
                         ? event.getId()
                         : persister.getPropertyValue(event.getEntity(), attribute.name());
-        if (index < 0 || definition.isUnset(number)) {
+        if (index < 0 || (definition.isUnset(number) && !definition.afterCommit())) {
             return;
         }
         String pending = settlements.dateOf(event.getEntity(), attribute);
@@ -104,10 +111,28 @@ final class SettlementListeners
                 && !drawn.equals(stored)
                 && options(definition)
                         .contradicts(drawn, stored, attribute.type() == IdType.STRING)) {
-            throw new HibernateException(
-                    "%s is %s, whose text or order requires the date %s rather than %s; keep the date, or replace the document with a new one"
-                            .formatted(definition.where(), number, drawn, stored));
+            Object current = definition.isUnset(number) ? storedNumber(event) : number;
+            if (current != null) {
+                throw new HibernateException(
+                        "%s is %s, whose text or order requires the date %s rather than %s; keep the date, or replace the document with a new one"
+                                .formatted(definition.where(), current, drawn, stored));
+            }
         }
+    }
+
+    /**
+     * The object may be older than the number of its row. If the row has none, the lock keeps the
+     * numbering from storing one for the old date.
+     */
+    private @Nullable String storedNumber(PreUpdateEvent event) {
+        FactoryDocuments documents = requireNonNull(cluster.documents().get(factory));
+        MappedTable table =
+                requireNonNull(documents.tables().of(event.getPersister().getEntityName()));
+        SharedSessionContractImplementor session = documents.commits().sessionOf(event);
+        return session == null
+                ? null
+                : session.doReturningWork(
+                        connection -> table.lockNumber(connection, event.getId()));
     }
 
     /** A transaction with afterCommit must not need the cluster. */

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.nextval.numbering.AccountCalls;
 import io.nextval.numbering.Claim;
-import io.nextval.numbering.Databases;
+import io.nextval.numbering.Document;
 import io.nextval.numbering.Log;
 import io.nextval.numbering.NumberRef;
 import io.nextval.numbering.Settler;
@@ -237,9 +237,8 @@ final class Settlements {
                             .add(
                                     new Claim(
                                             number.id,
-                                            requireNonNull(Databases.text(number.value)),
-                                            number.ref,
-                                            false));
+                                            requireNonNull(Document.text(number.value)),
+                                            number.ref));
                 }
             }
             claims.forEach((attribute, some) -> documents.settle(session, attribute, some));

@@ -9,6 +9,11 @@
  * <p>Hibernate requests each id from {@link NextvalSequenceGenerator}. The generator keeps a block
  * of values for each tenant, and refills an empty block over a separate connection to the cluster.
  *
+ * <p>An attribute gets its numbers in one of the {@code NumberMode}s. With {@code settle}, {@code
+ * Settlements} has a number follow its transaction. With {@code afterCommit}, the package {@code
+ * numbering} does the work in plain SQL: {@code MappedTable} gives it the mapping, {@code
+ * CommitListeners} the commits, and {@code EntityOwner} keeps the caches right.
+ *
  * <p>The implementation observes three constraints:
  *
  * <ul>

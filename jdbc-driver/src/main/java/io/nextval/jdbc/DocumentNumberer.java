@@ -2,14 +2,19 @@ package io.nextval.jdbc;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nextval.numbering.Databases;
 import io.nextval.numbering.Document;
-import io.nextval.numbering.JdbcRows;
+import io.nextval.numbering.DocumentTable.Dates;
+import io.nextval.numbering.DocumentTable.Shape;
 import io.nextval.numbering.Log;
 import io.nextval.numbering.Numberer;
 import io.nextval.numbering.SequenceName;
 import io.nextval.numbering.UrlConnector;
 import io.nextval.numbering.Workers;
+import io.nextval.numbering.sql.Connections;
+import io.nextval.numbering.sql.JdbcColumns;
+import io.nextval.numbering.sql.SqlTable;
+import io.nextval.numbering.sql.TableDescription;
+import io.nextval.numbering.sql.TableOrigin;
 
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +45,7 @@ import javax.sql.DataSource;
 public final class DocumentNumberer implements AutoCloseable {
     private final UrlConnector cluster;
     private final Workers workers;
-    private final JdbcRows rows;
+    private final SqlTable rows;
     private final Numberer numberer;
 
     /**
@@ -65,24 +70,31 @@ public final class DocumentNumberer implements AutoCloseable {
         /**
          * Called on a background thread, after the number has committed and before it is settled.
          *
+         * <p>The calls for one table follow each other, unless one takes more than five seconds.
+         *
          * @throws Exception to be called again for this document, after the next search
          */
         void numbered(Numbered document) throws Exception;
     }
 
-    private DocumentNumberer(UrlConnector cluster, JdbcRows rows, Duration interval) {
+    private DocumentNumberer(
+            UrlConnector cluster, SqlTable rows, @Nullable Listener listener, Duration interval) {
         this.cluster = cluster;
         this.rows = rows;
         this.workers = new Workers(cluster, new Log("io.nextval.jdbc"));
-        this.numberer = workers.number(rows, interval);
+        this.numberer =
+                workers.number(
+                        rows,
+                        listener == null ? null : row -> listener.numbered(numbered(row)),
+                        interval);
     }
 
     /**
      * Describes a table. All names are SQL, and go into statements as they are: never take them
      * from users.
      *
-     * @param database must reach the primary, and give connections outside the application's
-     *     transactions
+     * @param database must send locking reads to the primary, and give connections outside the
+     *     application's transactions
      * @param id a unique column: an integer, a text or a UUID
      * @param number a column that allows NULL; a text gets the formatted number, and an integer the
      *     bare one
@@ -104,8 +116,8 @@ public final class DocumentNumberer implements AutoCloseable {
      * numbering needs one.
      *
      * @return empty after the timeout or an interrupt; the row still gets its number later
-     * @throws SQLException 02000 if there is no such committed row, 55000 if it is a draft, or the
-     *     error with which the cluster or the database refuses its number
+     * @throws SQLException 02000 if there is no such committed row, 55000 if it is a draft or is
+     *     held, or the error with which the cluster or the database refuses its number
      */
     public Optional<Numbered> await(Object id, Duration timeout) throws SQLException {
         return Optional.ofNullable(numberer.await(checked(id), timeout))
@@ -146,7 +158,7 @@ public final class DocumentNumberer implements AutoCloseable {
         private String orderBy;
         private @Nullable String database;
         private Duration interval = Duration.ofMinutes(1);
-        private Listener listener = document -> {};
+        private @Nullable Listener listener;
 
         private Builder(DataSource source, String table, String id, String number) {
             this.source = requireNonNull(source, "database");
@@ -180,8 +192,8 @@ public final class DocumentNumberer implements AutoCloseable {
         }
 
         /**
-         * The SQL condition for a row that needs a number, such as {@code status = 'posted'}. By
-         * default, all do.
+         * The SQL condition for a row that needs a number, such as {@code status <> 'draft'}. It
+         * must hold in all later states of the row. By default, all rows need a number.
          */
         public Builder when(String condition) {
             when = requireNonNull(condition, "condition");
@@ -198,11 +210,11 @@ public final class DocumentNumberer implements AutoCloseable {
 
         /**
          * The database's name in idempotency keys: the same in all instances, and another for each
-         * database that shares the sequence. By default, it is derived from the server, the catalog
-         * and the schema.
+         * database that shares the sequence. Only a copy of a database needs one, if it is used
+         * beside its original. By default, the numbered rows show the name.
          */
         public Builder databaseName(String name) {
-            if (!Databases.isName(name)) {
+            if (!TableOrigin.isName(name)) {
                 throw new IllegalArgumentException(
                         "the database's name must be 1 to 63 letters, digits, dots, hyphens or underscores, but is "
                                 + name);
@@ -257,19 +269,30 @@ public final class DocumentNumberer implements AutoCloseable {
                         "42602");
             }
             ConnectionUrl unused = ConnectionUrl.parse(url, login);
-            Listener told = listener;
-            JdbcRows rows =
-                    new JdbcRows(
-                            source,
-                            new JdbcRows.Columns(
-                                    table, id, number, series, date, setsDate, when, orderBy),
-                            SequenceName.of("", sequence, table),
-                            database,
-                            row -> told.numbered(numbered(row)));
+            Connections connections = Connections.of(source);
+            TableDescription description =
+                    new JdbcColumns(table, id, number, series, date, setsDate, when, orderBy)
+                            .describe(connections, SequenceName.of("", sequence, table), database);
             return new DocumentNumberer(
                     new UrlConnector(new NextvalDriver(), url, (Properties) login.clone()),
-                    rows,
+                    new SqlTable(
+                            connections,
+                            description,
+                            name -> createStatement(name, description.shape())),
+                    listener,
                     interval);
+        }
+
+        /** Only the user knows the format, the period and the time zone, so these are examples. */
+        private static String createStatement(SequenceName sequence, Shape shape) {
+            boolean isDated = shape.dates() != Dates.NONE;
+            return "CREATE SEQUENCE "
+                    + sequence.readable()
+                    + (shape.hasSeries() ? " WITH SERIES" : "")
+                    + (isDated ? " PER YEAR" : "")
+                    + (shape.dates() == Dates.SET_IF_NULL ? " TIME ZONE 'UTC'" : "")
+                    + (shape.storesText() ? isDated ? " FORMAT '{YYYY}-{N}'" : " FORMAT '{N}'" : "")
+                    + " WITH ACCOUNTS PROTECTED, with the format and the period that you need";
         }
     }
 }

@@ -3,7 +3,8 @@ package io.nextval.numbering;
 /**
  * One row of {@code nextval.numbers}. An absent text is empty.
  *
- * @param isOld whether it was drawn longer ago than a numbering takes
+ * @param drawnMillis when it was drawn, by the cluster's clock; 0 if that is unknown
+ * @param ageMillis the time from then until it was read
  */
 public record Account(
         SequenceName sequence,
@@ -14,7 +15,8 @@ public record Account(
         String key,
         String date,
         String state,
-        boolean isOld) {
+        long drawnMillis,
+        long ageMillis) {
     /** What is known of a key's account without reading it. */
     public static Account assumed(NumberRef key, String value) {
         return new Account(
@@ -26,7 +28,8 @@ public record Account(
                 key.text(),
                 "",
                 "",
-                false);
+                0,
+                Long.MAX_VALUE);
     }
 
     public boolean isOpen() {
@@ -40,6 +43,11 @@ public record Account(
     /** What a document stores: the formatted text, or the digits. */
     public String value(boolean asText) {
         return asText && !code.isEmpty() ? code : Long.toString(number);
+    }
+
+    /** Requires a key. */
+    public NumberRef keyRef() {
+        return NumberRef.ofKey(sequence, series, key);
     }
 
     public NumberRef ref() {

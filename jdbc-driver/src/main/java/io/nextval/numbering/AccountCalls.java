@@ -29,7 +29,11 @@ public final class AccountCalls {
     private static final String STALE = "01NV2";
     private static final String OF_SEQUENCE =
             " FROM nextval.numbers WHERE sequence_schema = ? AND sequence_name = ?";
-    private static final String OPEN = " AND state = 'open'";
+    private static final String SELECT =
+            "SELECT series, period_start, number, code, key, on_date, state,"
+                    + " extract(epoch FROM drawn_at), extract(epoch FROM now())";
+
+    static final String OPEN = " AND state = 'open'";
 
     private final Connector cluster;
     private final Log log;
@@ -40,7 +44,7 @@ public final class AccountCalls {
     }
 
     /** Receives accounts, a page at a time. */
-    interface Pages {
+    public interface Pages {
         void accept(List<Account> accounts) throws SQLException;
     }
 
@@ -203,7 +207,7 @@ public final class AccountCalls {
 
     /** Reads all open numbers of a sequence, which must have its schema. */
     void open(SequenceName sequence, Pages pages) throws SQLException {
-        List<Account> page = accounts(sequence, "", "", OPEN + " LIMIT " + PAGE_ROWS);
+        List<Account> page = select(sequence, "", "", OPEN + " LIMIT " + PAGE_ROWS);
         if (page.size() < PAGE_ROWS) {
             pages.accept(page);
             return;
@@ -212,7 +216,7 @@ public final class AccountCalls {
             long from = Long.MIN_VALUE;
             do {
                 page =
-                        accounts(
+                        select(
                                 sequence,
                                 counter.get(0),
                                 counter.get(1),
@@ -234,7 +238,7 @@ public final class AccountCalls {
      */
     public List<Account> find(SequenceName sequence, String series, Object codeOrNumber)
             throws SQLException {
-        return accounts(
+        return select(
                 sequence,
                 series,
                 "",
@@ -242,7 +246,8 @@ public final class AccountCalls {
                 codeOrNumber);
     }
 
-    private List<Account> accounts(
+    /** An empty series or period stands for any. The condition begins with AND or ORDER BY. */
+    List<Account> select(
             SequenceName sequence,
             String series,
             String periodStart,
@@ -250,8 +255,7 @@ public final class AccountCalls {
             Object... more)
             throws SQLException {
         String sql =
-                "SELECT series, period_start, number, code, key, on_date, state,"
-                        + " CASE WHEN drawn_at < now() - interval '10 seconds' THEN 'old' END"
+                SELECT
                         + OF_SEQUENCE
                         + (series.isEmpty() ? "" : " AND series = ?")
                         + (periodStart.isEmpty() ? "" : " AND period_start = ?")
@@ -259,6 +263,22 @@ public final class AccountCalls {
         List<Object> values = new ArrayList<>(List.of(sequence.schema(), sequence.name()));
         Stream.of(series, periodStart).filter(text -> !text.isEmpty()).forEach(values::add);
         values.addAll(List.of(more));
+        return accounts(sequence, sql, values);
+    }
+
+    /** Selects by a condition among the accounts that another condition and its LIMIT leave. */
+    List<Account> selectAmong(SequenceName sequence, String among, String condition, Object... more)
+            throws SQLException {
+        List<Object> values = new ArrayList<>(List.of(sequence.schema(), sequence.name()));
+        values.addAll(List.of(more));
+        return accounts(
+                sequence,
+                SELECT + " FROM (SELECT *" + OF_SEQUENCE + among + ") n WHERE " + condition,
+                values);
+    }
+
+    private List<Account> accounts(SequenceName sequence, String sql, List<Object> values)
+            throws SQLException {
         return query(sql, values, READ_SECONDS).stream()
                 .map(
                         row ->
@@ -271,8 +291,35 @@ public final class AccountCalls {
                                         row.get(4),
                                         row.get(5),
                                         row.get(6),
-                                        !row.get(7).isEmpty()))
+                                        millis(row.get(7)),
+                                        millis(row.get(8)) - millis(row.get(7))))
                 .toList();
+    }
+
+    private static long millis(String seconds) {
+        return seconds.isEmpty() ? 0 : Math.round(Double.parseDouble(seconds) * 1_000);
+    }
+
+    /** The row of {@code nextval.sequences}, by column. Older releases have fewer columns. */
+    Map<String, String> options(SequenceName sequence) throws SQLException {
+        Map<String, String> options = new LinkedHashMap<>();
+        try (Connection connection = cluster.open();
+                PreparedStatement statement =
+                        connection.prepareStatement(
+                                "SELECT * FROM nextval.sequences WHERE \"schema\" = ? AND name = ?")) {
+            statement.setQueryTimeout(READ_SECONDS);
+            statement.setString(1, sequence.schema());
+            statement.setString(2, sequence.name());
+            try (ResultSet row = statement.executeQuery()) {
+                int columns = row.next() ? row.getMetaData().getColumnCount() : 0;
+                for (int i = 1; i <= columns; i++) {
+                    options.put(
+                            row.getMetaData().getColumnLabel(i),
+                            Objects.toString(row.getObject(i), ""));
+                }
+            }
+        }
+        return options;
     }
 
     /** Returns the rows as texts, with an empty one for NULL. A stale listing is an error. */

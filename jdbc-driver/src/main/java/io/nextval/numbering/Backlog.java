@@ -1,204 +1,338 @@
 package io.nextval.numbering;
 
-import io.nextval.client.CallMetrics;
+import io.nextval.numbering.Turns.Batch;
+import io.nextval.numbering.Turns.Lane;
 
 import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
- * The documents of one table that this JVM knows to be without a number, in the order in which they
- * get their turn. It is only a hint: a search of the table finds whatever it lacks. Thread-safe.
+ * The documents of one table that this JVM knows to be without a number, with the callers that wait
+ * for them and the causes of their delay. It is only a hint: a search of the table finds whatever
+ * it lacks. Thread-safe.
+ *
+ * <p>A commit can change a row while it is being read. So an outcome comes with the {@link #stamp}
+ * from before the read, and does not count if the row was offered since.
  */
 public final class Backlog {
     /** The most ids that one search lists, and that commits add. */
     static final int SIZE_MAX = 100_000;
 
-    private static final Set<Backlog> OF_JVM = ConcurrentHashMap.newKeySet();
+    static final int NAMED_MAX = 20;
+
+    private static final long RETRY_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long RETRY_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
 
     /**
-     * What the metrics show.
+     * What the meters and health show.
      *
-     * @param waiting includes the refused documents
-     * @param oldestSeconds since this JVM first saw the oldest of them; 0 if there is none
+     * @param waiting includes the refused and the held documents
+     * @param unannounced the numbered documents that wait for the listener
+     * @param missing the open numbers whose documents are not in their table
+     * @param oldestSeconds since this JVM first saw the oldest waiting document; 0 if there is none
+     * @param problems names some of the documents and numbers that need attention, with the causes
+     * @param error why a table cannot be numbered until its set-up is corrected; null if none
      */
-    public record Summary(long waiting, long refused, double oldestSeconds) {}
+    public record Summary(
+            long waiting,
+            long refused,
+            long held,
+            long unannounced,
+            long missing,
+            double oldestSeconds,
+            List<String> problems,
+            @Nullable String error) {
+        public static final Summary EMPTY = new Summary(0, 0, 0, 0, 0, 0, List.of(), null);
+
+        Summary plus(Summary other) {
+            return new Summary(
+                    waiting + other.waiting,
+                    refused + other.refused,
+                    held + other.held,
+                    unannounced + other.unannounced,
+                    missing + other.missing,
+                    Math.max(oldestSeconds, other.oldestSeconds),
+                    Stream.concat(problems.stream(), other.problems.stream())
+                            .limit(NAMED_MAX)
+                            .toList(),
+                    error != null ? error : other.error);
+        }
+    }
+
+    /** Why a document has no number. */
+    enum Trouble {
+        /** The cluster or the database refuses it as it is. */
+        REFUSED,
+        /** It disagrees with its account or with its own past, and an operator must decide. */
+        HELD,
+        /** It gets its number by itself when a lock ends. */
+        DELAYED
+    }
+
+    private record Cause(Trouble trouble, String message) {}
 
     private static final class Entry {
-        final long sinceNanos = System.nanoTime();
+        final long sinceNanos;
         CompletableFuture<Document> number = new CompletableFuture<>();
-        boolean refused;
+        long offeredAt;
+        boolean wasCommitted;
+        boolean wasFinal;
+
+        Entry(long sinceNanos) {
+            this.sinceNanos = sinceNanos;
+        }
     }
+
+    private final Scheduler clock;
+    private final Turns turns = new Turns();
 
     /** In the order in which they were first seen. */
     private final Map<Object, Entry> entries = new LinkedHashMap<>();
 
-    private final Set<Object> found = new LinkedHashSet<>();
-    private final Set<Object> committed = new LinkedHashSet<>();
-    private final Set<Object> retried = new LinkedHashSet<>();
-    private int refused;
+    private final Map<Object, Cause> causes = new LinkedHashMap<>();
+    private long offers;
     private boolean closed;
+
+    Backlog(Scheduler clock) {
+        this.clock = clock;
+    }
 
     /** Returns the summary of all tables in this JVM; null if it numbers none. */
     public static @Nullable Summary ofJvm() {
-        return OF_JVM.isEmpty() ? null : total();
-    }
-
-    private static Summary total() {
-        return OF_JVM.stream()
-                .map(Backlog::summary)
-                .reduce(
-                        new Summary(0, 0, 0),
-                        (a, b) ->
-                                new Summary(
-                                        a.waiting + b.waiting,
-                                        a.refused + b.refused,
-                                        Math.max(a.oldestSeconds, b.oldestSeconds)));
-    }
-
-    void publish() {
-        OF_JVM.add(this);
-        CallMetrics metrics = CallMetrics.OF_JVM;
-        if (metrics != null) {
-            metrics.gauge(
-                    "nextval.documents.waiting",
-                    "Committed documents without a number",
-                    () -> total().waiting);
-            metrics.gauge(
-                    "nextval.documents.refused",
-                    "Waiting documents that cannot be numbered as they are",
-                    () -> total().refused);
-            metrics.gauge(
-                    "nextval.documents.oldest.seconds",
-                    "How long the oldest document has been waiting",
-                    () -> total().oldestSeconds);
-        }
+        return Meters.ofJvm();
     }
 
     synchronized Summary summary() {
         return new Summary(
                 entries.size(),
-                refused,
-                entries.isEmpty()
-                        ? 0
-                        : (System.nanoTime() - entries.values().iterator().next().sinceNanos)
-                                / 1e9);
+                causes.values().stream().filter(each -> each.trouble == Trouble.REFUSED).count(),
+                causes.values().stream().filter(each -> each.trouble == Trouble.HELD).count(),
+                0,
+                0,
+                entries.isEmpty() ? 0 : waitedNanos(entries.keySet().iterator().next()) / 1e9,
+                causes.values().stream().limit(NAMED_MAX).map(Cause::message).toList(),
+                null);
     }
 
-    synchronized void offer(Object id) {
-        if (committed.size() < SIZE_MAX) {
-            var unused = add(id);
+    synchronized long stamp() {
+        return offers;
+    }
+
+    /** Notes that the application has committed the row. */
+    synchronized void committed(Object id) {
+        if (turns.offeredCount() < SIZE_MAX && !closed) {
+            offer(id).wasCommitted = true;
         }
     }
 
     /** Has the row read once more, and returns its outcome. */
     synchronized CompletableFuture<Document> add(Object id) {
-        if (closed) {
-            return CompletableFuture.failedFuture(closedError());
-        }
-        committed.add(id);
-        return entries.computeIfAbsent(id, first -> new Entry()).number;
+        return closed ? CompletableFuture.failedFuture(closedError()) : offer(id).number;
+    }
+
+    private Entry offer(Object id) {
+        Entry entry = entry(id);
+        entry.offeredAt = ++offers;
+        turns.offer(id);
+        return entry;
+    }
+
+    private Entry entry(Object id) {
+        return entries.computeIfAbsent(id, first -> new Entry(clock.nanoTime()));
     }
 
     /**
-     * Takes the result of a search. Refused documents come last, so that they hold up no others.
+     * Takes the result of a search. Refused and held documents come last, so that they hold up no
+     * others.
      *
-     * @return the known ids that the search has not listed
+     * @return the known ids that the search has not listed, and that no pass is about to read
      */
-    synchronized List<Object> searched(List<Object> due) {
-        found.clear();
-        retried.clear();
-        for (Object id : due) {
-            (entries.computeIfAbsent(id, first -> new Entry()).refused && !committed.contains(id)
-                            ? retried
-                            : found)
-                    .add(id);
+    synchronized List<Object> searched(List<Document> due, Function<Document, Lane> laneOf) {
+        Map<Lane, List<Object>> lanes = new LinkedHashMap<>();
+        Set<Object> listed = new HashSet<>();
+        for (Document row : due) {
+            entry(row.id()).wasFinal |= row.problem() == null;
+            if (!listed.add(row.id()) || turns.isUnderWay(row.id())) {
+                continue;
+            }
+            if (causes.containsKey(row.id()) && !turns.isOffered(row.id())) {
+                turns.retry(row.id());
+            } else {
+                lanes.computeIfAbsent(laneOf.apply(row), first -> new ArrayList<>()).add(row.id());
+            }
         }
+        turns.resumeAll();
+        lanes.forEach(turns::putFirst);
         return entries.keySet().stream()
-                .filter(id -> !found.contains(id) && !retried.contains(id))
+                .filter(id -> !listed.contains(id) && !turns.isUnderWay(id) && !turns.isOffered(id))
                 .toList();
     }
 
-    synchronized boolean hasFound() {
-        return !found.isEmpty();
+    /** The rows that were offered some time ago, and that nothing has read as final yet. */
+    synchronized List<Object> unread(long sinceNanos) {
+        return entries.entrySet().stream()
+                .filter(each -> !each.getValue().wasFinal && !causes.containsKey(each.getKey()))
+                .filter(each -> sinceNanos - each.getValue().sinceNanos >= 0)
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
-    synchronized boolean hasWork() {
-        return !found.isEmpty() || !committed.isEmpty() || !retried.isEmpty();
+    /** Runs an operation on the order of the turns. */
+    synchronized <T> T turns(Function<Turns, T> operation) {
+        return operation.apply(turns);
     }
 
-    synchronized List<Object> nextBatch() {
-        List<Object> batch =
-                (!found.isEmpty() ? found : !committed.isEmpty() ? committed : retried)
-                        .stream().limit(Batches.ROWS_MAX).toList();
-        take(batch);
-        return batch;
+    synchronized Batch nextBatch(int limit) {
+        return turns.next(limit, clock.nanoTime());
     }
 
-    /** Call it before the rows are read, so that a later commit gives them another turn. */
-    synchronized void take(List<Object> ids) {
-        for (Object id : ids) {
-            found.remove(id);
-            committed.remove(id);
-            retried.remove(id);
+    /** After a failure, the rows that the pass has left undecided get another turn. */
+    synchronized void passEnded(Batch batch, boolean failed) {
+        turns.passEnded();
+        if (failed) {
+            batch.all().stream().filter(entries::containsKey).forEach(turns::offer);
         }
     }
 
-    synchronized void numbered(Document document) {
-        take(List.of(document.id()));
-        Entry entry = remove(document.id());
-        if (entry != null) {
-            entry.number.complete(document);
+    synchronized void putFirst(Lane lane, List<Document> rows) {
+        rows.forEach(this::due);
+        turns.putFirst(lane, rows.stream().map(Document::id).toList());
+    }
+
+    synchronized void park(Lane lane, List<Document> rows) {
+        rows.forEach(this::due);
+        turns.park(lane, rows.stream().map(Document::id).toList(), clock.nanoTime());
+    }
+
+    synchronized void resumeLanes() {
+        turns.resumeAll();
+    }
+
+    /** Gives the row another turn, the later the longer it has waited. */
+    synchronized void postpone(Object id) {
+        if (entries.containsKey(id)) {
+            long delay = Math.max(RETRY_NANOS_MIN, Math.min(RETRY_NANOS_MAX, waitedNanos(id) / 4));
+            turns.postpone(id, clock.nanoTime() + delay);
         }
     }
 
-    /** The row does not exist, or is a draft. A commit since it was read may have changed that. */
-    synchronized void notDue(Object id, SQLException reason) {
-        Entry entry = committed.contains(id) ? null : remove(id);
-        if (entry != null) {
+    /** Gives the row another turn, after all others. */
+    synchronized void retry(Object id) {
+        if (entries.containsKey(id) && !turns.isUnderWay(id) && !turns.isOffered(id)) {
+            turns.retry(id);
+        }
+    }
+
+    synchronized long waitedNanos(Object id) {
+        Entry entry = entries.get(id);
+        return entry == null ? 0 : clock.nanoTime() - entry.sinceNanos;
+    }
+
+    synchronized int size() {
+        return entries.size();
+    }
+
+    synchronized int troubledCount() {
+        return causes.size();
+    }
+
+    synchronized boolean contains(Object id) {
+        return entries.containsKey(id);
+    }
+
+    synchronized boolean wasFinal(Object id) {
+        return entries.containsKey(id) && entry(id).wasFinal;
+    }
+
+    synchronized boolean wasCommitted(Object id) {
+        return entries.containsKey(id) && entry(id).wasCommitted;
+    }
+
+    /** Notes that the row was read as final and without a number. */
+    synchronized void due(Document row) {
+        entry(row.id()).wasFinal |= row.problem() == null;
+    }
+
+    synchronized void numbered(Document row, long stamp) {
+        Entry entry = entries.get(row.id());
+        if (entry != null && entry.offeredAt <= stamp) {
+            remove(row.id());
+            entry.number.complete(row);
+        }
+    }
+
+    /** The row does not exist, or is a draft. */
+    synchronized void notDue(Object id, SQLException reason, long stamp) {
+        Entry entry = entries.get(id);
+        if (entry != null && entry.offeredAt <= stamp) {
+            remove(id);
             entry.number.completeExceptionally(reason);
         }
     }
 
-    /** Returns whether this is the document's first refusal. */
-    synchronized boolean refuse(Object id, SQLException reason) {
-        Entry entry = entries.computeIfAbsent(id, first -> new Entry());
-        if (!committed.contains(id)) {
-            entry.number.completeExceptionally(reason);
-            entry.number = new CompletableFuture<>();
+    /** The row has its id in another spelling. */
+    synchronized void redirect(Object id, Object stored) {
+        Entry entry = entries.get(id);
+        if (entry != null) {
+            remove(id);
+            var unused =
+                    offer(stored)
+                            .number
+                            .whenComplete(
+                                    (row, error) -> {
+                                        if (error == null) {
+                                            entry.number.complete(row);
+                                        } else {
+                                            entry.number.completeExceptionally(error);
+                                        }
+                                    });
         }
-        boolean first = !entry.refused;
-        refused += first ? 1 : 0;
-        entry.refused = true;
-        return first;
+    }
+
+    /** Records why the row has no number, and returns whether that is news. */
+    synchronized boolean troubled(Object id, Trouble trouble, SQLException reason, long stamp) {
+        Entry entry = entries.get(id);
+        if (entry == null) {
+            return false;
+        } else if (trouble != Trouble.DELAYED && entry.offeredAt <= stamp) {
+            fail(entry, reason);
+        }
+        Cause before = causes.put(id, new Cause(trouble, String.valueOf(reason.getMessage())));
+        return before == null
+                || before.trouble != trouble
+                || (trouble == Trouble.HELD && !before.message.equals(reason.getMessage()));
     }
 
     /** Fails all waiting callers, and keeps the documents. */
     synchronized void failWaiters(SQLException reason) {
-        for (Entry entry : entries.values()) {
-            entry.number.completeExceptionally(reason);
-            entry.number = new CompletableFuture<>();
-        }
+        entries.values().forEach(entry -> fail(entry, reason));
     }
 
-    private @Nullable Entry remove(Object id) {
-        Entry entry = entries.remove(id);
-        refused -= entry != null && entry.refused ? 1 : 0;
-        return entry;
+    private static void fail(Entry entry, SQLException reason) {
+        entry.number.completeExceptionally(reason);
+        entry.number = new CompletableFuture<>();
+    }
+
+    private void remove(Object id) {
+        entries.remove(id);
+        causes.remove(id);
+        turns.remove(id);
     }
 
     synchronized void close() {
         closed = true;
-        OF_JVM.remove(this);
-        SQLException error = closedError();
-        entries.values().forEach(entry -> entry.number.completeExceptionally(error));
+        failWaiters(closedError());
     }
 
     private static SQLException closedError() {

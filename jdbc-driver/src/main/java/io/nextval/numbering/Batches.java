@@ -30,7 +30,7 @@ public final class Batches {
         return padded;
     }
 
-    static String marks(int count) {
+    public static String marks(int count) {
         return String.join(", ", Collections.nCopies(count, "?"));
     }
 }

@@ -4,7 +4,5 @@ package io.nextval.numbering;
  * Says which row should have an open number. It is no evidence: the row must still be read.
  *
  * @param value the text or the digits
- * @param isExclusive whether the number was drawn for this committed row, so that no other row can
- *     get it
  */
-public record Claim(Object id, String value, NumberRef number, boolean isExclusive) {}
+public record Claim(Object id, String value, NumberRef number) {}

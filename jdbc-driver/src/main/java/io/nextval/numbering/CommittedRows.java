@@ -24,12 +24,6 @@ public interface CommittedRows {
      */
     List<Claim> claims(List<Account> open) throws SQLException;
 
-    /**
-     * Tells the application of a document before its number is settled. After an exception, it
-     * stays open.
-     */
-    default void announce(Document document) throws Exception {}
-
     /** Called if some of these numbers were already settled, perhaps for another row. */
     default void settledBefore(List<Claim> claims) {}
 }

@@ -2,6 +2,7 @@ package io.nextval.numbering;
 
 import org.jspecify.annotations.Nullable;
 
+import java.math.BigDecimal;
 import java.time.LocalDate;
 
 /**
@@ -9,7 +10,9 @@ import java.time.LocalDate;
  *
  * @param tenant null unless the row or its database names one
  * @param number the text or the digits; null if it has none
- * @param isFinal false for a draft
+ * @param isFinal false for a draft, and for the row of another entity in the same table
+ * @param version what the table compares before it stores a number; empty if it needs nothing
+ * @param problem why the row cannot be numbered as it is; null if nothing is known
  */
 public record Document(
         Object id,
@@ -17,13 +20,48 @@ public record Document(
         @Nullable String series,
         @Nullable LocalDate date,
         @Nullable String number,
-        boolean isFinal) {
+        boolean isFinal,
+        String version,
+        @Nullable String problem) {
 
-    String seriesOrEmpty() {
+    /** A final row of which only the number matters. */
+    public static Document of(Object id, @Nullable String number) {
+        return new Document(id, null, null, null, number, true, "", null);
+    }
+
+    /**
+     * A stored value as a document has it: without the padding of CHAR or the fraction of DECIMAL.
+     */
+    public static @Nullable String text(@Nullable Object value) {
+        return value == null
+                ? null
+                : value instanceof BigDecimal decimal
+                        ? decimal.stripTrailingZeros().toPlainString()
+                        : value.toString().stripTrailing();
+    }
+
+    public String seriesOrEmpty() {
         return series == null ? "" : series;
     }
 
+    public boolean isDue() {
+        return isFinal && number == null;
+    }
+
+    public Document asDraft() {
+        return new Document(id, tenant, series, date, number, false, version, problem);
+    }
+
+    public Document withProblem(String cause) {
+        return new Document(id, tenant, series, date, number, isFinal, version, cause);
+    }
+
     Document numbered(String value, @Nullable LocalDate day) {
-        return new Document(id, tenant, series, day, value, isFinal);
+        return new Document(id, tenant, series, day, value, isFinal, version, problem);
+    }
+
+    /** Whether it has this number of this series. Other series have the same numbers. */
+    boolean has(String value, String ofSeries) {
+        return value.stripTrailing().equals(number) && seriesOrEmpty().equals(ofSeries);
     }
 }

@@ -1,74 +1,214 @@
 package io.nextval.numbering;
 
+import io.nextval.numbering.Backlog.Trouble;
+import io.nextval.numbering.DocumentTable.Dates;
+import io.nextval.numbering.DocumentTable.Freshness;
+
 import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.logging.Level;
 
-/** A table whose rows get their numbers after they have committed. */
-public interface DueRows extends CommittedRows {
-    /** Where the date of a draw comes from. */
-    enum Dates {
-        /** The table has no date. */
-        NONE,
-        /** Each row has its own. */
-        GIVEN,
-        /** A row without one gets the cluster's. */
-        SET_IF_NULL
+/**
+ * Reads waiting rows, and tells the backlog and the log what has become of them. It needs no
+ * cluster. Thread-safe.
+ */
+final class DueRows {
+    /** A report of a commit can be wrong, so an invisible row is not counted for ever. */
+    private static final long INVISIBLE_NANOS_MAX = TimeUnit.HOURS.toNanos(1);
+
+    private final DocumentTable table;
+    private final Backlog backlog;
+    private final Log log;
+
+    DueRows(DocumentTable table, Backlog backlog, Log log) {
+        this.table = table;
+        this.backlog = backlog;
+        this.log = log;
     }
-
-    /** The columns of the table. */
-    record Shape(boolean storesText, boolean hasSeries, Dates dates) {}
-
-    /** A row as it was when its number was drawn, and as it should become. */
-    record Change(Document before, Document after) {}
-
-    Shape shape();
-
-    /** Names the table and its database. A row's key is this text and its id. */
-    String keyPrefix() throws SQLException;
-
-    /** The id with this text; null if there can be none. */
-    @Nullable Object id(String text);
-
-    /** The ids of the final rows without a number, oldest first. */
-    List<Object> due(int limit) throws SQLException;
 
     /**
-     * Commits the changes in one transaction, and returns those that it has made. It leaves out a
-     * row that differs from {@link Change#before}, or that another transaction has locked.
+     * Reads rows. A replica may lack a commit, so the primary confirms each row that seems to be
+     * missing or a draft, and a witness that seems to have changed.
      */
-    List<Change> store(List<Change> changes) throws SQLException;
-
-    /** Called before a sequence is looked up, which it may create. */
-    default void prepare(SequenceName sequence) throws SQLException {}
-
-    @Override
-    default List<Claim> claims(List<Account> open) throws SQLException {
-        String prefix = keyPrefix();
-        List<Claim> claims = new ArrayList<>();
-        for (Account account : open) {
-            String key = KeyedDraws.Call.firstKey(account.key());
-            Object id =
-                    key.startsWith(prefix)
-                            ? id(key.substring(prefix.length()).replace("[[", "["))
-                            : null;
-            if (id != null) {
-                claims.add(
-                        new Claim(
-                                id,
-                                account.value(shape().storesText()),
-                                NumberRef.ofKey(
-                                        account.sequence(), account.series(), account.key()),
-                                true));
+    Map<Object, Document> read(List<Object> ids, @Nullable Document witness) throws SQLException {
+        Set<Object> wanted = new LinkedHashSet<>(ids);
+        if (witness != null) {
+            wanted.add(witness.id());
+        }
+        Map<Object, Document> found = readEach(List.copyOf(wanted), Freshness.ANY);
+        List<Object> doubted = new ArrayList<>();
+        for (Object id : wanted) {
+            Document row = found.get(id);
+            if (row == null
+                    || (witness != null && id.equals(witness.id())
+                            ? !Objects.equals(row.number(), witness.number())
+                            : row.number() == null && !row.isFinal())) {
+                doubted.add(id);
+                found.remove(id);
             }
         }
-        return claims;
+        found.putAll(readEach(doubted, Freshness.PRIMARY));
+        return found;
     }
 
-    /** A doubled bracket keeps an id from reading as the mark of a later attempt. */
-    default String key(Object id) throws SQLException {
-        return keyPrefix() + id.toString().replace("[", "[[");
+    /** A condition can fail for one row, as by a division by zero. */
+    private Map<Object, Document> readEach(List<Object> ids, Freshness freshness)
+            throws SQLException {
+        Map<Object, Document> found = new HashMap<>();
+        try {
+            found.putAll(ids.isEmpty() ? Map.of() : table.read(ids, freshness));
+        } catch (DocumentTable.RowRefusal e) {
+            if (ids.size() == 1) {
+                Object id = ids.get(0);
+                found.put(
+                        id,
+                        Document.of(id, null).withProblem("it cannot be read: " + e.getMessage()));
+            } else {
+                found.putAll(readEach(ids.subList(0, ids.size() / 2), freshness));
+                found.putAll(readEach(ids.subList(ids.size() / 2, ids.size()), freshness));
+            }
+        }
+        return found;
+    }
+
+    /**
+     * Reports the rows that cannot draw, and returns the others in the order of the ids.
+     *
+     * @param stamp of the backlog, from before the rows were read
+     */
+    List<Document> stillDue(List<Object> ids, Map<Object, Document> found, long stamp)
+            throws SQLException {
+        List<Document> due = new ArrayList<>();
+        List<Object> missing = new ArrayList<>();
+        for (Object id : ids) {
+            Document row = found.get(id);
+            if (row == null) {
+                missing.add(id);
+            } else if (!row.id().equals(id)) {
+                backlog.redirect(id, row.id());
+            } else if (row.number() != null) {
+                backlog.numbered(row, stamp);
+            } else if (!row.isFinal()) {
+                draft(id, stamp);
+            } else {
+                backlog.due(row);
+                String problem = problem(row);
+                if (problem == null) {
+                    due.add(row);
+                } else {
+                    refuse(
+                            id,
+                            new SQLException(problem, row.problem() == null ? "22004" : "22000"),
+                            stamp);
+                }
+            }
+        }
+        boolean mayHideRows = !missing.isEmpty() && table.origin().mayHideRows();
+        missing.forEach(id -> missing(id, mayHideRows, stamp));
+        return due;
+    }
+
+    private @Nullable String problem(Document row) {
+        if (row.problem() != null) {
+            return row.problem();
+        } else if (table.shape().hasSeries() && row.series() == null) {
+            return "its series is NULL; set it";
+        } else if (table.shape().dates() == Dates.GIVEN && row.date() == null) {
+            return "its date is NULL; set it";
+        }
+        return table.sequence().hasTenant() && row.tenant() == null
+                ? "its tenant is NULL; set it"
+                : null;
+    }
+
+    private void draft(Object id, long stamp) {
+        if (backlog.wasFinal(id)) {
+            hold(
+                    id,
+                    "it was final, but no longer fulfils the condition of when. A final document must stay final: write the condition so that it holds in all later states, as in status <> 'draft'",
+                    stamp);
+        } else {
+            backlog.notDue(
+                    id,
+                    new SQLException(
+                            table.name()
+                                    + " "
+                                    + id
+                                    + " is a draft, and gets its number when it is final",
+                            SqlStates.WRONG_STATE),
+                    stamp);
+        }
+    }
+
+    private void missing(Object id, boolean mayHideRows, long stamp) {
+        String hidden =
+                "a view or row-level security may hide it. Give the numbering a connection that sees every row";
+        if (mayHideRows
+                && (backlog.wasCommitted(id) || backlog.wasFinal(id))
+                && backlog.waitedNanos(id) < INVISIBLE_NANOS_MAX) {
+            refuse(
+                    id,
+                    new SQLException("it has committed but cannot be read; " + hidden, "02000"),
+                    stamp);
+            return;
+        } else if (backlog.wasFinal(id)) {
+            warn(id, "was final, but has disappeared from the table before it got a number");
+        } else if (backlog.wasCommitted(id)) {
+            log.failed(
+                    "read a row of " + table.name() + " after its commit",
+                    new SQLException(
+                            "there is no row with the id "
+                                    + id
+                                    + ". Either its transaction rolled back after all, or the numbering's connections lead to another database",
+                            "02000"));
+        }
+        backlog.notDue(
+                id,
+                new SQLException(
+                        table.name()
+                                + " has no committed row with the id "
+                                + id
+                                + "; wait for a number only after the commit"
+                                + (mayHideRows ? ". Otherwise " + hidden : ""),
+                        "02000"),
+                stamp);
+    }
+
+    void refuse(Object id, SQLException cause, long stamp) {
+        report(id, Trouble.REFUSED, "cannot be numbered: " + cause.getMessage(), cause, stamp);
+    }
+
+    void hold(Object id, String reason, long stamp) {
+        report(
+                id,
+                Trouble.HELD,
+                "is held: " + reason,
+                new SQLException(reason, SqlStates.WRONG_STATE),
+                stamp);
+    }
+
+    void delayed(Object id, String reason) {
+        report(id, Trouble.DELAYED, "still waits: " + reason, new SQLException(reason), 0);
+    }
+
+    private void report(Object id, Trouble trouble, String text, SQLException cause, long stamp) {
+        String message = table.name() + " " + id + " " + text;
+        if (backlog.troubled(
+                id, trouble, new SQLException(message, cause.getSQLState(), cause), stamp)) {
+            log.write(Level.WARNING, message);
+        }
+    }
+
+    void warn(Object id, String message) {
+        log.write(Level.WARNING, table.name() + " " + id + " " + message);
     }
 }

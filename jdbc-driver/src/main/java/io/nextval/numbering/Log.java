@@ -16,7 +16,11 @@ public final class Log {
     private final Map<String, String> lastFailures = new ConcurrentHashMap<>();
 
     public Log(String name) {
-        logger = Logger.getLogger(name);
+        this(Logger.getLogger(name));
+    }
+
+    public Log(Logger logger) {
+        this.logger = logger;
     }
 
     /** User text must not start a log line of its own. */
@@ -35,13 +39,15 @@ public final class Log {
         }
         String kind = cause.getClass().getName() + SqlStates.of(cause);
         if (!kind.equals(lastFailures.put(action, kind))) {
-            write(
-                    Level.WARNING,
-                    "could not "
-                            + action
-                            + ": "
-                            + (cause instanceof SQLException ? cause.getMessage() : cause));
+            write(Level.WARNING, failure(action, cause));
         }
+    }
+
+    static String failure(String action, Throwable cause) {
+        return "could not "
+                + action
+                + ": "
+                + (cause instanceof SQLException ? cause.getMessage() : cause);
     }
 
     public void succeeded(String action) {

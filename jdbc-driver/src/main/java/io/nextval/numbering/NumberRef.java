@@ -19,6 +19,20 @@ public record NumberRef(SequenceName sequence, By by, String text, String series
         return new NumberRef(sequence, By.KEY, key, series, "");
     }
 
+    /** The statement with which an operator voids the number of this key. */
+    String voidStatement(String reason) {
+        return "SELECT void(%s, key => %s%s, reason => %s)"
+                .formatted(
+                        literal(sequence.readable()),
+                        literal(text),
+                        series.isEmpty() ? "" : ", series => " + literal(series),
+                        literal(reason));
+    }
+
+    static String literal(String text) {
+        return '\'' + text.replace("'", "''") + '\'';
+    }
+
     /** Numbers with the same result can share a statement. */
     List<Object> form() {
         return List.of(sequence, by, series.isEmpty(), date.isEmpty());

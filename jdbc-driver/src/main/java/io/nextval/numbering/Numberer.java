@@ -2,80 +2,169 @@ package io.nextval.numbering;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nextval.numbering.Turns.Batch;
+import io.nextval.numbering.Turns.Lane;
+
 import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Decides when the rows of one table get their turn in a {@link NumberingPass}. Thread-safe.
+ * Numbers one table: it connects the parts, and decides when a {@link NumberingPass} runs.
+ * Thread-safe.
  *
- * <p>Normally it reads only the rows that this JVM has committed, so instances do not compete. At
- * the start, at each interval and after any failure, it first searches the table, and numbers what
- * it finds oldest first.
+ * <p>Normally the passes read only the rows that this JVM has committed, so instances do not
+ * compete. At the start and after any failure, they wait for a {@link Search}, so that the oldest
+ * documents go first.
  */
 public final class Numberer {
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final long LOCKED_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
-    private final Workers workers;
-    private final DueRows rows;
+    /** A slow search delays new documents no longer than this. */
+    private static final long SEARCH_WAIT_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private final Parts parts;
     private final NumberingPass pass;
-    private final long intervalNanos;
-    private final Backlog backlog = new Backlog();
-    private final SerialTask task;
+    private final Search search;
+    private final Scheduler.Task task;
     private final String action;
+    private final AtomicBoolean hasSearched = new AtomicBoolean();
 
     // What follows is confined to the task.
-    private final Set<Object> locked = new LinkedHashSet<>();
-    private long lockedNanos;
-    private long searchNanos = System.nanoTime();
-    private long notBeforeNanos = System.nanoTime();
-    private boolean tableHasMore;
+    private long notBeforeNanos;
+    private long searchEndNanos;
+    private boolean hasFailed;
 
-    Numberer(Workers workers, DueRows rows, Settler settler, Duration interval) {
-        this.workers = workers;
-        this.rows = rows;
-        this.pass = new NumberingPass(workers, rows, backlog, settler);
-        this.intervalNanos = interval.toNanos();
-        this.task = new SerialTask(workers.numbering, this::step);
+    /** Learns of a document before its number is settled. After an exception, that stays open. */
+    public interface Listener {
+        void numbered(Document document) throws Exception;
+    }
+
+    /** What the tasks of one table share. */
+    record Parts(
+            DocumentTable table,
+            Ledger ledger,
+            Scheduler clock,
+            Log log,
+            long intervalNanos,
+            Outages outages,
+            Backlog backlog,
+            DueRows rows,
+            Sequences sequences,
+            TableIdentity identity,
+            Announcer announcer) {
+        Lane laneOf(Document row) {
+            return new Lane(sequences.nameOf(row), row.seriesOrEmpty());
+        }
+
+        /** How long a document waits before that is reported. */
+        long patienceNanos() {
+            return Math.min(intervalNanos, KnownKeys.YOUNG_NANOS);
+        }
+    }
+
+    /**
+     * @param numbering runs the searches and the passes
+     * @param settling runs the listener and the settling
+     */
+    public Numberer(
+            DocumentTable table,
+            Ledger ledger,
+            @Nullable Listener listener,
+            Log log,
+            Scheduler numbering,
+            Scheduler settling,
+            Duration interval) {
+        Backlog backlog = new Backlog(numbering);
+        Outages outages = new Outages(log);
+        Sequences sequences = new Sequences(table, ledger);
+        TableIdentity identity = new TableIdentity(new TableNames(table, ledger, sequences), log);
+        Announcer announcer =
+                new Announcer(
+                        table.name(),
+                        ledger,
+                        listener,
+                        new OpenNumbers(table, ledger, sequences, identity, log),
+                        outages,
+                        log,
+                        settling,
+                        interval.toNanos());
+        this.parts =
+                new Parts(
+                        table,
+                        ledger,
+                        numbering,
+                        log,
+                        interval.toNanos(),
+                        outages,
+                        backlog,
+                        new DueRows(table, backlog, log),
+                        sequences,
+                        identity,
+                        announcer);
+        this.pass = new NumberingPass(parts);
+        this.task = numbering.task(this::step);
+        this.search = new Search(parts, this::searched);
         this.action =
-                "number the documents of " + rows.name() + ", which wait for the next attempt";
+                "number the documents of " + table.name() + ", which wait for the next attempt";
+        this.notBeforeNanos = numbering.nanoTime();
+        this.searchEndNanos = notBeforeNanos + SEARCH_WAIT_NANOS;
     }
 
-    void start() {
-        backlog.publish();
-        task.runWithin(0);
+    /** Searches now, and at each interval. */
+    public void start() {
+        search.request();
+        parts.announcer.start();
     }
 
+    /** Settles from now on without gathering numbers first. */
+    void hurry() {
+        parts.announcer.hurry();
+    }
+
+    /** Fails the waiting callers, and begins no further call of the listener. */
     void stop() {
-        backlog.close();
+        parts.backlog.close();
+        parts.announcer.stop();
+    }
+
+    public Backlog.Summary summary() {
+        return parts.outages
+                .summary()
+                .plus(parts.backlog.summary())
+                .plus(parts.announcer.summary());
     }
 
     /** Signals that these rows may be due. Never blocks. */
     public void committed(List<Object> ids) {
-        ids.forEach(backlog::offer);
-        task.runWithin(0);
+        ids.forEach(parts.backlog::committed);
+        wake();
     }
 
     /**
      * Returns the row with its number; null after the timeout or an interrupt.
      *
-     * @throws SQLException if the row does not exist, is a draft or is refused, or a name or a
-     *     privilege is wrong
+     * @throws SQLException if the row does not exist, is a draft, is refused or held, or if a name
+     *     or a privilege is wrong
      */
     public @Nullable Document await(Object id, Duration timeout) throws SQLException {
-        CompletableFuture<Document> number = backlog.add(id);
-        task.runWithin(0);
+        CompletableFuture<Document> number = parts.backlog.add(id);
+        wake();
+        return result(number, timeout);
+    }
+
+    /** Waits for a result; null after the timeout or an interrupt. */
+    public static <T> @Nullable T result(CompletableFuture<T> future, Duration timeout)
+            throws SQLException {
         try {
-            return number.get(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS);
+            return future.get(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS);
         } catch (ExecutionException e) {
             throw new SQLException(
                     requireNonNull(e.getCause()).getMessage(), SqlStates.of(e), e.getCause());
@@ -87,50 +176,58 @@ public final class Numberer {
         }
     }
 
-    private long step() {
-        long now = System.nanoTime();
-        if (now - notBeforeNanos < 0) {
-            return notBeforeNanos - now;
-        }
-        try {
-            if (now - searchNanos >= 0 || (tableHasMore && !backlog.hasFound())) {
-                search();
-            }
-            if (now - lockedNanos >= 0 || locked.isEmpty()) {
-                locked.forEach(backlog::offer);
-                locked.clear();
-                lockedNanos = now + LOCKED_NANOS;
-            }
-            boolean inOrder = backlog.hasFound();
-            locked.addAll(pass.number(backlog.nextBatch(), inOrder));
-            workers.log.succeeded(action);
-        } catch (SQLException | RuntimeException | LinkageError e) {
-            workers.log.failed(action, e);
-            if (SqlStates.isOfSetup(e)) {
-                backlog.failWaiters(
-                        new SQLException(
-                                "could not " + action + ": " + e.getMessage(), SqlStates.of(e), e));
-            }
-            searchNanos = now;
-            notBeforeNanos = System.nanoTime() + RETRY_NANOS;
-            // An unreachable database with no known work must not occupy a shared thread.
-            return backlog.summary().waiting() == 0 ? intervalNanos : RETRY_NANOS;
-        }
-        return backlog.hasWork() || tableHasMore
-                ? 0
-                : (locked.isEmpty() ? searchNanos : lockedNanos) - System.nanoTime();
+    private void wake() {
+        task.runWithin(0);
+        search.watch();
     }
 
-    private void search() throws SQLException {
-        pass.forgetSequences();
-        int limit = Backlog.SIZE_MAX + (int) backlog.summary().refused();
-        List<Object> due = rows.due(limit);
-        tableHasMore = due.size() == limit;
-        // These are numbered, deleted or new. The first two need no cluster, which may be down.
-        for (List<Object> batch : Batches.of(backlog.searched(due))) {
-            backlog.take(batch);
-            pass.stillDue(batch).forEach(document -> backlog.offer(document.id()));
+    private void searched() {
+        hasSearched.set(true);
+        task.runWithin(0);
+    }
+
+    private long step() {
+        long now = parts.clock.nanoTime();
+        if (now - notBeforeNanos < 0) {
+            return notBeforeNanos - now;
+        } else if (hasFailed) {
+            hasFailed = false;
+            searchEndNanos = now + SEARCH_WAIT_NANOS;
+            search.request();
         }
-        searchNanos = System.nanoTime() + intervalNanos;
+        if (search.isPending() && now - searchEndNanos < 0) {
+            return searchEndNanos - now;
+        }
+        if (hasSearched.getAndSet(false)) {
+            pass.tidy();
+        }
+        runPass();
+        if (!parts.backlog.turns(Turns::hasReadyLanes) && search.takeMore()) {
+            search.request();
+        }
+        return hasFailed
+                ? RETRY_NANOS
+                : parts.backlog.turns(turns -> turns.delay(parts.clock.nanoTime()));
+    }
+
+    private void runPass() {
+        // Until a row shows the table's name, a mistake about it can cost only one number.
+        Batch batch = parts.backlog.nextBatch(parts.identity.isProven() ? Batches.ROWS_MAX : 1);
+        try {
+            pass.number(batch);
+            if (!batch.all().isEmpty() || parts.backlog.size() == 0) {
+                parts.outages.succeeded(action);
+            }
+        } catch (SQLException | RuntimeException | LinkageError e) {
+            parts.outages.failed(action, e);
+            if (SqlStates.isOfSetup(e)) {
+                parts.backlog.failWaiters(
+                        new SQLException(Log.failure(action, e), SqlStates.of(e), e));
+            }
+            hasFailed = true;
+            notBeforeNanos = parts.clock.nanoTime() + RETRY_NANOS;
+        } finally {
+            parts.backlog.passEnded(batch, hasFailed);
+        }
     }
 }

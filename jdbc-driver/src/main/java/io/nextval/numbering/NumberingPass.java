@@ -1,10 +1,15 @@
 package io.nextval.numbering;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
-import io.nextval.numbering.DueRows.Change;
-import io.nextval.numbering.KeyedDraws.Call;
-import io.nextval.numbering.KeyedDraws.Drawn;
+import io.nextval.numbering.DocumentTable.Freshness;
+import io.nextval.numbering.Ledger.Sequence;
+import io.nextval.numbering.TableNames.Names;
+import io.nextval.numbering.Turns.Batch;
+import io.nextval.numbering.Turns.Lane;
+import io.nextval.numbering.UnstoredDraws.Outcome;
+import io.nextval.numbering.UnstoredDraws.Unstored;
 
 import org.jspecify.annotations.Nullable;
 
@@ -13,12 +18,12 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.logging.Level;
+import java.util.stream.Collectors;
 
 /**
  * Gives a batch of committed rows their numbers: one read, one draw and one update. Used by one
@@ -27,337 +32,308 @@ import java.util.logging.Level;
  * <p><b>Why there is no gap and no duplicate.</b> A number is drawn only for a row that was read as
  * committed, with a key that names the row. So every instance gets the same number for it, before
  * and after any crash, and the row stays due until one has stored it. The update requires the
- * series and date of the draw.
- *
- * <p><b>A known key.</b> Its account is read first, and then the row again. A number is settled
- * only after it was stored. So if the account is not open and the row still has no number, the
- * number is void, or belongs to a row that the database has lost. Both are final, so all instances
- * continue with the same key, that of the next attempt.
+ * series and date of the draw. A number of a new key is on no document yet. For any other, {@link
+ * KnownKeys} decides.
  */
 final class NumberingPass {
-    private static final int DRAW_SECONDS = 10;
-    private static final int ATTEMPTS_MAX = 1_000;
+    private static final int LANES_MAX = 100_000;
 
-    private final Workers workers;
-    private final DueRows rows;
+    private final Numberer.Parts parts;
+    private final DocumentTable table;
     private final Backlog backlog;
-    private final Settler settler;
+    private final DueRows rows;
+    private final TableIdentity identity;
+    private final UnstoredDraws unstored;
+    private final KnownKeys knownKeys;
 
-    /** The sequences that were found to keep accounts, with their schemas. */
-    private final Map<SequenceName, SequenceName> sequences = new HashMap<>();
+    /** For each lane with dates in order, the date before which no row is due. */
+    private final Map<Lane, LocalDate> completeBefore = new HashMap<>();
 
-    /** The rows of the current batch that need another turn. */
-    private final List<Object> postponed = new ArrayList<>();
+    /** The lanes whose last draw failed. */
+    private final Set<Lane> stopped = new HashSet<>();
 
-    private record Draw(
-            Document row,
-            String value,
-            NumberRef number,
-            @Nullable LocalDate date,
-            boolean resumed) {
-        Change change() {
-            return new Change(row, row.numbered(value, date));
+    // Of the current pass.
+    private long stamp;
+    private long passNanos;
+
+    NumberingPass(Numberer.Parts parts) {
+        this.parts = parts;
+        this.table = parts.table();
+        this.backlog = parts.backlog();
+        this.rows = parts.rows();
+        this.identity = parts.identity();
+        this.unstored = new UnstoredDraws(table, parts.ledger(), parts.clock(), parts.log());
+        this.knownKeys = new KnownKeys(table, parts.ledger(), parts.clock(), unstored);
+    }
+
+    /** Drops what it remembers of rows that no longer wait. */
+    void tidy() {
+        unstored.retain(backlog::contains);
+        knownKeys.retain(backlog::contains);
+        if (backlog.size() == backlog.troubledCount()) { // another instance has drawn for them
+            stopped.clear();
+            parts.outages().succeeded(fullAction());
         }
+    }
 
-        Claim claim() {
-            return new Claim(row.id(), value, number, true);
+    /** Reports each outcome to the backlog. */
+    void number(Batch batch) throws SQLException {
+        stamp = backlog.stamp();
+        passNanos = parts.clock().nanoTime();
+        List<Object> ids = withoutLocked(batch.all());
+        if (ids.isEmpty()) {
+            return;
         }
-    }
-
-    NumberingPass(Workers workers, DueRows rows, Backlog backlog, Settler settler) {
-        this.workers = workers;
-        this.rows = rows;
-        this.backlog = backlog;
-        this.settler = settler;
-    }
-
-    void forgetSequences() {
-        sequences.clear();
-    }
-
-    /**
-     * Reports each outcome to the backlog, and returns the rows that were locked or changed
-     * meanwhile.
-     */
-    List<Object> number(List<Object> ids, boolean inOrder) throws SQLException {
-        postponed.clear();
-        List<Document> due = stillDue(ids);
-        due.sort(Comparator.comparing(row -> requireNonNullElse(row.date(), LocalDate.MAX)));
+        Document witness = identity.witness();
+        Map<Object, Document> found = rows.read(ids, witness);
+        identity.check(witness == null ? null : found.get(witness.id()));
+        Set<Object> listed = Set.copyOf(batch.listed());
         Map<SequenceName, List<Document>> bySequence = new LinkedHashMap<>();
+        List<Document> due = rows.stillDue(ids, found, stamp);
+        due.sort(Comparator.comparing(row -> requireNonNullElse(row.date(), LocalDate.MAX)));
         for (Document row : due) {
-            String missing = missingValue(row);
-            if (missing != null) {
-                refuse(row, new SQLException("its " + missing + " is NULL; set it", "22004"));
-            } else {
-                bySequence
-                        .computeIfAbsent(
-                                rows.sequence().withTenant(String.valueOf(row.tenant())),
-                                first -> new ArrayList<>())
-                        .add(row);
+            Lane lane = parts.laneOf(row);
+            if (listed.contains(row.id())
+                    || unstored.of(row.id()) != null
+                    || !backlog.turns(turns -> turns.queueBehind(lane, row.id()))) {
+                bySequence.computeIfAbsent(lane.sequence(), first -> new ArrayList<>()).add(row);
             }
         }
         List<Draw> draws = new ArrayList<>();
         for (Map.Entry<SequenceName, List<Document>> each : bySequence.entrySet()) {
             try {
-                draws.addAll(draw(resolved(each.getKey()), each.getValue(), inOrder));
+                draws.addAll(draw(each.getKey(), each.getValue(), listed));
             } catch (SQLException e) {
-                if (!rows.sequence().hasTenant()
-                        || !(SqlStates.isOfSequence(e) || SqlStates.isRefusal(e))) {
-                    throw e;
-                }
-                each.getValue().forEach(row -> refuse(row, e));
+                failedForTenant(each.getValue(), e);
             }
         }
         store(draws);
-        return List.copyOf(postponed);
     }
 
-    /**
-     * Reads the rows, reports those that are not due, and returns the others in the order of the
-     * ids.
-     */
-    List<Document> stillDue(List<Object> ids) throws SQLException {
-        Map<Object, Document> found = ids.isEmpty() ? Map.of() : rows.read(ids);
-        List<Document> due = new ArrayList<>();
-        for (Object id : ids) {
-            Document row = found.get(id);
-            if (row == null) {
-                backlog.notDue(
-                        id,
-                        new SQLException(
-                                rows.name()
-                                        + " has no committed row with the id "
-                                        + id
-                                        + "; wait for a number only after the commit",
-                                "02000"));
-            } else if (row.number() != null) {
-                backlog.numbered(row);
-            } else if (row.isFinal()) {
-                due.add(row);
-            } else {
-                backlog.notDue(
-                        id,
-                        new SQLException(
-                                rows.name()
-                                        + " "
-                                        + id
-                                        + " is a draft, and gets its number when it is final",
-                                SqlStates.WRONG_STATE));
-            }
+    /** Takes care of the rows whose numbers an earlier pass has drawn. */
+    private List<Object> withoutLocked(List<Object> ids) throws SQLException {
+        Map<Object, Outcome> outcomes = unstored.review(ids);
+        outcomes.forEach(
+                (id, outcome) -> {
+                    if (outcome instanceof UnstoredDraws.Stored stored) {
+                        stored(stored.draw(), stored.row());
+                    } else if (outcome instanceof UnstoredDraws.Overtaken overtaken) {
+                        identity.overtakenOn(overtaken.row());
+                        backlog.numbered(overtaken.row(), stamp);
+                    } else {
+                        postponeLocked(id);
+                    }
+                });
+        return ids.stream().filter(id -> !outcomes.containsKey(id)).toList();
+    }
+
+    private void postponeLocked(Object id) {
+        if (backlog.waitedNanos(id) > parts.patienceNanos()) {
+            rows.delayed(
+                    id,
+                    "the row cannot be updated. A transaction locks it, or a policy or a trigger prevents the UPDATE");
         }
-        return due;
+        backlog.postpone(id);
     }
 
-    private @Nullable String missingValue(Document row) {
-        if (rows.shape().hasSeries() && row.series() == null) {
-            return "series";
-        } else if (rows.shape().dates() == DueRows.Dates.GIVEN && row.date() == null) {
-            return "date";
+    /** The failure of one tenant's sequence must not stop the other tenants. */
+    private void failedForTenant(List<Document> documents, SQLException e) throws SQLException {
+        if (!table.sequence().hasTenant() || SqlStates.of(e).startsWith("28")) {
+            throw e;
+        } else if (SqlStates.isOfSequence(e) || SqlStates.isRefusal(e)) {
+            documents.forEach(row -> rows.refuse(row.id(), e, stamp));
+        } else {
+            park(documents, e);
         }
-        return rows.sequence().hasTenant() && row.tenant() == null ? "tenant" : null;
     }
 
-    private SequenceName resolved(SequenceName name) throws SQLException {
-        SequenceName sequence = sequences.get(name);
-        if (sequence == null) {
-            rows.prepare(name);
-            sequence = workers.accounts.required(name);
-            sequences.put(name, sequence);
-        }
-        return sequence;
-    }
-
-    private List<Draw> draw(SequenceName sequence, List<Document> documents, boolean inOrder)
+    private List<Draw> draw(SequenceName name, List<Document> documents, Set<Object> listed)
             throws SQLException {
-        List<Draw> usable = new ArrayList<>();
-        List<Document> left = documents;
-        boolean datesDiffer = documents.stream().map(Document::date).distinct().count() > 1;
-        for (int attempt = 1; !left.isEmpty() && attempt <= ATTEMPTS_MAX; attempt++) {
-            List<Call> calls = new ArrayList<>();
-            for (Document row : left) {
-                calls.add(
-                        new Call(
-                                        rows.key(row.id()),
-                                        row.series(),
-                                        Objects.toString(row.date(), null))
-                                .attempt(attempt));
-            }
-            List<Drawn> outcomes =
-                    workers.draws.draw(
-                            sequence,
-                            rows.shape().storesText(),
-                            calls,
-                            inOrder || datesDiffer,
-                            DRAW_SECONDS);
-            List<Draw> unchecked = new ArrayList<>();
-            for (int i = 0; i < left.size(); i++) {
-                Document row = left.get(i);
-                Drawn drawn = outcomes.get(i);
-                if (drawn.refusal() != null) {
-                    refuse(row, drawn.refusal());
-                } else {
-                    (drawn.isNew() && !needsDate(row) ? usable : unchecked)
-                            .add(
-                                    new Draw(
-                                            row,
-                                            drawn.value(),
-                                            NumberRef.ofKey(
-                                                    sequence,
-                                                    row.seriesOrEmpty(),
-                                                    calls.get(i).key()),
-                                            row.date(),
-                                            false));
-                }
-            }
-            left = unchecked.isEmpty() ? List.of() : check(sequence, unchecked, usable);
+        Sequence sequence = parts.sequences().forDrawing(name);
+        List<Document> inTurn = sequence.datesInOrder() ? withoutOvertakers(documents) : documents;
+        if (inTurn.isEmpty()) {
+            return List.of();
         }
-        left.forEach(
-                row ->
-                        refuse(
-                                row,
-                                new SQLException(
-                                        "its id has had "
-                                                + ATTEMPTS_MAX
-                                                + " numbers; give the database another name",
-                                        "54000")));
-        return usable;
+        Names names = identity.forDrawing(sequence.name(), inTurn);
+        Drawing drawing = new Drawing(table, parts.ledger(), knownKeys, sequence, names, passNanos);
+        drawing.run(inTurn, listed);
+        drawing.waiting.forEach(row -> backlog.postpone(row.id()));
+        resumeAfter(drawing.draws);
+        refuse(drawing.refused);
+        if (!drawing.held.isEmpty()) {
+            hold(drawing.held, sequence, names);
+        }
+        return drawing.draws;
     }
 
-    private boolean needsDate(Document row) {
-        return row.date() == null && rows.shape().dates() == DueRows.Dates.SET_IF_NULL;
+    /** Once a parked lane gets a new number, the outage may be over for all. */
+    private void resumeAfter(List<Draw> draws) {
+        if (!stopped.isEmpty()
+                && draws.stream()
+                        .anyMatch(
+                                draw ->
+                                        draw.source() == Draw.Source.NEW
+                                                && stopped.contains(parts.laneOf(draw.row())))) {
+            stopped.clear();
+            backlog.resumeLanes();
+            parts.outages().succeeded(fullAction());
+        }
     }
 
-    /** Compares draws with their accounts, and returns the rows that need another attempt. */
-    private List<Document> check(SequenceName sequence, List<Draw> draws, List<Draw> usable)
+    /** Before a counter's date moves forward, the due rows with earlier dates get their turn. */
+    private List<Document> withoutOvertakers(List<Document> documents) throws SQLException {
+        Set<Document> deferred = new HashSet<>();
+        Set<Object> ids = documents.stream().map(Document::id).collect(Collectors.toSet());
+        for (Map.Entry<Lane, List<Document>> lane : byLane(documents).entrySet()) {
+            Document last = lane.getValue().get(lane.getValue().size() - 1);
+            LocalDate known = completeBefore.get(lane.getKey());
+            if (last.date() == null || (known != null && !last.date().isAfter(known))) {
+                continue;
+            }
+            List<Document> older = new ArrayList<>(table.dueBefore(last, Backlog.SIZE_MAX));
+            if (completeBefore.size() >= LANES_MAX) {
+                completeBefore.clear();
+            }
+            completeBefore.put(lane.getKey(), last.date());
+            older.removeIf(row -> ids.contains(row.id()));
+            if (!older.isEmpty()) {
+                older.addAll(lane.getValue());
+                older.sort(
+                        Comparator.comparing(row -> requireNonNullElse(row.date(), LocalDate.MAX)));
+                backlog.putFirst(lane.getKey(), older);
+                deferred.addAll(lane.getValue());
+            }
+        }
+        return documents.stream().filter(row -> !deferred.contains(row)).toList();
+    }
+
+    private Map<Lane, List<Document>> byLane(List<Document> documents) {
+        return documents.stream()
+                .collect(
+                        Collectors.groupingBy(
+                                parts::laneOf, LinkedHashMap::new, Collectors.toList()));
+    }
+
+    /** A full quota is an outage, and no fault of a row. */
+    private void refuse(Map<Document, SQLException> refused) {
+        List<Document> full =
+                refused.keySet().stream()
+                        .filter(row -> SqlStates.isFull(requireNonNull(refused.get(row))))
+                        .toList();
+        if (!full.isEmpty()) {
+            park(full, requireNonNull(refused.get(full.get(0))));
+        }
+        refused.forEach(
+                (row, refusal) -> {
+                    if (!SqlStates.isFull(refusal)) {
+                        rows.refuse(row.id(), refusal, stamp);
+                    }
+                });
+    }
+
+    private void park(List<Document> documents, SQLException cause) {
+        byLane(documents).forEach(backlog::park);
+        documents.forEach(row -> stopped.add(parts.laneOf(row)));
+        parts.outages().failed(fullAction(), cause);
+    }
+
+    private String fullAction() {
+        return "draw for some series of " + table.name() + ", whose documents wait in their order";
+    }
+
+    /** Holds only rows that the primary shows unchanged, after their accounts were read. */
+    private void hold(Map<Document, String> held, Sequence sequence, Names names)
             throws SQLException {
-        Map<NumberRef, Account> open = new HashMap<>();
-        workers.accounts.open(
-                sequence,
-                page ->
-                        page.forEach(
-                                account ->
-                                        open.put(
-                                                NumberRef.ofKey(
-                                                        sequence, account.series(), account.key()),
-                                                account)));
-        List<Document> again = new ArrayList<>();
-        for (Draw draw : unchanged(draws)) {
-            Document row = draw.row();
-            Account account = open.get(draw.number());
-            if (account == null) {
-                warn(
-                        row,
-                        "gets another number than "
-                                + draw.value()
-                                + ", which is void or was given to an earlier row with this id. If the database was restored, run nextval audit");
-                again.add(row);
-            } else if (needsDate(row) && account.date().isEmpty()) {
-                refuse(
-                        row,
-                        new SQLException(
-                                "the sequence has no dates; set the document's date", "22004"));
-            } else if (row.date() != null
-                    && !account.date().isEmpty()
-                    && !account.date().equals(row.date().toString())) {
-                settler.voidAll(List.of(draw.number()), "the document's date was changed");
-                postponed.add(row.id());
-            } else {
-                usable.add(
-                        new Draw(
-                                row,
-                                draw.value(),
-                                draw.number(),
-                                needsDate(row) ? LocalDate.parse(account.date()) : row.date(),
-                                account.isOld()));
+        List<Document> documents = List.copyOf(held.keySet());
+        if (!names.isProven()) {
+            identity.expire(); // the numbers may show that the name belongs to another table
+            if (!identity.forDrawing(sequence.name(), documents)
+                    .current()
+                    .equals(names.current())) {
+                documents.forEach(row -> knownKeys.forget(row.id()));
+                documents.forEach(row -> backlog.postpone(row.id()));
+                return;
             }
         }
-        return again;
-    }
-
-    /**
-     * Reads the rows again, returns the draws whose rows are as they were, and takes care of the
-     * others.
-     */
-    private List<Draw> unchanged(List<Draw> draws) throws SQLException {
         Map<Object, Document> now =
-                draws.isEmpty()
-                        ? Map.of()
-                        : rows.read(draws.stream().map(draw -> draw.row().id()).toList());
-        List<Draw> unchanged = new ArrayList<>();
-        for (Draw draw : draws) {
-            Document row = now.get(draw.row().id());
-            if (draw.row().equals(row)) {
-                unchanged.add(draw);
-            } else if (row != null && row.number() != null) {
-                backlog.numbered(row); // the pass that stored it settles it, or the search does
-            } else {
-                if (row == null) {
-                    settler.settleSoon(List.of(draw.claim()));
-                } else if (!row.seriesOrEmpty().equals(draw.number().series())) {
-                    settler.voidAll(List.of(draw.number()), "the document's series was changed");
-                }
-                postponed.add(draw.row().id());
-            }
-        }
-        return unchanged;
+                table.read(documents.stream().map(Document::id).toList(), Freshness.LOCKED);
+        held.forEach(
+                (row, reason) -> {
+                    if (row.equals(now.get(row.id()))) {
+                        rows.hold(row.id(), reason, stamp);
+                    } else {
+                        postponeLocked(row.id());
+                    }
+                });
     }
 
     private void store(List<Draw> draws) throws SQLException {
-        Set<Change> stored;
+        if (draws.isEmpty()) {
+            return;
+        }
+        List<@Nullable Unstored> before = new ArrayList<>();
+        draws.forEach(draw -> before.add(unstored.attempt(draw, passNanos)));
+        Map<Object, String> stored;
         try {
-            stored =
-                    draws.isEmpty()
-                            ? Set.of()
-                            : Set.copyOf(rows.store(draws.stream().map(Draw::change).toList()));
-        } catch (SQLException | RuntimeException e) {
-            if (!SqlStates.isOfRow(e)) {
-                throw e;
-            } else if (draws.size() == 1) {
-                refuse(
-                        draws.get(0).row(),
-                        new SQLException(
-                                "the database refuses the number "
-                                        + draws.get(0).value()
-                                        + ": "
-                                        + e.getMessage(),
-                                SqlStates.of(e),
-                                e));
+            stored = table.store(draws.stream().map(Draw::change).toList(), this::isInTime);
+        } catch (DocumentTable.RowRefusal e) {
+            before.forEach(unstored::failed);
+            if (draws.size() == 1) {
+                refuseNumber(draws.get(0), e);
             } else {
                 store(draws.subList(0, draws.size() / 2));
                 store(draws.subList(draws.size() / 2, draws.size()));
             }
             return;
         }
-        List<Claim> claims = new ArrayList<>();
-        List<Draw> others = new ArrayList<>();
-        for (Draw draw : draws) {
-            if (stored.contains(draw.change())) {
-                claims.add(draw.claim());
-                if (draw.resumed()) {
-                    warn(
-                            draw.row(),
-                            "gets "
-                                    + draw.value()
-                                    + ", whose numbering was interrupted. If the database was restored since, check that no lost document has that number");
-                }
+        for (int i = 0; i < draws.size(); i++) {
+            Draw draw = draws.get(i);
+            String number = stored.get(draw.row().id());
+            if (draw.value().stripTrailing().equals(number)) {
+                unstored.forget(draw.row().id());
+                stored(draw, draw.change().after());
             } else {
-                others.add(draw);
+                if (number == null) {
+                    unstored.failed(before.get(i));
+                }
+                postponeLocked(draw.row().id());
             }
         }
-        settler.settleSoon(claims);
-        stored.forEach(change -> backlog.numbered(change.after()));
-        unchanged(others).forEach(draw -> postponed.add(draw.row().id()));
     }
 
-    private void refuse(Document row, SQLException cause) {
-        String message =
-                rows.name() + " " + row.id() + " cannot be numbered: " + cause.getMessage();
-        if (backlog.refuse(row.id(), new SQLException(message, cause.getSQLState(), cause))) {
-            workers.log.write(Level.WARNING, message);
+    /** After a long wait, as for a failover, another instance may have used the numbers. */
+    private boolean isInTime() {
+        return parts.clock().nanoTime() - passNanos < KnownKeys.YOUNG_NANOS;
+    }
+
+    private void refuseNumber(Draw draw, SQLException e) {
+        NumberRef number = draw.number();
+        rows.refuse(
+                draw.row().id(),
+                new SQLException(
+                        "the database refuses the number %s: %s. The number stays open for this row. If another row has it, advance the counter past the table's numbers, and then run in Nextval: %s"
+                                .formatted(
+                                        draw.value(),
+                                        e.getMessage(),
+                                        number.voidStatement("another row has it")),
+                        SqlStates.of(e).isEmpty() ? "27000" : SqlStates.of(e),
+                        e),
+                stamp);
+    }
+
+    private void stored(Draw draw, Document row) {
+        if (draw.source() == Draw.Source.RESTORED) {
+            rows.warn(row.id(), "had lost its number " + draw.value() + ", and has it again");
+        } else if (draw.source() == Draw.Source.RESUMED && !RowKey.isUuid(row.id())) {
+            rows.warn(
+                    row.id(),
+                    "gets "
+                            + draw.value()
+                            + ", whose numbering was interrupted. If the database has lost rows since, check that no other document had this id");
         }
-    }
-
-    private void warn(Document row, String message) {
-        workers.log.write(Level.WARNING, rows.name() + " " + row.id() + " " + message);
+        knownKeys.forget(row.id());
+        identity.stored(row);
+        parts.announcer().stored(row, draw.number(), draw.source() == Draw.Source.RESTORED);
+        backlog.numbered(row, stamp);
     }
 }

@@ -3,44 +3,50 @@ package io.nextval.numbering;
 import org.jspecify.annotations.Nullable;
 
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /** Runs a step repeatedly on a shared pool, never twice at the same time. Thread-safe. */
-final class SerialTask {
-    /** A delay that no application outlives, and that cannot overflow. */
-    static final long NEVER = Long.MAX_VALUE / 4;
-
-    private final ScheduledExecutorService pool;
+final class SerialTask implements Scheduler.Task {
+    private final ScheduledThreadPoolExecutor pool;
     private final LongSupplier step;
 
     // What follows is guarded by this.
     private @Nullable ScheduledFuture<?> scheduled;
-    private long dueNanos = System.nanoTime() + NEVER;
+    private long dueNanos = System.nanoTime() + Scheduler.NEVER;
     private boolean running;
+    private long beganNanos;
+    private long runs;
 
-    /**
-     * @param step returns the nanoseconds until its next run
-     */
-    SerialTask(ScheduledExecutorService pool, LongSupplier step) {
+    SerialTask(ScheduledThreadPoolExecutor pool, LongSupplier step) {
         this.pool = pool;
         this.step = step;
     }
 
-    /** Makes the step begin once more, after this delay or earlier. */
-    synchronized void runWithin(long nanos) {
+    @Override
+    public synchronized void runWithin(long nanos) {
         long due = System.nanoTime() + nanos;
         if (due - dueNanos < 0) {
             dueNanos = due;
             if (!running) {
-                boolean unused = schedule();
+                schedule();
             }
         }
     }
 
-    private boolean schedule() {
+    /** How long the current run has taken; 0 if there is none. */
+    synchronized long runningNanos() {
+        return running ? System.nanoTime() - beganNanos : 0;
+    }
+
+    /** How many runs have ended; negative while one is due or under way. */
+    synchronized long runsIfIdle() {
+        return running || dueNanos - System.nanoTime() <= 0 ? -1 : runs;
+    }
+
+    private void schedule() {
         try {
             ScheduledFuture<?> earlier = scheduled;
             scheduled =
@@ -48,19 +54,18 @@ final class SerialTask {
             if (earlier != null) {
                 earlier.cancel(false);
             }
-            return true;
-        } catch (RejectedExecutionException closing) {
-            return false;
+        } catch (RejectedExecutionException closed) {
+            scheduled = null;
         }
     }
 
     private void run() {
-        for (boolean again = true; again && begin(); ) {
+        if (begin()) {
             long delay = TimeUnit.SECONDS.toNanos(1); // after an Error
             try {
                 delay = step.getAsLong();
             } finally {
-                again = end(delay);
+                end(delay);
             }
         }
     }
@@ -71,18 +76,15 @@ final class SerialTask {
         }
         running = true;
         scheduled = null;
-        dueNanos = System.nanoTime() + NEVER;
+        beganNanos = System.nanoTime();
+        dueNanos = beganNanos + Scheduler.NEVER;
         return true;
     }
 
-    /**
-     * Returns whether this thread must continue, because work is due and the pool takes no more.
-     */
-    private synchronized boolean end(long delay) {
+    private synchronized void end(long delay) {
         runWithin(delay);
         running = false;
-        return !schedule()
-                && dueNanos - System.nanoTime() <= 0
-                && !Thread.currentThread().isInterrupted();
+        runs++;
+        schedule();
     }
 }

@@ -12,13 +12,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 
 /**
- * Settles the open numbers of one table. Thread-safe.
+ * Settles the open numbers that the transactions on one table have drawn. Thread-safe.
  *
  * <p>Settling is final, so it needs evidence: a committed row that was read, and has the number. A
  * reported commit is none, since PostgreSQL turns the COMMIT of a failed transaction into a
  * rollback. Commits and the periodic search only supply {@link Claim}s, which may be lost or wrong.
- * A number is voided only if its claim is exclusive; any other may belong to a slow transaction or
- * to another database.
+ * A number without a row stays open: it may belong to a slow transaction or to another database.
  */
 public final class Settler {
     private static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -30,7 +29,7 @@ public final class Settler {
     private final Workers workers;
     private final CommittedRows rows;
     private final long intervalNanos;
-    private final SerialTask task;
+    private final Scheduler.Task task;
 
     // What follows is guarded by this.
     private final Set<Claim> queued = new LinkedHashSet<>();
@@ -45,9 +44,9 @@ public final class Settler {
     Settler(Workers workers, CommittedRows rows, Duration interval) {
         this.workers = workers;
         this.rows = rows;
-        this.intervalNanos = interval.isZero() ? SerialTask.NEVER : interval.toNanos();
-        this.searchNanos = System.nanoTime() + (interval.isZero() ? SerialTask.NEVER : 0);
-        this.task = new SerialTask(workers.settling, this::step);
+        this.intervalNanos = interval.isZero() ? Scheduler.NEVER : interval.toNanos();
+        this.searchNanos = System.nanoTime() + (interval.isZero() ? Scheduler.NEVER : 0);
+        this.task = workers.settling.task(this::step);
     }
 
     /** Settles within about 50 ms, together with other claims. */
@@ -95,7 +94,7 @@ public final class Settler {
 
     private synchronized void searchSoon() {
         long soon = System.nanoTime() + RETRY_NANOS;
-        if (intervalNanos != SerialTask.NEVER && soon - searchNanos < 0) {
+        if (intervalNanos != Scheduler.NEVER && soon - searchNanos < 0) {
             searchNanos = soon;
             task.runWithin(RETRY_NANOS);
         }
@@ -163,60 +162,20 @@ public final class Settler {
     /** Returns how many numbers it has settled. */
     private long end(List<Claim> claims, Reader reader) throws SQLException {
         List<Claim> stored = new ArrayList<>();
-        List<NumberRef> deleted = new ArrayList<>();
-        List<NumberRef> replaced = new ArrayList<>();
         for (List<Claim> batch : Batches.of(claims)) {
             Map<Object, Document> found = reader.read(batch.stream().map(Claim::id).toList());
             for (Claim claim : batch) {
                 Document row = found.get(claim.id());
                 if (row != null && claim.value().stripTrailing().equals(row.number())) {
-                    // Other series have the same numbers.
-                    if ((!claim.isExclusive()
-                                    || row.seriesOrEmpty().equals(claim.number().series()))
-                            && announce(row)) {
-                        stored.add(claim);
-                    }
-                } else if (claim.isExclusive() && (row == null || row.number() != null)) {
-                    (row == null ? deleted : replaced).add(claim.number());
+                    stored.add(claim);
                 }
             }
         }
         long settled = workers.accounts.end(stored.stream().map(Claim::number).toList(), null);
-        if (settled < stored.size() && !workers.settling.isShutdown()) {
+        if (settled < stored.size()) {
             // That needs a connection, and the caller may hold the last one.
             workers.settling.execute(() -> rows.settledBefore(stored));
         }
-        voidAll(deleted, "the document was deleted");
-        voidAll(replaced, "the document has another number");
         return settled;
-    }
-
-    void voidAll(List<NumberRef> numbers, String reason) throws SQLException {
-        long voided = workers.accounts.end(numbers, reason);
-        if (voided > 0) {
-            workers.log.write(
-                    Level.WARNING,
-                    "voided numbers of %s, because %s: %d, such as that of the key %s"
-                            .formatted(rows.name(), reason, voided, numbers.get(0).text()));
-        }
-    }
-
-    private boolean announce(Document row) {
-        try {
-            rows.announce(row);
-            return true;
-        } catch (Exception | LinkageError | AssertionError e) {
-            if (e instanceof InterruptedException) {
-                Thread.currentThread().interrupt();
-            }
-            workers.log.failed(
-                    "call the listener of "
-                            + rows.name()
-                            + " "
-                            + row.id()
-                            + ", whose number stays open until that succeeds",
-                    e);
-            return false;
-        }
     }
 }

@@ -3,13 +3,13 @@ package io.nextval.numbering;
 import java.sql.SQLException;
 
 /** Tells the errors of one document from those that affect all. Stateless. */
-final class SqlStates {
+public final class SqlStates {
     static final String WRONG_STATE = "55000";
 
     private SqlStates() {}
 
     /** The SQLSTATE of an exception or of its cause; empty if there is none. */
-    static String of(Throwable error) {
+    public static String of(Throwable error) {
         for (Throwable each = error; each != null; each = each.getCause()) {
             if (each instanceof SQLException sql && sql.getSQLState() != null) {
                 return sql.getSQLState();
@@ -23,18 +23,18 @@ final class SqlStates {
         return of(error).matches("(22|54|55)...");
     }
 
+    /** Whether a quota or the memory of the cluster is used up. */
+    static boolean isFull(Throwable error) {
+        return of(error).equals("54000");
+    }
+
     /** Whether a sequence does not exist, or the user may not use it. */
     static boolean isOfSequence(Throwable error) {
         return of(error).matches("(42|3F)...");
     }
 
     /** Whether a name, a privilege or a login is wrong, in the cluster or the database. */
-    static boolean isOfSetup(Throwable error) {
+    public static boolean isOfSetup(Throwable error) {
         return of(error).matches("(28|3F|42)...");
-    }
-
-    /** Whether a database has refused a value, by its type, a constraint or a trigger. */
-    static boolean isOfRow(Throwable error) {
-        return of(error).matches("(09|22|23|27|44|45|72|P0)...");
     }
 }

@@ -1,57 +1,58 @@
 package io.nextval.numbering;
 
+import org.jspecify.annotations.Nullable;
+
 import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 
 /**
  * The threads that number and settle for one session factory or {@code DocumentNumberer}.
- * Thread-safe. Settling has its own, so that a slow listener delays no number.
+ * Thread-safe. Listeners and settling have their own, so that a slow listener delays no number.
  */
 public final class Workers implements AutoCloseable {
-    private static final int THREADS_MAX = 4;
-    private static final int STOP_SECONDS = 5;
+    private static final long RESIZE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
     final AccountCalls accounts;
-    final KeyedDraws draws;
     final Log log;
-    final ScheduledThreadPoolExecutor numbering = pool("nextval-number");
-    final ScheduledThreadPoolExecutor settling = pool("nextval-settle");
+    final Threads settling = new Threads("nextval-settle");
 
+    private final Threads numbering = new Threads("nextval-number");
+    private final Threads watchdog = new Threads("nextval-watchdog");
+    private final Ledger ledger;
     private final Queue<Numberer> numberers = new ConcurrentLinkedQueue<>();
     private final Queue<Settler> settlers = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean closed = new AtomicBoolean();
 
     public Workers(Connector cluster, Log log) {
         this.accounts = new AccountCalls(cluster, log);
-        this.draws = new KeyedDraws(cluster, log);
+        this.ledger = new ClusterLedger(accounts, new KeyedDraws(cluster, log));
         this.log = log;
-    }
-
-    /** The threads get the class loader of the application, whose listeners they call. */
-    private static ScheduledThreadPoolExecutor pool(String name) {
-        ClassLoader loader = Thread.currentThread().getContextClassLoader();
-        ScheduledThreadPoolExecutor pool =
-                new ScheduledThreadPoolExecutor(
-                        1,
-                        task -> {
-                            Thread thread = new Thread(null, task, name, 0, false);
-                            thread.setDaemon(true);
-                            thread.setContextClassLoader(loader);
-                            return thread;
-                        });
-        pool.setRemoveOnCancelPolicy(true);
-        pool.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-        return pool;
+        watchdog.task(
+                        () -> {
+                            numbering.resize();
+                            settling.resize();
+                            return RESIZE_NANOS;
+                        })
+                .runWithin(RESIZE_NANOS);
     }
 
     /** Starts to number a table, and searches it now and at each interval. */
-    public Numberer number(DueRows rows, Duration interval) {
-        Numberer numberer = new Numberer(this, rows, settle(rows, interval), interval);
+    public Numberer number(
+            DocumentTable table, Numberer.@Nullable Listener listener, Duration interval) {
+        Numberer numberer =
+                new Numberer(table, ledger, listener, log, numbering, settling, interval);
         numberers.add(numberer);
-        numbering.setCorePoolSize(Math.min(THREADS_MAX, numberers.size()));
+        Meters.add(numberer);
         numberer.start();
+        if (closed.get()) {
+            stop(numberer);
+        }
         return numberer;
     }
 
@@ -62,20 +63,13 @@ public final class Workers implements AutoCloseable {
     public Settler settle(CommittedRows rows, Duration interval) {
         Settler settler = new Settler(this, rows, interval);
         settlers.add(settler);
-        settling.setCorePoolSize(Math.min(THREADS_MAX, settlers.size()));
         settler.hurry();
         return settler;
     }
 
-    /** Runs a task now and at each interval. */
-    public void repeat(Runnable task, Duration interval) {
-        new SerialTask(
-                        numbering,
-                        () -> {
-                            task.run();
-                            return interval.toNanos();
-                        })
-                .runWithin(0);
+    /** A task on the numbering's threads. See {@link Scheduler#task}. */
+    public Scheduler.Task task(LongSupplier step) {
+        return numbering.task(step);
     }
 
     /**
@@ -83,21 +77,33 @@ public final class Workers implements AutoCloseable {
      */
     @Override
     public void close() {
-        stop(numbering);
-        numberers.forEach(Numberer::stop);
+        if (closed.getAndSet(true)) {
+            return;
+        }
+        awaitIdle(numbering, 5);
+        numberers.forEach(Numberer::hurry);
         settlers.forEach(Settler::hurry);
-        stop(settling);
+        awaitIdle(settling, 3);
+        numberers.forEach(Workers::stop);
+        numbering.stop();
+        awaitIdle(settling, 2); // for the listener calls that are under way, and their settling
+        settling.stop();
+        watchdog.stop();
     }
 
-    private static void stop(ScheduledThreadPoolExecutor pool) {
-        pool.shutdown();
-        try {
-            if (!pool.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS)) {
-                pool.shutdownNow();
+    private static void stop(Numberer numberer) {
+        numberer.stop();
+        Meters.remove(numberer);
+    }
+
+    private static void awaitIdle(Threads threads, int seconds) {
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+        while (end - System.nanoTime() > 0 && !Thread.currentThread().isInterrupted()) {
+            long runs = threads.runsIfIdle();
+            if (runs >= 0 && runs == threads.runsIfIdle()) {
+                return;
             }
-        } catch (InterruptedException e) {
-            pool.shutdownNow();
-            Thread.currentThread().interrupt();
+            LockSupport.parkNanos(POLL_NANOS);
         }
     }
 }

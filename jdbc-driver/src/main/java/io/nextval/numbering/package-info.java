@@ -1,11 +1,17 @@
 /**
  * Numbers and settles the documents that an application's database has committed. Internal: {@code
- * DocumentNumberer} and Hibernate's annotation are its interfaces.
+ * DocumentNumberer} and Hibernate's annotation are its interfaces. {@code
+ * docs/internals/numbering.md} has the argument for its guarantee.
  *
- * <p>Each table has a {@link Numberer}, which reads the rows that are due, draws and stores, and a
- * {@link Settler}, which reads the rows again and settles. All their durable state is in the rows
- * and in the cluster's accounts, so any instance of the application can complete the work of
- * another. Neither holds a connection to the database while it waits for the cluster.
+ * <p>With numbering after the commit, each table has a {@link Numberer}. Its {@link Search} lists
+ * the rows that are due, its {@link NumberingPass} draws and stores their numbers, and its {@link
+ * Announcer} calls the listener and settles. They reach the database, the cluster and the clock
+ * only through {@link DocumentTable}, {@link Ledger} and {@link Scheduler}, so a simulation can run
+ * them. With Hibernate's {@code settle}, the transaction draws, and a {@link Settler} settles.
+ *
+ * <p>All durable state is in the rows and in the cluster's accounts, so any instance of the
+ * application can complete the work of another. No task holds a connection to the database while it
+ * waits for the cluster.
  */
 @NullMarked
 package io.nextval.numbering;

@@ -94,17 +94,22 @@ public final class HealthInitializer
         return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler);
     }
 
-    private static Object health(Class<?> health, @Nullable String problem)
+    private static Object health(Class<?> health, @Nullable String ofCluster)
             throws ReflectiveOperationException {
+        Backlog.Summary documents = Backlog.ofJvm();
+        String problem = ofCluster != null || documents == null ? ofCluster : documents.error();
         Object builder = health.getMethod(problem == null ? "up" : "down").invoke(null);
         Method detail = builder.getClass().getMethod("withDetail", String.class, Object.class);
         if (problem != null) {
             detail.invoke(builder, "error", problem);
         }
-        Backlog.Summary documents = Backlog.ofJvm();
         if (documents != null) {
             detail.invoke(builder, "waitingDocuments", documents.waiting());
             detail.invoke(builder, "refusedDocuments", documents.refused());
+            detail.invoke(builder, "heldDocuments", documents.held());
+            detail.invoke(builder, "unannouncedDocuments", documents.unannounced());
+            detail.invoke(builder, "missingDocuments", documents.missing());
+            detail.invoke(builder, "problems", documents.problems());
             detail.invoke(builder, "oldestWaitingSeconds", (long) documents.oldestSeconds());
         }
         return builder.getClass().getMethod("build").invoke(builder);

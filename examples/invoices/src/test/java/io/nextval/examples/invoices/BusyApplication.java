@@ -21,6 +21,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.sql.Statement;
@@ -56,17 +57,13 @@ final class BusyApplication {
 
     /** Where the numbering stops, so that the test can kill the process there. */
     enum Step {
-        COMMITTED("nextval-number", "before prepareStatement select .* in .*"),
-        DRAWN("nextval-number", "before prepareStatement .* FOR UPDATE.*"),
-        UPDATED("nextval-number", "before commit"),
-        STORED("nextval-number", "after commit"),
-        READ_AGAIN("nextval-settle", "after rollback");
+        COMMITTED("before prepareStatement SELECT .* IN \\([?, ]*\\)"),
+        DRAWN("before prepareStatement UPDATE .* RETURNING .*"),
+        STORED("after executeQuery UPDATE .* RETURNING .*");
 
-        private final String thread;
         private final String call;
 
-        Step(String thread, String call) {
-            this.thread = thread;
+        Step(String call) {
             this.call = call;
         }
     }
@@ -145,7 +142,7 @@ final class BusyApplication {
                 .putAll(
                         Map.of(
                                 "hibernate.connection.datasource",
-                                stopping(DataSource.class, pool),
+                                stopping(DataSource.class, pool, ""),
                                 "nextval.url",
                                 cluster,
                                 "nextval.settleInterval",
@@ -208,16 +205,21 @@ final class BusyApplication {
         }
     }
 
-    private <T> T stopping(Class<T> type, T target) {
+    /** A statement's calls are described by its text. */
+    private <T> T stopping(Class<T> type, T target, String sql) {
         InvocationHandler handler =
                 (proxy, method, arguments) -> {
-                    String call = method.getName() + (arguments == null ? "" : " " + arguments[0]);
+                    String call = method.getName() + " " + (arguments == null ? sql : arguments[0]);
                     pass("before " + call);
                     try {
                         Object result = method.invoke(target, arguments);
                         pass("after " + call);
+                        if (result instanceof PreparedStatement statement) {
+                            return stopping(
+                                    PreparedStatement.class, statement, (String) arguments[0]);
+                        }
                         return result instanceof Connection connection
-                                ? stopping(Connection.class, connection)
+                                ? stopping(Connection.class, connection, "")
                                 : result;
                     } catch (InvocationTargetException e) {
                         throw e.getCause();
@@ -231,7 +233,7 @@ final class BusyApplication {
         Step stop = stops.peek();
         if (stop != null
                 && orders.get() > 10
-                && Thread.currentThread().getName().equals(stop.thread)
+                && Thread.currentThread().getName().equals("nextval-number")
                 && call.matches(stop.call)
                 && stops.remove(stop)) {
             System.out.println("stopped");

@@ -91,8 +91,7 @@ final class InvoicesFaultIT {
             for (List<Step> steps :
                     List.of(
                             List.of(Step.COMMITTED, Step.DRAWN),
-                            List.of(Step.UPDATED, Step.STORED),
-                            List.of(Step.READ_AGAIN))) {
+                            List.of(Step.STORED, Step.DRAWN))) {
                 Instance victim = start(steps, database, second);
                 await(steps.toString())
                         .atMost(LIMIT)

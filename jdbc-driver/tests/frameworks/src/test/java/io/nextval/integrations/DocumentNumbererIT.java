@@ -47,7 +47,7 @@ final class DocumentNumbererIT {
     private static final String NEXTVAL = "jdbc:nextval:mem:DocumentNumbererIT";
     private static final Duration LONG = Duration.ofSeconds(60);
     private static final Duration OFTEN = Duration.ofMillis(100);
-    private static final String BEFORE_THE_UPDATE = "FOR UPDATE";
+    private static final String BEFORE_THE_UPDATE = "RETURNING";
     private static final String SEQUENCE =
             "CREATE SEQUENCE inv WITH SERIES PER YEAR TIME ZONE 'UTC' FORMAT '{YY}-{N}' WITH ACCOUNTS";
     private static final String TABLE =
@@ -131,8 +131,8 @@ final class DocumentNumbererIT {
         Sql.execute(NEXTVAL, "DROP SEQUENCE inv");
         POSTGRES.execute(
                 "INSERT INTO invoice SELECT i, 'a', date '2026-01-01' + i % 9 FROM generate_series(1000, 1, -1) i");
-        AtomicInteger commits = new AtomicInteger();
-        interruptions.always(step -> commits.addAndGet(step.equals("committed") ? 1 : 0));
+        AtomicInteger updates = new AtomicInteger();
+        interruptions.always(step -> updates.addAndGet(step.contains(BEFORE_THE_UPDATE) ? 1 : 0));
         DocumentNumberer numberer = start(invoices());
         await().atMost(LONG)
                 .until(
@@ -140,7 +140,8 @@ final class DocumentNumbererIT {
                                 logged.toString()
                                         .contains(
                                                 "which wait for the next attempt: the Nextval sequence inv does not exist"));
-        assertThatThrownBy(() -> number(numberer, 998)).hasMessageContaining("WITH ACCOUNTS");
+        assertThatThrownBy(() -> number(numberer, 998))
+                .hasMessageContaining("CREATE SEQUENCE inv WITH SERIES PER YEAR FORMAT");
         assertThat(requireNonNull(Backlog.ofJvm()).waiting()).isEqualTo(1000);
         assertThat(requireNonNull(Backlog.ofJvm()).oldestSeconds()).isPositive();
 
@@ -151,7 +152,7 @@ final class DocumentNumbererIT {
                                 POSTGRES.url(),
                                 "SELECT DISTINCT code = '26-' || row_number() OVER (ORDER BY day, id) FROM invoice"))
                 .containsExactly("t");
-        assertThat(commits).hasValue(4);
+        assertThat(updates).as("the first row alone, and four batches").hasValue(5);
     }
 
     @Test
@@ -184,7 +185,7 @@ final class DocumentNumbererIT {
         POSTGRES.execute(
                 "DELETE FROM invoice WHERE id IN (0, 2, 3, 4); UPDATE invoice SET day = DEFAULT");
         awaitAccounts("a 26-1 settled", "a 26-2 settled", "old 26-1 settled");
-        await().atMost(LONG).until(Backlog::ofJvm, new Backlog.Summary(0, 0, 0)::equals);
+        await().atMost(LONG).until(Backlog::ofJvm, Backlog.Summary.EMPTY::equals);
     }
 
     @Test
@@ -200,7 +201,9 @@ final class DocumentNumbererIT {
 
     @Test
     void aRowThatChangesAfterItsDrawLeavesAVoidNumberWithTheReason() throws SQLException {
-        POSTGRES.execute("INSERT INTO invoice SELECT generate_series(1, 4)");
+        POSTGRES.execute("INSERT INTO invoice VALUES (0, 'first')");
+        DocumentNumberer numberer = start(invoices().searchInterval(OFTEN));
+        assertThat(number(numberer, 0)).isEqualTo("26-1");
         interruptions.once(
                 BEFORE_THE_UPDATE,
                 step ->
@@ -209,28 +212,17 @@ final class DocumentNumbererIT {
                                 "UPDATE invoice SET day = '2027-01-04' WHERE id = 2",
                                 "UPDATE invoice SET tenant = 'b' WHERE id = 3",
                                 "UPDATE invoice SET code = 'manual' WHERE id = 4"));
-        start(invoices().searchInterval(OFTEN));
+        POSTGRES.execute("INSERT INTO invoice SELECT generate_series(1, 4)");
         awaitAccounts(
                 "a 26-1 the document was deleted",
                 "a 26-2 the document's date was changed",
                 "a 26-3 the document's series was changed",
                 "a 26-4 the document has another number",
                 "a 27-1 settled",
-                "b 26-1 settled");
-        assertThat(rows(POSTGRES.url(), "SELECT code FROM invoice ORDER BY id"))
+                "b 26-1 settled",
+                "first 26-1 settled");
+        assertThat(rows(POSTGRES.url(), "SELECT code FROM invoice WHERE id > 0 ORDER BY id"))
                 .containsExactly("27-1", "26-1", "manual");
-    }
-
-    @Test
-    void anIdThatARestoredDatabaseUsesAgainGetsANewNumberAndAWarning() throws SQLException {
-        DocumentNumberer numberer = start(invoices());
-        POSTGRES.execute("INSERT INTO invoice VALUES (1)");
-        numberer.committed(1);
-        awaitAccounts("a 26-1 settled");
-        POSTGRES.execute("DELETE FROM invoice; INSERT INTO invoice VALUES (1)");
-        assertThat(number(numberer, 1)).isEqualTo("26-2");
-        assertThat(logged)
-                .anyMatch(line -> line.startsWith("invoice 1 gets another number than 26-1"));
     }
 
     @Test
@@ -338,7 +330,7 @@ final class DocumentNumbererIT {
                 "ANALYZE invoice");
         List<String> plan = new CopyOnWriteArrayList<>();
         interruptions.once(
-                "IS NULL",
+                "IS NULL AND (posted) ORDER BY",
                 search ->
                         plan.addAll(rows(POSTGRES.url(), "EXPLAIN (ANALYZE, BUFFERS) " + search)));
         assertThat(number(start(invoices()), 0)).isEqualTo("26-1");

@@ -7,19 +7,19 @@ import java.sql.Connection;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Runs actions between the real JDBC calls of a data source. */
-final class Interruptions {
+public final class Interruptions {
     /** Gets the text of each statement before it is prepared, and "committed" after each commit. */
-    interface Action {
+    public interface Action {
         void at(String step) throws Exception;
     }
 
     private volatile Action action = step -> {};
 
-    void always(Action next) {
+    public void always(Action next) {
         action = next;
     }
 
-    void once(String part, Action next) {
+    public void once(String part, Action next) {
         AtomicBoolean done = new AtomicBoolean();
         action =
                 step -> {
@@ -29,7 +29,7 @@ final class Interruptions {
                 };
     }
 
-    <T> T around(Class<T> type, T target) {
+    public <T> T around(Class<T> type, T target) {
         InvocationHandler handler =
                 (proxy, method, arguments) -> {
                     if (method.getName().equals("prepareStatement")) {

@@ -4,13 +4,18 @@ import static io.nextval.hibernate.tests.Shop.rows;
 import static io.nextval.hibernate.tests.Shop.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import static java.util.Objects.requireNonNull;
 
 import io.nextval.hibernate.NextvalDocuments;
 import io.nextval.hibernate.NextvalSequence;
+import io.nextval.numbering.Backlog;
 
 import jakarta.persistence.Cacheable;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
+import jakarta.persistence.Table;
 
 import org.hibernate.Session;
 import org.hibernate.SessionFactory;
@@ -22,7 +27,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -107,5 +114,63 @@ final class AfterCommitTenantsIT {
         assertThat(rows("TABLE acme.InSchema UNION ALL TABLE beta.InSchema"))
                 .containsExactly("0|1", "0|2");
         assertThat(shop.logged).noneMatch(line -> line.contains("another number"));
+    }
+
+    @Test
+    void aRowsOwnTenantSelectsItsSequenceIfTenantsReachOneTable() throws SQLException {
+        Shop.sql("CREATE TABLE OnShard (id bigint PRIMARY KEY, tenant text, code text)");
+        for (String tenant : List.of("acme", "beta")) {
+            Shop.cluster(
+                    "CREATE SEQUENCE t_%1$s FORMAT '%1$s-{N}' WITH ACCOUNTS".formatted(tenant));
+        }
+        Shop.sql("INSERT INTO OnShard VALUES (1, 'acme'), (2, 'beta'), (3, 'beta'), (4, 'acme')");
+        shop.open(SchemaPerTenant.settings(), OnShard.class);
+
+        Shop.awaitStates("settled", "settled", "settled", "settled");
+        assertThat(rows("SELECT code FROM OnShard ORDER BY id"))
+                .containsExactly("acme-1", "beta-1", "beta-2", "acme-2");
+    }
+
+    @Test
+    void tenantsWithTheirOwnSchemasHaveOneNumbererForASharedTable() throws SQLException {
+        Shop.sql(
+                "CREATE SCHEMA acme; CREATE SCHEMA beta; CREATE TABLE Shared (id bigint PRIMARY KEY, number bigint)");
+        Shop.cluster("CREATE SEQUENCE s WITH ACCOUNTS");
+        Map<String, Object> settings = new HashMap<>(SchemaPerTenant.settings());
+        settings.put(Shop.INTERVAL, 1);
+        SessionFactory factory = shop.open(settings, Shared.class);
+        for (String tenant : List.of("acme", "beta")) {
+            Shared row = new Shared();
+            row.id = tenant.equals("acme") ? -1 : -2;
+            assertThat(NextvalDocuments.await(factory, store(factory, tenant, row), Shop.LONG))
+                    .isTrue();
+        }
+        Shop.cluster("ALTER SEQUENCE s QUOTA ACCOUNTS 2");
+        Shop.sql("INSERT INTO Shared SELECT generate_series(1, 20)");
+        await().atMost(Shop.LONG)
+                .during(Duration.ofSeconds(2))
+                .until(() -> requireNonNull(Backlog.ofJvm()).waiting(), count -> count == 20);
+
+        Shop.cluster("ALTER SEQUENCE s QUOTA ACCOUNTS DEFAULT");
+        Shop.awaitStates(Collections.nCopies(22, "settled").toArray(String[]::new));
+    }
+
+    @Entity(name = "OnShard")
+    @Table(schema = "public")
+    static class OnShard {
+        @Id long id;
+        @TenantId @Nullable String tenant;
+
+        @NextvalSequence(value = "t_{tenant}", afterCommit = true)
+        @Nullable String code;
+    }
+
+    @Entity(name = "Shared")
+    @Table(schema = "public")
+    static class Shared {
+        @Id long id;
+
+        @NextvalSequence(value = "s", afterCommit = true)
+        @Nullable Long number;
     }
 }

@@ -235,11 +235,18 @@ final class SettleKeysIT {
     @Entity(name = "Credit")
     static class Credit extends Posted {}
 
+    /** Release 0.3.0 has accepted this mapping. */
+    @Test
+    void aGeneratedIdAsTheKeyWorksWithAWarning() {
+        Shop.store(shop.open(KeyIsId.class), new KeyIsId());
+        Shop.awaitStates("settled");
+        assertThat(shop.logged).anyMatch(line -> line.contains("changes at each retry"));
+    }
+
     @Test
     void startupRefusesKeysThatCannotWork() {
         Map<String, String> noTables = Map.of(Orm.DDL, "none");
-        assertThatThrownBy(() -> shop.open(noTables, KeyIsId.class))
-                .hasStackTraceContaining("changes at each retry");
+
         assertThatThrownBy(() -> shop.open(noTables, Debit.class, Credit.class))
                 .hasStackTraceContaining("two documents would get one number");
     }

@@ -111,7 +111,12 @@ final class ClusterOfJpaFaultIT {
             awaitHealth(web, 503);
             transaction.executeWithoutResult(status -> entities.persist(new Receipt()));
             assertThat(web.get(HEALTH + "/nextval").body())
-                    .contains("\"waitingDocuments\":1", "oldestWaitingSeconds");
+                    .contains(
+                            "\"waitingDocuments\":1",
+                            "\"heldDocuments\":0",
+                            "\"problems\":",
+                            "oldestWaitingSeconds");
+            assertThat(meters.get("nextval.documents.held").gauge().value()).isZero();
             assertThat(meters.get("nextval.documents.waiting").gauge().value()).isOne();
             assertThat(meters.get("nextval.documents.oldest.seconds").gauge().value()).isPositive();
             CompletableFuture<Void> waiting =

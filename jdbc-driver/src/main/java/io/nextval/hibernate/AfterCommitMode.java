@@ -1,0 +1,21 @@
+package io.nextval.hibernate;
+
+import static java.util.Objects.requireNonNull;
+
+import org.hibernate.engine.spi.SharedSessionContractImplementor;
+import org.jspecify.annotations.Nullable;
+
+/** Draws nothing in the transaction. It notes the session, whose commit starts the numbering. */
+record AfterCommitMode(NextvalCluster cluster) implements NumberMode {
+    @Override
+    public @Nullable Object next(
+            SharedSessionContractImplementor session, @Nullable Object entity) {
+        cluster.documents(session).commits().see(session, requireNonNull(entity));
+        return null;
+    }
+
+    @Override
+    public void adopt(SharedSessionContractImplementor session, Object entity, Object value) {
+        cluster.documents(session).commits().see(session, entity);
+    }
+}

@@ -1,0 +1,337 @@
+package io.nextval.hibernate;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
+import io.nextval.hibernate.ArgumentAttribute.Role;
+import io.nextval.jdbc.values.Parameters;
+import io.nextval.numbering.Document;
+import io.nextval.numbering.DocumentTable.Dates;
+import io.nextval.numbering.DocumentTable.Shape;
+import io.nextval.numbering.sql.ColumnType;
+import io.nextval.numbering.sql.SqlTable;
+import io.nextval.numbering.sql.TableDescription;
+import io.nextval.numbering.sql.TableDescription.Naming;
+
+import org.hibernate.HibernateException;
+import org.hibernate.annotations.CreationTimestamp;
+import org.hibernate.boot.Metadata;
+import org.hibernate.engine.spi.SessionFactoryImplementor;
+import org.hibernate.mapping.PersistentClass;
+import org.hibernate.mapping.SingleTableSubclass;
+import org.hibernate.mapping.Table;
+import org.hibernate.metamodel.mapping.JdbcMapping;
+import org.hibernate.metamodel.mapping.SoftDeleteMapping;
+import org.hibernate.persister.entity.EntityPersister;
+import org.jspecify.annotations.Nullable;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * One table of an attribute with {@code afterCommit}, as Hibernate maps it. Immutable.
+ *
+ * <p>The numbering uses plain SQL. HQL would apply the restrictions of the entity and of its
+ * associations. An update of the entity would raise its version, and fail the application's next
+ * update.
+ */
+final class MappedTable {
+    private final MappedAttribute attribute;
+    private final EntityPersister persister;
+    private final SessionFactoryImplementor factory;
+    private final PersistentClass entity;
+    private final TableSql sql;
+    private final TableDescription description;
+    private final @Nullable Finality inJava;
+
+    /** Converts the values of a column through its mapping. */
+    private record MappedType(
+            SessionFactoryImplementor factory,
+            JdbcMapping mapping,
+            UnaryOperator<Object> read,
+            UnaryOperator<Object> written)
+            implements ColumnType {
+        @Override
+        public @Nullable Object read(ResultSet row, int index) throws SQLException {
+            Object value =
+                    mapping.getJdbcValueExtractor()
+                            .extract(row, index, factory.getWrapperOptions());
+            Object converted = value == null ? null : mapping.convertToDomainValue(value);
+            return converted == null ? null : read.apply(converted);
+        }
+
+        @Override
+        @SuppressWarnings("unchecked") // Hibernate's binder has no type argument
+        public void bind(PreparedStatement statement, int index, Object value) throws SQLException {
+            try {
+                mapping.getJdbcValueBinder()
+                        .bind(
+                                statement,
+                                mapping.convertToRelationalValue(written.apply(value)),
+                                index,
+                                factory.getWrapperOptions());
+            } catch (HibernateException e) {
+                throw new SQLException(e.getMessage(), "22003", e);
+            }
+        }
+    }
+
+    /**
+     * @param database the name that the user has configured; null if there is none
+     */
+    MappedTable(
+            MappedAttribute attribute,
+            Table table,
+            Metadata metadata,
+            SessionFactoryImplementor factory,
+            @Nullable String database) {
+        this.attribute = attribute;
+        this.factory = factory;
+        this.persister = attribute.persister(factory);
+        this.entity = requireNonNull(attribute.entity());
+        this.sql = new TableSql(entity, table, metadata, factory);
+        Definition definition = attribute.definition();
+        String when =
+                definition.when().isEmpty()
+                        ? TableDescription.ALL
+                        : definition.whenIsSql() ? definition.when() : condition(definition.when());
+        this.inJava = when == null ? new Finality(definition, persister.getMappedClass()) : null;
+        String restriction = entity.getWhere() == null ? null : sql.inRootTable(entity.getWhere());
+        // Then the restriction tells this entity's rows from those of the other.
+        boolean sharesTable =
+                metadata.getEntityBindings().stream()
+                        .anyMatch(
+                                other ->
+                                        other.getRootClass() != entity.getRootClass()
+                                                && sql.name(other.getRootTable())
+                                                        .equals(sql.name(entity.getRootTable())));
+        String tenant = attribute.tenantAttribute();
+        Class<?> idClass = persister.getIdentifierType().getReturnedClass();
+        this.description =
+                new TableDescription(
+                        entity.getJpaEntityName(),
+                        definition.sequence(),
+                        sql.name(table),
+                        column(
+                                sql.id(),
+                                (JdbcMapping) persister.getIdentifierType(),
+                                id -> id,
+                                id -> id),
+                        text -> KeyForm.value(idClass, text),
+                        column(
+                                sql.of(attribute.name()),
+                                mapping(attribute.name()),
+                                number -> number,
+                                text -> number(text.toString())),
+                        series(),
+                        definition.date().isEmpty()
+                                ? null
+                                : column(
+                                        sql.of(definition.date()),
+                                        mapping(definition.date()),
+                                        date -> requireNonNull(EntityRows.day(date)),
+                                        day -> date((LocalDate) day)),
+                        tenant == null
+                                ? null
+                                : column(
+                                        sql.of(tenant),
+                                        mapping(tenant),
+                                        value -> value,
+                                        value -> value),
+                        new Shape(
+                                attribute.type() == IdType.STRING,
+                                !definition.series().isEmpty(),
+                                definition.date().isEmpty()
+                                        ? Dates.NONE
+                                        : attribute.setsDate() ? Dates.SET_IF_NULL : Dates.GIVEN),
+                        all(ofSubclass(), sharesTable ? restriction : null),
+                        requireNonNullElse(when, TableDescription.ALL),
+                        all(sharesTable ? null : restriction, notSoftDeleted()),
+                        age(),
+                        new Naming(
+                                inKeys(table),
+                                inKeys(requireNonNull(attribute.property()).getValue().getTable()),
+                                database,
+                                null));
+    }
+
+    MappedAttribute attribute() {
+        return attribute;
+    }
+
+    EntityPersister persister() {
+        return persister;
+    }
+
+    /** Null unless only Java code of the entity tells a draft. */
+    @Nullable Finality inJava() {
+        return inJava;
+    }
+
+    /**
+     * @param tenant whose connections lead to the table; null if all tenants have the same
+     */
+    TableDescription describe(@Nullable Object tenant) {
+        return tenant == null ? description : description.ofTenant(tenant);
+    }
+
+    /**
+     * Gives an object the number of its row, and the date if the numbering sets that. Returns the
+     * number.
+     */
+    Object copy(Document row, Object object) {
+        List<String> names = List.of(persister.getPropertyNames());
+        Object number = number(requireNonNull(row.number()));
+        persister.setValue(object, names.indexOf(attribute.name()), number);
+        if (attribute.setsDate() && row.date() != null) {
+            persister.setValue(
+                    object, names.indexOf(attribute.definition().date()), date(row.date()));
+        }
+        return number;
+    }
+
+    /** Locks a row in the caller's transaction, and returns its number; null if it has none. */
+    @Nullable String lockNumber(Connection connection, Object id) throws SQLException {
+        return SqlTable.lockNumber(connection, description, id);
+    }
+
+    private Object number(String text) {
+        return attribute.type() == IdType.STRING
+                ? text
+                : attribute.type().id(Long.parseLong(text), attribute.definition().sequence());
+    }
+
+    private Object date(LocalDate day) {
+        return mapping(attribute.definition().date()).getJavaTypeDescriptor().getJavaTypeClass()
+                        == LocalDate.class
+                ? day
+                : java.sql.Date.valueOf(day);
+    }
+
+    private TableDescription.Column column(
+            @Nullable String expression,
+            JdbcMapping mapping,
+            UnaryOperator<Object> read,
+            UnaryOperator<Object> written) {
+        return new TableDescription.Column(
+                requireNonNull(expression), new MappedType(factory, mapping, read, written));
+    }
+
+    private JdbcMapping mapping(String name) {
+        return name.equals(persister.getIdentifierPropertyName())
+                ? (JdbcMapping) persister.getIdentifierType()
+                : persister.findAttributeMapping(name).getSingleJdbcMapping();
+    }
+
+    private TableDescription.@Nullable Column series() {
+        ArgumentAttribute series = ArgumentAttribute.of(attribute.definition(), Role.SERIES);
+        return series == null
+                ? null
+                : column(
+                        sql.of(attribute.definition().series()),
+                        (JdbcMapping) series.path(persister).getValue(),
+                        value ->
+                                value instanceof byte[] bytes
+                                        ? Parameters.text(bytes)
+                                        : value.toString(),
+                        value -> value);
+    }
+
+    /** The condition for an attribute that marks a final document; null if no column has it. */
+    private @Nullable String condition(String when) {
+        String column = List.of(persister.getPropertyNames()).contains(when) ? sql.of(when) : null;
+        if (column == null) {
+            return null;
+        }
+        return new Finality(attribute.definition(), persister.getMappedClass()).isBoolean()
+                ? column + " = " + sql.literal(mapping(when), true)
+                : column + " IS NOT NULL";
+    }
+
+    private @Nullable String notSoftDeleted() {
+        SoftDeleteMapping flag = persister.getRootEntityDescriptor().getSoftDeleteMapping();
+        if (flag == null) {
+            return null;
+        }
+        JdbcMapping mapping = flag.getSingleJdbcMapping();
+        boolean isBoolean = mapping.getJavaTypeDescriptor().getJavaTypeClass() == Boolean.class;
+        return sql.inRootTable(
+                flag.getColumnName()
+                        + (isBoolean ? " = " + sql.literal(mapping, false) : " IS NULL"));
+    }
+
+    /** The rows of a subclass that shares the table of its hierarchy. */
+    private @Nullable String ofSubclass() {
+        if (!(entity instanceof SingleTableSubclass) || entity.getDiscriminator() == null) {
+            return null;
+        }
+        String column = sql.of(entity.getDiscriminator());
+        Function<String, String> value =
+                name ->
+                        factory.getMappingMetamodel()
+                                .getEntityDescriptor(name)
+                                .getDiscriminatorSQLValue();
+        String explicit =
+                Stream.concat(
+                                Stream.of(entity.getRootClass()),
+                                entity.getRootClass().getSubclasses().stream())
+                        .map(each -> value.apply(each.getEntityName()))
+                        .filter(each -> each != null && !each.matches("(not )?null"))
+                        .collect(Collectors.joining(", "));
+        return attribute.entityNames().stream()
+                .map(value)
+                .filter(Objects::nonNull)
+                .map(
+                        each ->
+                                switch (each) {
+                                    case "null" -> column + " IS NULL";
+                                    case "not null" ->
+                                            column
+                                                    + (explicit.isEmpty()
+                                                            ? " IS NOT NULL"
+                                                            : " NOT IN (" + explicit + ")");
+                                    default -> column + " = " + each;
+                                })
+                .collect(Collectors.joining(" OR "));
+    }
+
+    private String age() {
+        return Stream.concat(
+                        Stream.of(persister.getPropertyNames())
+                                .filter(name -> !name.equals(attribute.definition().date()))
+                                .filter(
+                                        name ->
+                                                AnnotatedMember.annotation(
+                                                                persister.getMappedClass(),
+                                                                name,
+                                                                CreationTimestamp.class)
+                                                        != null)
+                                .map(sql::of),
+                        Stream.of(sql.id()))
+                .collect(Collectors.joining(", "));
+    }
+
+    /** An entity that has only some rows of its table is a table of its own. */
+    private String inKeys(Table table) {
+        boolean hasPart = entity instanceof SingleTableSubclass || entity.getWhere() != null;
+        return sql.name(table)
+                + '.'
+                + sql.of(attribute.name())
+                + (hasPart ? '.' + entity.getJpaEntityName() : "");
+    }
+
+    private static String all(@Nullable String one, @Nullable String other) {
+        return one == null || other == null
+                ? requireNonNullElse(one == null ? other : one, TableDescription.ALL)
+                : "(" + one + ") AND (" + other + ")";
+    }
+}

@@ -1,0 +1,136 @@
+package io.nextval.numbering;
+
+import io.nextval.numbering.KeyedDraws.Call;
+import io.nextval.numbering.KeyedDraws.Drawn;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The {@link Ledger} of a cluster, through SQL. Thread-safe. */
+final class ClusterLedger implements Ledger {
+    private static final int DRAW_SECONDS = 10;
+
+    /** Bounds the time of a search by name, which no index serves. */
+    private static final int SCANNED_MAX = 200_000;
+
+    private final AccountCalls accounts;
+    private final KeyedDraws draws;
+
+    ClusterLedger(AccountCalls accounts, KeyedDraws draws) {
+        this.accounts = accounts;
+        this.draws = draws;
+    }
+
+    @Override
+    public @Nullable Sequence describe(SequenceName name) throws SQLException {
+        SequenceName found = accounts.withAccounts(name);
+        if (found == null) {
+            return null;
+        }
+        Map<String, String> options = accounts.options(found);
+        return new Sequence(
+                found,
+                options.getOrDefault("dates_in_order", "").startsWith("t"),
+                options.containsKey("protected")); // both came with release 0.4.0
+    }
+
+    @Override
+    public Collection<SequenceName> ofTenants(SequenceName pattern) throws SQLException {
+        return accounts.ofTenants(pattern).values();
+    }
+
+    @Override
+    public List<Drawn> draw(
+            SequenceName sequence, boolean asText, List<Call> calls, boolean inOrder)
+            throws SQLException {
+        return draws.draw(sequence, asText, calls, inOrder, DRAW_SECONDS);
+    }
+
+    @Override
+    public long end(List<NumberRef> numbers, @Nullable String reason) throws SQLException {
+        return accounts.end(numbers, reason);
+    }
+
+    @Override
+    public void open(SequenceName sequence, AccountCalls.Pages pages) throws SQLException {
+        accounts.open(sequence, pages);
+    }
+
+    @Override
+    public List<Account> find(SequenceName sequence, String series, Object codeOrNumber)
+            throws SQLException {
+        return accounts.find(sequence, series, codeOrNumber);
+    }
+
+    @Override
+    public List<Account> ofKeys(
+            SequenceName sequence, Set<String> series, List<String> keys, boolean openOnly)
+            throws SQLException {
+        List<Account> found = new ArrayList<>();
+        for (List<String> batch : Batches.of(keys)) {
+            List<String> padded = Batches.padded(batch);
+            found.addAll(
+                    accounts.select(
+                            sequence,
+                            series.size() == 1 ? series.iterator().next() : "",
+                            "",
+                            (openOnly ? AccountCalls.OPEN : "")
+                                    + " AND key IN ("
+                                    + Batches.marks(padded.size())
+                                    + ")",
+                            padded.toArray()));
+        }
+        found.removeIf(account -> !series.contains(account.series()));
+        return found;
+    }
+
+    @Override
+    public List<Account> laterAttempts(SequenceName sequence, String series, boolean openOnly)
+            throws SQLException {
+        return accounts.select(
+                sequence,
+                series,
+                "",
+                (openOnly ? AccountCalls.OPEN : "") + " AND key LIKE '% [attempt %'");
+    }
+
+    @Override
+    public List<Account> latest(SequenceName sequence, String series, int count)
+            throws SQLException {
+        return accounts.select(sequence, series, "", " ORDER BY drawn_at DESC LIMIT " + count);
+    }
+
+    @Override
+    public List<Account> around(Account account, int count) throws SQLException {
+        List<Account> found = new ArrayList<>();
+        for (String side : List.of("< ? ORDER BY number DESC", "> ? ORDER BY number")) {
+            found.addAll(
+                    accounts.select(
+                            account.sequence(),
+                            account.series(),
+                            account.periodStart(),
+                            " AND number " + side + " LIMIT " + count,
+                            account.number()));
+        }
+        return found;
+    }
+
+    @Override
+    public List<Account> ofName(SequenceName sequence, String name, boolean open, int count)
+            throws SQLException {
+        String literal = name.replaceAll("[\\\\%_]", "\\\\$0");
+        return accounts.selectAmong(
+                sequence,
+                (open ? AccountCalls.OPEN : "") + " LIMIT " + SCANNED_MAX,
+                "state = ? AND (key LIKE ? OR key LIKE ?) ORDER BY key DESC LIMIT " + count,
+                open ? "open" : "settled",
+                literal + ":%",
+                literal + "~%");
+    }
+}

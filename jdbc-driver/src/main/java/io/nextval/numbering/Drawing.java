@@ -1,0 +1,262 @@
+package io.nextval.numbering;
+
+import io.nextval.numbering.DocumentTable.Dates;
+import io.nextval.numbering.DocumentTable.Freshness;
+import io.nextval.numbering.KeyedDraws.Call;
+import io.nextval.numbering.KeyedDraws.Drawn;
+import io.nextval.numbering.KnownKeys.Known;
+import io.nextval.numbering.KnownKeys.Verdict;
+import io.nextval.numbering.Ledger.Sequence;
+import io.nextval.numbering.TableNames.Names;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Gets the numbers for the rows of one sequence in one pass. It only collects the outcomes; the
+ * {@link NumberingPass} acts on them. Used once, by one thread.
+ */
+final class Drawing {
+    private static final int ATTEMPTS_MAX = 1_000;
+    private static final int LATEST_ACCOUNTS = 1_000;
+
+    /** No index serves a lookup by key, and the time of the scan grows with the keys. */
+    private static final int SCANNED_ROWS_MAX = 16;
+
+    final List<Draw> draws = new ArrayList<>();
+    final List<Document> waiting = new ArrayList<>();
+    final Map<Document, SQLException> refused = new LinkedHashMap<>();
+    final Map<Document, String> held = new LinkedHashMap<>();
+
+    private final DocumentTable table;
+    private final Ledger ledger;
+    private final KnownKeys knownKeys;
+    private final Sequence sequence;
+    private final Names names;
+    private final long passNanos;
+
+    private record Answered(Document row, RowKey key, Drawn drawn) {}
+
+    Drawing(
+            DocumentTable table,
+            Ledger ledger,
+            KnownKeys knownKeys,
+            Sequence sequence,
+            Names names,
+            long passNanos) {
+        this.table = table;
+        this.ledger = ledger;
+        this.knownKeys = knownKeys;
+        this.sequence = sequence;
+        this.names = names;
+        this.passNanos = passNanos;
+    }
+
+    /**
+     * @param rows in the order in which they must get their numbers
+     * @param listed the ids of those that a search has found
+     */
+    void run(List<Document> rows, Set<Object> listed) throws SQLException {
+        Map<Document, RowKey> keys = new LinkedHashMap<>();
+        Map<Object, RowKey> earlier = earlierKeys(rows, listed);
+        for (Document row : rows) {
+            keys.put(
+                    row,
+                    earlier.getOrDefault(
+                            row.id(), new RowKey(names.current(), row.id().toString(), 1)));
+        }
+        boolean inOrder =
+                rows.stream().anyMatch(row -> listed.contains(row.id()))
+                        || rows.stream().map(Document::date).distinct().count() > 1;
+        for (int attempt = 1; !keys.isEmpty() && attempt <= ATTEMPTS_MAX; attempt++) {
+            keys = draw(keys, inOrder);
+        }
+        keys.keySet()
+                .forEach(
+                        row ->
+                                refused.put(
+                                        row,
+                                        new SQLException(
+                                                "its id has had "
+                                                        + ATTEMPTS_MAX
+                                                        + " void numbers; give it another id",
+                                                "22023")));
+    }
+
+    /** The keys that already have numbers for some rows, and that are not their first ones. */
+    private Map<Object, RowKey> earlierKeys(List<Document> rows, Set<Object> listed)
+            throws SQLException {
+        Map<Object, RowKey> found = new HashMap<>();
+        Map<String, List<Document>> bySeries = new LinkedHashMap<>();
+        for (Document row : rows) {
+            Account held = knownKeys.heldBy(row);
+            RowKey key = held == null ? null : RowKey.parse(held.key());
+            if (key != null && names.isProven()) {
+                found.put(row.id(), key);
+            } else if (!names.earlier().isEmpty()) {
+                bySeries.computeIfAbsent(row.seriesOrEmpty(), first -> new ArrayList<>()).add(row);
+            }
+        }
+        List<Document> scanned =
+                bySeries.values().stream()
+                        .flatMap(List::stream)
+                        .filter(row -> listed.contains(row.id()))
+                        .toList();
+        List<Account> accounts = new ArrayList<>();
+        if (!scanned.isEmpty() && scanned.size() <= SCANNED_ROWS_MAX) {
+            accounts.addAll(
+                    ledger.ofKeys(
+                            sequence.name(),
+                            seriesOf(scanned),
+                            keysUnderEarlierNames(scanned),
+                            false));
+        }
+        for (String series : names.earlierAreRecent() ? bySeries.keySet() : Set.<String>of()) {
+            accounts.addAll(ledger.latest(sequence.name(), series, LATEST_ACCOUNTS));
+        }
+        for (Account account : accounts) {
+            RowKey key = account.isVoid() ? null : RowKey.parse(account.key());
+            if (key != null && names.earlier().contains(key.name())) {
+                bySeries.getOrDefault(account.series(), List.of()).stream()
+                        .filter(row -> row.id().toString().equals(key.id()))
+                        .forEach(row -> found.putIfAbsent(row.id(), key));
+            }
+        }
+        return found;
+    }
+
+    private List<String> keysUnderEarlierNames(List<Document> rows) {
+        return names.earlier().stream()
+                .flatMap(
+                        name ->
+                                rows.stream()
+                                        .map(
+                                                row ->
+                                                        new RowKey(name, row.id().toString(), 1)
+                                                                .text()))
+                .toList();
+    }
+
+    private static Set<String> seriesOf(List<Document> rows) {
+        return rows.stream().map(Document::seriesOrEmpty).collect(Collectors.toSet());
+    }
+
+    /** Draws once for each row, and returns the keys of those that need another attempt. */
+    private Map<Document, RowKey> draw(Map<Document, RowKey> keys, boolean inOrder)
+            throws SQLException {
+        List<Call> calls = new ArrayList<>();
+        keys.forEach(
+                (row, key) ->
+                        calls.add(
+                                new Call(
+                                        key.text(),
+                                        row.series(),
+                                        Objects.toString(row.date(), null))));
+        Iterator<Drawn> outcomes =
+                ledger.draw(sequence.name(), table.shape().storesText(), calls, inOrder).iterator();
+        List<Answered> unchecked = new ArrayList<>();
+        keys.forEach(
+                (row, key) -> {
+                    Answered answered = new Answered(row, key, outcomes.next());
+                    SQLException refusal = answered.drawn.refusal();
+                    if (refusal != null) {
+                        refused.put(row, refusal);
+                    } else if (answered.drawn.isNew() && !needsDate(row)) {
+                        draws.add(newDraw(answered, row.date()));
+                    } else {
+                        unchecked.add(answered);
+                    }
+                });
+        return unchecked.isEmpty() ? Map.of() : check(unchecked);
+    }
+
+    private boolean needsDate(Document row) {
+        return row.date() == null && table.shape().dates() == Dates.SET_IF_NULL;
+    }
+
+    private NumberRef ref(Answered answered) {
+        return NumberRef.ofKey(sequence.name(), answered.row.seriesOrEmpty(), answered.key.text());
+    }
+
+    private Draw newDraw(Answered answered, @Nullable LocalDate date) {
+        return new Draw(answered.row, answered.drawn.value(), ref(answered), date, Draw.Source.NEW);
+    }
+
+    private Map<Document, RowKey> check(List<Answered> answers) throws SQLException {
+        Map<NumberRef, Account> open = new HashMap<>();
+        ledger.ofKeys(
+                        sequence.name(),
+                        seriesOf(answers.stream().map(Answered::row).toList()),
+                        answers.stream().map(each -> each.key.text()).toList(),
+                        true)
+                .forEach(account -> open.put(account.keyRef(), account));
+        // Mostly another instance has stored these, and their accounts need no lookup.
+        List<Object> ended =
+                answers.stream()
+                        .filter(each -> !open.containsKey(ref(each)))
+                        .map(each -> each.row.id())
+                        .toList();
+        Map<Object, Document> now =
+                ended.isEmpty() ? Map.of() : table.read(ended, Freshness.PRIMARY);
+        List<Known> known = new ArrayList<>();
+        for (Answered each : answers) {
+            Account account = open.get(ref(each));
+            if (account == null && !each.row.equals(now.get(each.row.id()))) {
+                waiting.add(each.row);
+            } else if (account != null && needsDate(each.row) && account.date().isEmpty()) {
+                refused.put(
+                        each.row,
+                        new SQLException(
+                                "the sequence has no dates; set the document's date", "22004"));
+            } else if (account != null && each.drawn.isNew()) {
+                draws.add(newDraw(each, LocalDate.parse(account.date())));
+            } else {
+                known.add(new Known(each.row, account != null ? account : endedAccount(each)));
+            }
+        }
+        return sort(knownKeys.judge(sequence, names, known, passNanos));
+    }
+
+    /** A key outlives an account that was forgotten, which was then no longer open. */
+    private Account endedAccount(Answered answered) throws SQLException {
+        String value = answered.drawn.value();
+        NumberRef key = ref(answered);
+        return ledger
+                .find(
+                        sequence.name(),
+                        key.series(),
+                        table.shape().storesText() ? value : Long.valueOf(value))
+                .stream()
+                .filter(account -> account.keyRef().equals(key))
+                .findFirst()
+                .orElseGet(() -> Account.assumed(key, value));
+    }
+
+    private Map<Document, RowKey> sort(Map<Document, Verdict> verdicts) {
+        Map<Document, RowKey> again = new LinkedHashMap<>();
+        verdicts.forEach(
+                (row, verdict) -> {
+                    if (verdict instanceof KnownKeys.Store store) {
+                        draws.add(store.draw());
+                    } else if (verdict instanceof KnownKeys.DrawAgain next) {
+                        again.put(row, next.key());
+                    } else if (verdict instanceof KnownKeys.Hold hold) {
+                        held.put(row, hold.reason());
+                    } else {
+                        waiting.add(row);
+                    }
+                });
+        return again;
+    }
+}

@@ -1,0 +1,97 @@
+package io.nextval.numbering;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Locale;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The idempotency key of a row, such as {@code invoice.code@shop:42 [attempt 2]}.
+ *
+ * @param name the table's name among all that share the sequence: {@code table.column@database},
+ *     perhaps with {@code /tenant} and {@code ~generation}
+ * @param id the text of the row's id
+ * @param attempt counts from 1
+ */
+public record RowKey(String name, String id, int attempt) {
+    private static final int MARKS = 1_000_000;
+    private static final String ATTEMPT = " [attempt ";
+    private static final Pattern DATABASE =
+            Pattern.compile("@[\\w.-]{1,63}+(?:/[0-9a-f]{12})?(?:~[0-9]{6,9})?:");
+    private static final Pattern GENERATION = Pattern.compile("~([0-9]{6,9})\\z");
+    private static final Pattern UUID_TEXT =
+            Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+
+    /** Returns null for a key that the numbering has not made. */
+    public static @Nullable RowKey parse(String key) {
+        Matcher database = DATABASE.matcher(key);
+        int at = key.indexOf('@');
+        if (at < 0 || !database.find(at)) {
+            return null;
+        }
+        String id = key.substring(database.end());
+        int mark = id.endsWith("]") ? id.lastIndexOf(ATTEMPT) : -1;
+        String attempt = mark < 0 ? "" : id.substring(mark + ATTEMPT.length(), id.length() - 1);
+        boolean isLater = !attempt.isEmpty() && attempt.matches("[0-9]{1,9}");
+        return new RowKey(
+                key.substring(0, database.end() - 1),
+                (isLater ? id.substring(0, mark) : id).replace("[[", "["),
+                isLater ? Integer.parseInt(attempt) : 1);
+    }
+
+    /** Whether an id is a UUID, which no other document gets after a restore or a failover. */
+    public static boolean isUuid(Object id) {
+        return id instanceof UUID
+                || (id instanceof String text && UUID_TEXT.matcher(text).matches());
+    }
+
+    /** A doubled bracket keeps an id from reading as the mark of a later attempt. */
+    public String text() {
+        return name + ':' + id.replace("[", "[[") + (attempt == 1 ? "" : ATTEMPT + attempt + "]");
+    }
+
+    RowKey next() {
+        return new RowKey(name, id, attempt + 1);
+    }
+
+    /**
+     * The later key with which an operator gives the row a new number. Its attempt ends with a mark
+     * of the table's place, so that a copy with the same row does not take that number too.
+     */
+    RowKey release(String place) {
+        return new RowKey(name, id, (attempt / MARKS + 1) * MARKS + mark(place));
+    }
+
+    boolean isReleaseAt(String place) {
+        return attempt >= MARKS && attempt % MARKS == mark(place);
+    }
+
+    private static int mark(String place) {
+        return Math.floorMod(place.hashCode(), MARKS);
+    }
+
+    boolean isOfSameRow(RowKey other) {
+        return name.equals(other.name) && id.equals(other.id);
+    }
+
+    /** The name of a table that was emptied this many times. The texts sort by generation. */
+    static String withGeneration(String name, int generation) {
+        return generation == 0 ? name : String.format(Locale.ROOT, "%s~%06d", name, generation);
+    }
+
+    static int generation(String name) {
+        Matcher suffix = GENERATION.matcher(name);
+        return suffix.find() ? Integer.parseInt(suffix.group(1)) : 0;
+    }
+
+    static String withoutGeneration(String name) {
+        return GENERATION.matcher(name).replaceFirst("");
+    }
+
+    /** The database's part of a name. */
+    static String database(String name) {
+        return name.substring(name.lastIndexOf('@') + 1).replaceFirst("[/~].*", "");
+    }
+}

@@ -1,0 +1,251 @@
+package io.nextval.numbering;
+
+import static java.util.Objects.requireNonNull;
+
+import io.nextval.numbering.DocumentTable.Origin;
+import io.nextval.numbering.Evidence.Pair;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Derives a table's name in the keys of its rows from evidence. Thread-safe.
+ *
+ * <p>A numbered row leads to its account, and the key of that account shows the name. This is so
+ * whatever has happened to the server, the address or the mapping. Only a table without such a row
+ * takes its name from the server, and that name is then one that no other table can have.
+ */
+final class TableNames {
+    private static final int SAMPLED_ROWS = 4;
+    private static final int SAMPLED_SERIES = 3;
+    private static final int SAMPLED_ACCOUNTS = 64;
+    private static final long RECENT_MILLIS = TimeUnit.HOURS.toMillis(1);
+
+    private final DocumentTable table;
+    private final Ledger ledger;
+    private final Sequences sequences;
+    private final Evidence evidence;
+
+    /**
+     * The names of a table.
+     *
+     * @param current the name for new draws
+     * @param earlier other names under which rows of the table have got numbers
+     * @param earlierAreRecent whether one of those was used within the last hour
+     * @param isProven whether a row of the table has had a number under the current name
+     */
+    record Names(
+            String current,
+            Set<String> earlier,
+            boolean earlierAreRecent,
+            boolean isProven,
+            Origin origin) {
+        static Names only(String name, boolean isProven, Origin origin) {
+            return new Names(name, Set.of(), false, isProven, origin);
+        }
+
+        boolean include(String name) {
+            return current.equals(name) || earlier.contains(name);
+        }
+
+        Names proven() {
+            return new Names(current, earlier, earlierAreRecent, true, origin);
+        }
+    }
+
+    TableNames(DocumentTable table, Ledger ledger, Sequences sequences) {
+        this.table = table;
+        this.ledger = ledger;
+        this.sequences = sequences;
+        this.evidence = new Evidence(table);
+    }
+
+    /**
+     * @param due rows of the sequence that need a number; may be empty
+     * @param before what this instance has derived last; null at its start
+     * @param witness a row that is known to have a number; null if there is none
+     */
+    Names derive(
+            SequenceName sequence,
+            List<Document> due,
+            @Nullable Names before,
+            @Nullable Document witness)
+            throws SQLException {
+        Origin origin = table.origin();
+        Set<Document> sample = new LinkedHashSet<>(table.numbered(null, SAMPLED_ROWS));
+        if (!due.isEmpty() && !sample.isEmpty()) {
+            sample.addAll(table.numbered(due.get(0).id(), SAMPLED_ROWS));
+        }
+        if (witness != null) {
+            sample.add(witness);
+        }
+        List<Pair> proofs = sample.isEmpty() ? List.of() : proofs(sample, due, origin);
+        if (!proofs.isEmpty()) {
+            return of(proofs, origin);
+        } else if (before != null
+                && before.isProven()
+                && !seemsEmptied(before, origin, due, witness)) {
+            return before;
+        }
+        return withoutProof(sequence, due, before, origin);
+    }
+
+    /**
+     * From the rows to their accounts, and from the latest accounts of their series to the rows.
+     */
+    private List<Pair> proofs(Set<Document> sample, List<Document> due, Origin origin)
+            throws SQLException {
+        List<Pair> proofs = new ArrayList<>();
+        for (Document row : sample) {
+            proofs.addAll(accountsOf(row));
+        }
+        Set<List<Object>> read = new HashSet<>();
+        for (Collection<Document> rows : List.of(sample, due)) {
+            int enough = read.size() + SAMPLED_SERIES;
+            for (Document row : rows) {
+                SequenceName name = sequences.nameOf(row);
+                if (read.size() < enough && read.add(List.of(name, row.seriesOrEmpty()))) {
+                    proofs.addAll(latestOnRows(name, row));
+                }
+            }
+        }
+        proofs.removeIf(pair -> !isOfDatabase(pair.key().name(), origin));
+        return proofs;
+    }
+
+    private List<Pair> accountsOf(Document row) throws SQLException {
+        SequenceName sequence = hasCounter(row) ? sequences.find(sequences.nameOf(row)) : null;
+        String number = requireNonNull(row.number());
+        boolean asText = table.shape().storesText();
+        if (sequence == null || !(asText || number.matches("-?[0-9]{1,18}"))) {
+            return List.of();
+        }
+        List<Pair> pairs = new ArrayList<>();
+        for (Account account :
+                ledger.find(
+                        sequence, row.seriesOrEmpty(), asText ? number : Long.valueOf(number))) {
+            RowKey key = RowKey.parse(account.key());
+            if (key != null && row.id().equals(table.id(key.id()))) {
+                pairs.add(evidence.pair(account, key, row));
+            }
+        }
+        boolean isOnlyOne = pairs.size() == 1;
+        pairs.removeIf(pair -> !(isOnlyOne ? pair.isOnRow() : pair.provesName()));
+        return pairs;
+    }
+
+    private List<Pair> latestOnRows(SequenceName name, Document row) throws SQLException {
+        SequenceName sequence = hasCounter(row) ? sequences.find(name) : null;
+        return sequence == null
+                ? List.of()
+                : evidence
+                        .pairs(ledger.latest(sequence, row.seriesOrEmpty(), SAMPLED_ACCOUNTS))
+                        .stream()
+                        .filter(Pair::provesName)
+                        .toList();
+    }
+
+    private boolean hasCounter(Document row) {
+        return !table.shape().hasSeries() || !row.seriesOrEmpty().isEmpty();
+    }
+
+    /** A configured name sets a copy apart from its original, whose numbers it has. */
+    private static boolean isOfDatabase(String name, Origin origin) {
+        return origin.database() == null || origin.database().equals(RowKey.database(name));
+    }
+
+    /** The name that was used last wins, so instances with different names converge. */
+    private static Names of(List<Pair> proofs, Origin origin) {
+        List<Pair> latestFirst = new ArrayList<>(proofs);
+        latestFirst.sort(
+                Comparator.comparingLong((Pair pair) -> pair.account().drawnMillis()).reversed());
+        String current = latestFirst.get(0).key().name();
+        latestFirst.removeIf(pair -> pair.key().name().equals(current));
+        return new Names(
+                current,
+                latestFirst.stream()
+                        .map(pair -> pair.key().name())
+                        .collect(Collectors.toUnmodifiableSet()),
+                latestFirst.stream().anyMatch(pair -> pair.account().ageMillis() < RECENT_MILLIS),
+                true,
+                origin);
+    }
+
+    /**
+     * A test empties its table, and then uses the ids again. On another server, or behind a filter,
+     * missing numbers have other explanations. UUIDs need no new name.
+     */
+    private static boolean seemsEmptied(
+            Names before, Origin origin, List<Document> due, @Nullable Document witness) {
+        return witness == null
+                && origin.place().equals(before.origin().place())
+                && !origin.mayHideRows()
+                && !hasUuids(due);
+    }
+
+    private static boolean hasUuids(List<Document> rows) {
+        return !rows.isEmpty() && rows.stream().allMatch(row -> RowKey.isUuid(row.id()));
+    }
+
+    private Names withoutProof(
+            SequenceName sequence, List<Document> due, @Nullable Names before, Origin origin)
+            throws SQLException {
+        int generation = 0;
+        String interrupted = null;
+        for (String name : new LinkedHashSet<>(List.of(origin.legacy(), origin.fresh()))) {
+            List<Pair> settled = pairsOf(sequence, name, false);
+            List<Pair> open = pairsOf(sequence, name, true);
+            List<Pair> all = Stream.concat(settled.stream(), open.stream()).toList();
+            List<Pair> proofs = all.stream().filter(Pair::isOnRow).toList();
+            List<Pair> sameUuids =
+                    all.stream()
+                            .filter(pair -> pair.row() != null && RowKey.isUuid(pair.key().id()))
+                            .toList();
+            if (!proofs.isEmpty()) {
+                return of(proofs, origin);
+            } else if (!sameUuids.isEmpty()) {
+                return Names.only(sameUuids.get(0).key().name(), false, origin);
+            } else if (name.equals(origin.fresh()) && !settled.isEmpty()) {
+                // A name whose settled numbers are not in this table belongs to another.
+                boolean mayBeOwn = origin.mayHideRows() || hasUuids(due);
+                generation = RowKey.generation(settled.get(0).key().name()) + (mayBeOwn ? 0 : 1);
+            } else if (!name.equals(origin.fresh())
+                    && settled.isEmpty()
+                    && !open.isEmpty()
+                    && open.stream().allMatch(pair -> pair.row() != null)) {
+                interrupted = name; // driver 0.4.0 has drawn the first numbers, and stored none
+            }
+        }
+        if (before != null && before.isProven()) {
+            interrupted = null;
+        }
+        if (before != null && RowKey.withoutGeneration(before.current()).equals(origin.fresh())) {
+            generation =
+                    Math.max(
+                            generation,
+                            RowKey.generation(before.current()) + (before.isProven() ? 1 : 0));
+        }
+        return Names.only(
+                interrupted != null
+                        ? interrupted
+                        : RowKey.withGeneration(origin.fresh(), generation),
+                false,
+                origin);
+    }
+
+    private List<Pair> pairsOf(SequenceName sequence, String name, boolean open)
+            throws SQLException {
+        return evidence.pairs(ledger.ofName(sequence, name, open, SAMPLED_ACCOUNTS));
+    }
+}

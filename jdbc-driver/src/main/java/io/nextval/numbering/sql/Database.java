@@ -1,0 +1,262 @@
+package io.nextval.numbering.sql;
+
+import io.nextval.numbering.DocumentTable;
+import io.nextval.numbering.SqlStates;
+import io.nextval.numbering.sql.Connections.Work;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.sql.SQLNonTransientConnectionException;
+import java.sql.SQLRecoverableException;
+import java.sql.SQLTransientConnectionException;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * The transactions on one table, and the SQL that differs between databases. It tries a clause
+ * rather than trust a version, because drivers and proxies report wrong ones. Thread-safe.
+ */
+final class Database {
+    private static final int MYSQL_LOCK_TIMEOUT = 1205;
+    private static final int SQLITE_BUSY = 5;
+    private static final int SQLITE_LOCKED = 6;
+
+    private final Connections connections;
+    private final TableDescription table;
+    private volatile @Nullable Traits traits;
+    private volatile @Nullable Clauses clauses;
+
+    /**
+     * @param endsOldTransactions whether a borrowed connection's transaction is rolled back first
+     */
+    private record Traits(String product, boolean endsOldTransactions) {}
+
+    /** A way to lock rows: a hint after the table's name, and a clause at the end. */
+    record Lock(String hint, String clause) {
+        static final Lock NONE = new Lock("", "");
+
+        String select(String columns, String table, String condition) {
+            return "SELECT " + columns + " FROM " + table + hint + " WHERE " + condition + clause;
+        }
+    }
+
+    /**
+     * @param skipping leaves out the rows that others have locked, if the database can
+     * @param limit a format for the clause that limits a result; empty if there is none
+     */
+    record Clauses(Lock skipping, Lock waiting, String limit) {}
+
+    Database(Connections connections, TableDescription table) {
+        this.connections = connections;
+        this.table = table;
+    }
+
+    boolean isPostgres() throws SQLException {
+        return product().equals("PostgreSQL");
+    }
+
+    String product() throws SQLException {
+        Traits known = traits;
+        return (known != null ? known : connections.lend(this::traits)).product;
+    }
+
+    /** As far as is known without a connection. */
+    boolean escapesBackslashes() {
+        Traits known = traits;
+        return known != null && known.product.matches("MySQL|MariaDB");
+    }
+
+    private Traits traits(Connection connection) throws SQLException {
+        Traits known = traits;
+        if (known == null) {
+            String product = connection.getMetaData().getDatabaseProductName();
+            int isolation = JdbcColumns.requireCommittedReads(connection);
+            // In PostgreSQL, a rollback also undoes the SET that has selected a tenant's schema.
+            boolean keeps =
+                    product.equals("PostgreSQL")
+                            && (isolation == Connection.TRANSACTION_READ_COMMITTED
+                                    || table.naming().tenant() != null);
+            known = new Traits(product, !keeps);
+            traits = known;
+        }
+        return known;
+    }
+
+    /** Runs one statement. With auto-commit, that takes one round trip. */
+    <T> T statement(boolean commits, Work<T> work) throws SQLException {
+        return connections.lend(
+                connection ->
+                        connection.getAutoCommit()
+                                ? withTraits(connection, work)
+                                : transaction(connection, commits, work));
+    }
+
+    private <T> T withTraits(Connection connection, Work<T> work) throws SQLException {
+        Traits unused = traits(connection);
+        return work.with(connection);
+    }
+
+    <T> T transaction(boolean commits, Work<T> work) throws SQLException {
+        return connections.lend(connection -> transaction(connection, commits, work));
+    }
+
+    /**
+     * Reads on the primary. Proxies send a transaction there once it has made a locking read, and a
+     * standby refuses that read.
+     */
+    <T> T onPrimary(Work<T> work) throws SQLException {
+        String pin = locking("1", clauses().waiting, "1 = 0");
+        return transaction(
+                false,
+                connection -> {
+                    execute(connection, pin);
+                    return work.with(connection);
+                });
+    }
+
+    /** A pool may lend a connection with an old snapshot, which lacks later commits. */
+    private <T> T transaction(Connection connection, boolean commits, Work<T> work)
+            throws SQLException {
+        boolean autoCommit = connection.getAutoCommit();
+        boolean endsOld = traits(connection).endsOldTransactions;
+        if (autoCommit) {
+            connection.setAutoCommit(false);
+        } else if (endsOld) {
+            connection.rollback();
+        }
+        T result;
+        try {
+            result = work.with(connection);
+            if (commits) {
+                connection.commit();
+            } else {
+                connection.rollback();
+            }
+        } catch (SQLException | RuntimeException e) {
+            try {
+                connection.rollback();
+                connection.setAutoCommit(autoCommit);
+            } catch (SQLException lost) {
+                e.addSuppressed(lost);
+            }
+            throw e;
+        }
+        connection.setAutoCommit(autoCommit);
+        return result;
+    }
+
+    String locking(String columns, Lock lock, String condition) {
+        return lock.select(columns, table.table(), condition);
+    }
+
+    Clauses clauses() throws SQLException {
+        Clauses known = clauses;
+        if (known == null) {
+            Clauses wanted = locks(product());
+            // An error of this one is not about the syntax.
+            run(locking("1", wanted.waiting, "1 = 0"));
+            Lock skipping =
+                    accepts(locking("1", wanted.skipping, "1 = 0"))
+                            ? wanted.skipping
+                            : wanted.waiting;
+            known = new Clauses(skipping, wanted.waiting, limit());
+            clauses = known;
+        }
+        return known;
+    }
+
+    /** The locking clauses of a product's newest version. */
+    static Clauses locks(String product) {
+        return switch (product) {
+            case "Microsoft SQL Server" ->
+                    new Clauses(
+                            new Lock(" WITH (UPDLOCK, ROWLOCK, READPAST)", ""),
+                            new Lock(" WITH (UPDLOCK, ROWLOCK)", ""),
+                            "");
+            case "SQLite" -> new Clauses(Lock.NONE, Lock.NONE, "");
+            default ->
+                    new Clauses(
+                            new Lock("", " FOR UPDATE SKIP LOCKED"),
+                            new Lock("", " FOR UPDATE"),
+                            "");
+        };
+    }
+
+    private String limit() throws SQLException {
+        for (String limit : List.of(" LIMIT %d", " OFFSET 0 ROWS FETCH FIRST %d ROWS ONLY")) {
+            if (accepts(
+                    "SELECT 1 FROM "
+                            + table.table()
+                            + " WHERE 1 = 0 ORDER BY "
+                            + table.id().sql()
+                            + String.format(Locale.ROOT, limit, 1))) {
+                return limit;
+            }
+        }
+        return "";
+    }
+
+    /** Whether the database runs a statement that affects no row. */
+    boolean accepts(String sql) throws SQLException {
+        try {
+            run(sql);
+            return true;
+        } catch (SQLException e) {
+            if (isOfServer(e)) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    private void run(String sql) throws SQLException {
+        boolean unused =
+                transaction(
+                        false,
+                        connection -> {
+                            execute(connection, sql);
+                            return true;
+                        });
+    }
+
+    private static void execute(Connection connection, String sql) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            boolean unused = statement.execute();
+        }
+    }
+
+    /**
+     * Any error is a row's, unless it is about the server, or the same statement also fails for no
+     * row at all.
+     */
+    SQLException classified(SQLException error, String withoutRows) throws SQLException {
+        return isOfServer(error) || !accepts(withoutRows)
+                ? error
+                : new DocumentTable.RowRefusal(error);
+    }
+
+    /**
+     * Whether the connection, the server or its resources have failed, or a login or a write is
+     * refused.
+     */
+    static boolean isOfServer(SQLException error) {
+        return error instanceof SQLRecoverableException
+                || error instanceof SQLTransientConnectionException
+                        && !SqlStates.of(error).matches("HY000|45...")
+                || error instanceof SQLNonTransientConnectionException
+                || SqlStates.of(error).matches("(08|25|28|53|57|58)...|40003|70100");
+    }
+
+    /** Whether another transaction was in the way, and this one has been rolled back. */
+    boolean isConflict(SQLException error) throws SQLException {
+        return SqlStates.of(error).matches("40001|40P01|55P03|HYT00")
+                || (product().matches("MySQL|MariaDB")
+                        && error.getErrorCode() == MYSQL_LOCK_TIMEOUT)
+                || (product().equals("SQLite")
+                        && (error.getErrorCode() == SQLITE_BUSY
+                                || error.getErrorCode() == SQLITE_LOCKED));
+    }
+}

@@ -1,0 +1,215 @@
+package io.nextval.numbering.sql;
+
+import static java.util.Objects.requireNonNull;
+
+import io.nextval.numbering.Batches;
+import io.nextval.numbering.Document;
+import io.nextval.numbering.DocumentTable.Change;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+
+/** Stores numbers in their rows. See {@link DocumentTable#store}. Thread-safe. */
+final class NumberUpdates {
+    /**
+     * Lasts for the transaction. Otherwise a crash of the server could erase an announced number.
+     */
+    private static final String DURABLE =
+            "set_config('synchronous_commit', CASE current_setting('synchronous_commit') WHEN 'off' THEN 'on' ELSE current_setting('synchronous_commit') END, true)";
+
+    private final Database database;
+    private final TableDescription table;
+    private final RowQueries queries;
+    private volatile @Nullable Boolean hasSingleStatement;
+
+    NumberUpdates(Database database, TableDescription table, RowQueries queries) {
+        this.database = database;
+        this.table = table;
+        this.queries = queries;
+    }
+
+    /** Whether the database is PostgreSQL, and not just one that speaks its protocol. */
+    boolean hasSingleStatement() throws SQLException {
+        Boolean known = hasSingleStatement;
+        if (known == null) {
+            known =
+                    database.isPostgres()
+                            && database.accepts(
+                                    "SELECT "
+                                            + queries.version()
+                                            + ", "
+                                            + DURABLE
+                                            + " FROM "
+                                            + table.table()
+                                            + " WHERE 1 = 0")
+                            && database.clauses().skipping().clause().contains("SKIP");
+            hasSingleStatement = known;
+        }
+        return known;
+    }
+
+    Map<Object, String> store(List<Change> changes, BooleanSupplier isInTime) throws SQLException {
+        boolean single = hasSingleStatement();
+        String lock =
+                database.locking(
+                        queries.columns(false),
+                        database.clauses().skipping(),
+                        queries.idIn(Batches.padded(changes).size()));
+        Connections.Work<Map<Object, String>> work =
+                connection ->
+                        !isInTime.getAsBoolean()
+                                ? Map.of()
+                                : single
+                                        ? inOneStatement(connection, Batches.padded(changes))
+                                        : lockAndUpdate(connection, lock, changes);
+        try {
+            return single ? database.statement(true, work) : database.transaction(true, work);
+        } catch (SQLException e) {
+            if (database.isConflict(e)) {
+                return Map.of();
+            }
+            String number = table.number().sql();
+            throw database.classified(
+                    e,
+                    "UPDATE " + table.table() + " SET " + number + " = " + number + " WHERE 1 = 0");
+        }
+    }
+
+    private Map<Object, String> inOneStatement(Connection connection, List<Change> changes)
+            throws SQLException {
+        String id = table.id().sql();
+        String sql =
+                """
+                UPDATE %s SET %s = nextval_number%s \
+                FROM (VALUES %s) AS nextval_change (nextval_id, nextval_number, nextval_version%s) \
+                WHERE %s = nextval_id AND %s IN (SELECT %s FROM %s WHERE %s FOR UPDATE SKIP LOCKED) \
+                AND %s IS NULL AND %s AND %s = nextval_version RETURNING %s, %s, %s"""
+                        .formatted(
+                                table.table(),
+                                table.number().sql(),
+                                table.setsDate()
+                                        ? ", " + date().sql() + " = CAST(nextval_date AS date)"
+                                        : "",
+                                String.join(
+                                        ", ",
+                                        Collections.nCopies(
+                                                changes.size(),
+                                                table.setsDate() ? "(?, ?, ?, ?)" : "(?, ?, ?)")),
+                                table.setsDate() ? ", nextval_date" : "",
+                                id,
+                                id,
+                                id,
+                                table.table(),
+                                queries.idIn(changes.size()),
+                                table.number().sql(),
+                                table.isFinal(),
+                                queries.version(),
+                                id,
+                                table.number().sql(),
+                                DURABLE);
+        try (PreparedStatement update = connection.prepareStatement(sql)) {
+            int index = 1;
+            for (Change change : changes) {
+                table.id().type().bind(update, index++, change.before().id());
+                table.number()
+                        .type()
+                        .bind(update, index++, requireNonNull(change.after().number()));
+                update.setString(index++, change.before().version());
+                if (table.setsDate()) {
+                    update.setString(index++, requireNonNull(change.after().date()).toString());
+                }
+            }
+            for (Change change : changes) {
+                table.id().type().bind(update, index++, change.before().id());
+            }
+            Map<Object, String> stored = new HashMap<>();
+            try (ResultSet row = update.executeQuery()) {
+                while (row.next()) {
+                    stored.put(
+                            requireNonNull(table.id().type().read(row, 1)),
+                            String.valueOf(Document.text(table.number().type().read(row, 2))));
+                }
+            }
+            return stored;
+        }
+    }
+
+    private Map<Object, String> lockAndUpdate(
+            Connection connection, String lock, List<Change> changes) throws SQLException {
+        List<Object> ids =
+                Batches.padded(changes.stream().map(change -> change.before().id()).toList());
+        Set<Document> locked = Set.copyOf(queries.select(connection, lock, ids, 0));
+        List<Change> made =
+                changes.stream().filter(change -> locked.contains(change.before())).toList();
+        if (made.isEmpty()) {
+            return Map.of();
+        }
+        update(connection, made);
+        // A trigger, or MySQL without strict mode, may have changed or cut a number.
+        Map<Object, String> now = new HashMap<>();
+        queries.select(connection, lock, ids, 0)
+                .forEach(row -> now.put(row.id(), String.valueOf(row.number())));
+        Map<Object, String> stored = new HashMap<>();
+        for (Change change : made) {
+            String number = now.get(change.after().id()); // a view may hide a numbered row
+            String wanted = requireNonNull(change.after().number()).stripTrailing();
+            if (number != null && !number.equals(wanted)) {
+                throw new SQLException(
+                        "the row has "
+                                + number
+                                + " after the UPDATE; check the column's length and the table's triggers",
+                        "27000");
+            }
+            stored.put(change.after().id(), wanted);
+        }
+        return stored;
+    }
+
+    private void update(Connection connection, List<Change> changes) throws SQLException {
+        String sql =
+                "UPDATE %s SET %s = ?%s WHERE %s = ? AND %s IS NULL"
+                        .formatted(
+                                table.table(),
+                                table.number().sql(),
+                                table.setsDate() ? ", " + date().sql() + " = ?" : "",
+                                table.id().sql(),
+                                table.number().sql());
+        try (PreparedStatement update = connection.prepareStatement(sql)) {
+            for (Change change : changes) {
+                int index = 1;
+                table.number()
+                        .type()
+                        .bind(update, index++, requireNonNull(change.after().number()));
+                if (table.setsDate()) {
+                    date().type().bind(update, index++, requireNonNull(change.after().date()));
+                }
+                table.id().type().bind(update, index, change.after().id());
+                update.addBatch();
+            }
+            for (int count : update.executeBatch()) {
+                if (count != 1 && count != Statement.SUCCESS_NO_INFO) {
+                    throw new SQLException(
+                            "the UPDATE changed "
+                                    + count
+                                    + " rows instead of one; check that the id is unique, and the table's triggers and policies",
+                            "27000");
+                }
+            }
+        }
+    }
+
+    private TableDescription.Column date() {
+        return requireNonNull(table.date());
+    }
+}

@@ -1,0 +1,125 @@
+package io.nextval.numbering.sql;
+
+import static java.util.Objects.requireNonNullElse;
+
+import io.nextval.numbering.Batches;
+import io.nextval.numbering.Document;
+import io.nextval.numbering.sql.TableDescription.Column;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Selects rows as {@link Document}s. Thread-safe. */
+final class RowQueries {
+    private static final int DRAFT = 0;
+    private static final int HIDDEN = 2;
+
+    private final TableDescription table;
+
+    /** Stands for an id that is NULL, or that the application's type cannot hold. */
+    record InvalidId(@Nullable String text) {
+        @Override
+        public String toString() {
+            return String.valueOf(text);
+        }
+    }
+
+    RowQueries(TableDescription table) {
+        this.table = table;
+    }
+
+    /** The select list. A row with a number is final, unless it is another entity's. */
+    String columns(boolean withVersion) {
+        return Stream.of(table.id(), table.number(), table.series(), table.date(), table.tenant())
+                        .map(column -> column == null ? "NULL" : column.sql())
+                        .collect(Collectors.joining(", "))
+                + ", CASE WHEN %s IS NOT NULL AND (%s) THEN 1 WHEN %1$s IS NULL AND %s THEN %s ELSE 0 END, "
+                        .formatted(
+                                table.number().sql(),
+                                table.scope(),
+                                table.isFinal(),
+                                table.visible().equals(TableDescription.ALL)
+                                        ? "1"
+                                        : "CASE WHEN " + table.visible() + " THEN 1 ELSE 2 END")
+                + (withVersion ? version() : "NULL");
+    }
+
+    /** In PostgreSQL, one text for all that a draw depends on, whatever the columns' types. */
+    String version() {
+        return Stream.of(table.series(), table.date(), table.tenant())
+                .filter(Objects::nonNull)
+                .map(Column::sql)
+                .collect(Collectors.joining(", ", "CAST(ROW(", ") AS text)"));
+    }
+
+    String idIn(int count) {
+        return table.id().sql() + " IN (" + Batches.marks(count) + ")";
+    }
+
+    /**
+     * @param ids the values of all parameters
+     * @param limit 0 for none
+     */
+    List<Document> select(Connection connection, String sql, List<Object> ids, int limit)
+            throws SQLException {
+        try (PreparedStatement query = connection.prepareStatement(sql)) {
+            query.setMaxRows(limit);
+            for (int i = 0; i < ids.size(); i++) {
+                table.id().type().bind(query, i + 1, ids.get(i));
+            }
+            List<Document> rows = new ArrayList<>();
+            try (ResultSet row = query.executeQuery()) {
+                while (row.next()) {
+                    rows.add(document(row));
+                }
+            }
+            return rows;
+        }
+    }
+
+    private Document document(ResultSet row) throws SQLException {
+        Object id = table.id().type().read(row, 1);
+        String number = Document.text(table.number().type().read(row, 2));
+        int state = row.getInt(6);
+        if (id == null) {
+            return Document.of(new InvalidId(row.getString(1)), number)
+                    .withProblem(
+                            "an id must not be NULL, a numeric one must be an integer of 64 bits, and a binary one a UUID");
+        }
+        try {
+            return new Document(
+                    id,
+                    table.tenant() == null
+                            ? table.naming().tenant()
+                            : value(table.tenant(), row, 5),
+                    Document.text(value(table.series(), row, 3)),
+                    (LocalDate) value(table.date(), row, 4),
+                    number,
+                    state != DRAFT,
+                    requireNonNullElse(row.getString(7), ""),
+                    state == HIDDEN
+                            ? "it is final, but a restriction or a soft delete hides it from the application. Make it visible, or exclude such rows with when"
+                            : null);
+        } catch (SQLException | RuntimeException e) {
+            Document unreadable =
+                    Document.of(id, number)
+                            .withProblem("its series, date or tenant cannot be read: " + e);
+            return state == DRAFT ? unreadable.asDraft() : unreadable;
+        }
+    }
+
+    private static @Nullable Object value(@Nullable Column column, ResultSet row, int index)
+            throws SQLException {
+        return column == null ? null : column.type().read(row, index);
+    }
+}

@@ -1,0 +1,340 @@
+package io.nextval.numbering.sql;
+
+import static java.util.Objects.requireNonNull;
+
+import io.nextval.numbering.Batches;
+import io.nextval.numbering.Document;
+import io.nextval.numbering.DocumentTable;
+import io.nextval.numbering.RowKey;
+import io.nextval.numbering.SequenceName;
+import io.nextval.numbering.sql.RowQueries.InvalidId;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A table of documents that is reached through JDBC. Thread-safe. */
+public final class SqlTable implements DocumentTable {
+    private static final int LOCK_WAIT_SECONDS = 2;
+
+    private final TableDescription table;
+    private final TableOwner owner;
+    private final Database database;
+    private final RowQueries queries;
+    private final NumberUpdates updates;
+    private final TableOrigin origin;
+
+    /** The rows of the last search that no id can select. */
+    private volatile Map<Object, Document> invalid = Map.of();
+
+    /** Needs no connection yet. */
+    public SqlTable(Connections connections, TableDescription table, TableOwner owner) {
+        this.table = table;
+        this.owner = owner;
+        this.database = new Database(connections, table);
+        this.queries = new RowQueries(table);
+        this.updates = new NumberUpdates(database, table, queries);
+        this.origin = new TableOrigin(database, table);
+    }
+
+    /** Locks a row in the caller's transaction, and returns its number; null if it has none. */
+    public static @Nullable String lockNumber(
+            Connection connection, TableDescription table, Object id) throws SQLException {
+        Database.Lock lock =
+                Database.locks(connection.getMetaData().getDatabaseProductName()).waiting();
+        String sql = lock.select(table.number().sql(), table.table(), table.id().sql() + " = ?");
+        try (PreparedStatement query = connection.prepareStatement(sql)) {
+            table.id().type().bind(query, 1, id);
+            try (ResultSet row = query.executeQuery()) {
+                return row.next() ? Document.text(row.getObject(1)) : null;
+            }
+        }
+    }
+
+    @Override
+    public String name() {
+        return table.name();
+    }
+
+    @Override
+    public SequenceName sequence() {
+        return table.sequence();
+    }
+
+    @Override
+    public List<Object> tenants() {
+        return owner.tenants();
+    }
+
+    @Override
+    public Shape shape() {
+        return table.shape();
+    }
+
+    @Override
+    public Origin origin() throws SQLException {
+        return origin.origin();
+    }
+
+    public TableOrigin.Place place() throws SQLException {
+        return origin.place();
+    }
+
+    @Override
+    public @Nullable Object id(String text) {
+        return table.ids().apply(text);
+    }
+
+    @Override
+    public Map<Object, Document> read(List<Object> ids, Freshness freshness) throws SQLException {
+        List<Object> valid =
+                ids.stream().filter(id -> !(id instanceof InvalidId)).distinct().toList();
+        Map<Object, Document> rows = select(valid, freshness);
+        List<Object> respelled =
+                valid.stream()
+                        .filter(id -> !rows.containsKey(id))
+                        .flatMap(SqlTable::otherSpellings)
+                        .toList();
+        for (List<Object> batch : Batches.of(respelled)) {
+            rows.putAll(select(batch, freshness));
+        }
+        rows.putAll(invalid);
+        Map<Object, Document> found = new HashMap<>();
+        for (Object id : ids) {
+            Stream.concat(Stream.of(id), rows.containsKey(id) ? Stream.of() : otherSpellings(id))
+                    .map(rows::get)
+                    .filter(Objects::nonNull)
+                    .findFirst()
+                    .ifPresent(row -> found.put(id, row));
+        }
+        return found;
+    }
+
+    /** A text column may have a UUID in capitals. */
+    private static Stream<Object> otherSpellings(Object id) {
+        return id instanceof String text && RowKey.isUuid(text)
+                ? Stream.<Object>of(text.toUpperCase(Locale.ROOT), text.toLowerCase(Locale.ROOT))
+                        .filter(other -> !other.equals(id))
+                : Stream.of();
+    }
+
+    private Map<Object, Document> select(List<Object> ids, Freshness freshness)
+            throws SQLException {
+        Map<Object, Document> rows = new HashMap<>();
+        if (ids.isEmpty()) {
+            return rows;
+        }
+        List<Object> padded = Batches.padded(ids);
+        String columns = queries.columns(updates.hasSingleStatement());
+        Database.Lock lock =
+                freshness == Freshness.LOCKED ? database.clauses().skipping() : Database.Lock.NONE;
+        String sql = database.locking(columns, lock, queries.idIn(padded.size()));
+        Connections.Work<List<Document>> query =
+                connection -> queries.select(connection, sql, padded, 0);
+        List<Document> found;
+        try {
+            found =
+                    switch (freshness) {
+                        case ANY -> database.statement(false, query);
+                        case PRIMARY -> database.onPrimary(query);
+                        case LOCKED -> database.transaction(false, query);
+                    };
+        } catch (SQLException e) {
+            throw database.isConflict(e)
+                    ? e
+                    : database.classified(
+                            e, database.locking(columns, database.clauses().waiting(), "1 = 0"));
+        }
+        for (Document row : reviewed(found)) {
+            rows.merge(
+                    row.id(),
+                    row,
+                    (one, other) ->
+                            (one.isDue() ? one : other)
+                                    .withProblem(
+                                            "another row has the same id; the id must be unique"));
+        }
+        return rows;
+    }
+
+    private List<Document> reviewed(List<Document> rows) {
+        Predicate<Document> needsReview = row -> row.isDue() && row.problem() == null;
+        Iterator<Document> reviewed =
+                owner.review(rows.stream().filter(needsReview).toList()).iterator();
+        return rows.stream().map(row -> needsReview.test(row) ? reviewed.next() : row).toList();
+    }
+
+    @Override
+    public List<Document> due(int limit) throws SQLException {
+        List<Document> due = due("", List.of(), oldestFirst(), limit);
+        if (due.size() >= limit && !table.laneColumns().isEmpty()) {
+            String byTurns =
+                    "ROW_NUMBER() OVER (PARTITION BY %s ORDER BY %s)"
+                            .formatted(String.join(", ", table.laneColumns()), oldestFirst());
+            if (database.accepts(
+                    "SELECT 1 FROM " + table.table() + " WHERE 1 = 0 ORDER BY " + byTurns)) {
+                due = due("", List.of(), byTurns, limit);
+            }
+        }
+        invalid =
+                due.stream()
+                        .filter(row -> row.id() instanceof InvalidId)
+                        .collect(
+                                Collectors.toUnmodifiableMap(
+                                        Document::id, row -> row, (one, other) -> one));
+        return due;
+    }
+
+    @Override
+    public List<Document> dueBefore(Document row, int limit) throws SQLException {
+        String ofRow = " AND %1$s %2$s (SELECT %1$s FROM %3$s WHERE %4$s = ?)";
+        StringBuilder condition =
+                new StringBuilder(
+                        ofRow.formatted(
+                                requireNonNull(table.date()).sql(),
+                                "<",
+                                table.table(),
+                                table.id().sql()));
+        table.laneColumns()
+                .forEach(
+                        column ->
+                                condition.append(
+                                        ofRow.formatted(
+                                                column, "=", table.table(), table.id().sql())));
+        return due(
+                condition.toString(),
+                Collections.nCopies(1 + table.laneColumns().size(), row.id()),
+                oldestFirst(),
+                limit);
+    }
+
+    private String oldestFirst() {
+        return (table.date() == null ? "" : table.date().sql() + ", ") + table.orderBy();
+    }
+
+    /** If the owner decides what is final, the drafts must not use up the limit. */
+    private List<Document> due(String condition, List<Object> ids, String order, int limit)
+            throws SQLException {
+        String sql =
+                "SELECT %s FROM %s WHERE %s IS NULL AND %s%s ORDER BY %s"
+                        .formatted(
+                                queries.columns(false),
+                                table.table(),
+                                table.number().sql(),
+                                table.isFinal(),
+                                condition,
+                                order);
+        for (int rowsMax = limit; ; rowsMax = 0) {
+            int max = rowsMax;
+            List<Document> rows =
+                    database.onPrimary(connection -> queries.select(connection, sql, ids, max));
+            List<Document> due =
+                    reviewed(rows).stream().filter(Document::isFinal).limit(limit).toList();
+            if (due.size() == limit || rows.size() < limit || max == 0) {
+                return due;
+            }
+        }
+    }
+
+    @Override
+    public List<Document> numbered(@Nullable Object below, int limit) throws SQLException {
+        String sql =
+                "SELECT %s FROM %s WHERE %s IS NOT NULL AND (%s)%s ORDER BY %s DESC%s"
+                        .formatted(
+                                queries.columns(false),
+                                table.table(),
+                                table.number().sql(),
+                                table.scope(),
+                                below == null ? "" : " AND " + table.id().sql() + " < ?",
+                                table.id().sql(),
+                                String.format(Locale.ROOT, database.clauses().limit(), limit));
+        List<Object> ids = below == null ? List.of() : List.of(below);
+        return database
+                .onPrimary(connection -> queries.select(connection, sql, ids, limit))
+                .stream()
+                .filter(row -> row.problem() == null && row.number() != null)
+                .toList();
+    }
+
+    @Override
+    public boolean isDeleted(Object id) throws SQLException {
+        if (place().mayHideRows()) {
+            return false;
+        }
+        String sql = database.locking("1", database.clauses().waiting(), queries.idIn(1));
+        return database.transaction(
+                false,
+                connection -> {
+                    try (PreparedStatement query = connection.prepareStatement(sql)) {
+                        query.setQueryTimeout(LOCK_WAIT_SECONDS);
+                        table.id().type().bind(query, 1, id);
+                        try (ResultSet row = query.executeQuery()) {
+                            return !row.next();
+                        }
+                    }
+                });
+    }
+
+    @Override
+    public Map<Object, String> store(List<Change> changes, BooleanSupplier isInTime)
+            throws SQLException {
+        try {
+            return updates.store(changes, isInTime);
+        } finally {
+            owner.changed(changes.stream().map(Change::after).toList());
+        }
+    }
+
+    @Override
+    public String updateStatement(Document row) {
+        String number = requireNonNull(row.number());
+        boolean setsDate =
+                row.date() != null && table.date() != null && !table.date().sql().startsWith("(");
+        return "UPDATE %s SET %s = %s%s WHERE %s = %s AND %s IS NULL"
+                .formatted(
+                        table.table(),
+                        table.number().sql(),
+                        shape().storesText() ? literal(number) : number,
+                        setsDate
+                                ? ", "
+                                        + requireNonNull(table.date()).sql()
+                                        + " = '"
+                                        + row.date()
+                                        + "'"
+                                : "",
+                        table.id().sql(),
+                        row.id() instanceof Number ? row.id() : literal(row.id().toString()),
+                        table.number().sql());
+    }
+
+    private String literal(String text) {
+        return '\''
+                + (database.escapesBackslashes() ? text.replace("\\", "\\\\") : text)
+                        .replace("'", "''")
+                + '\'';
+    }
+
+    @Override
+    public String createStatement(SequenceName sequence) {
+        return owner.createStatement(sequence);
+    }
+
+    @Override
+    public void prepare(SequenceName sequence) throws SQLException {
+        owner.prepare(sequence);
+    }
+}

@@ -1,0 +1,91 @@
+package io.nextval.numbering.sql;
+
+import io.nextval.numbering.DocumentTable.Dates;
+import io.nextval.numbering.DocumentTable.Shape;
+import io.nextval.numbering.SequenceName;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * A table and its columns. All names and conditions are SQL.
+ *
+ * @param name for messages
+ * @param id a unique column
+ * @param ids returns the id with a text; null if there can be none
+ * @param date a plain column if the numbering sets it
+ * @param scope the condition for the rows that are this application's documents at all
+ * @param when the condition for a final document
+ * @param visible the condition for a final document that the application can see
+ * @param orderBy what tells the age of the documents of one date
+ */
+public record TableDescription(
+        String name,
+        SequenceName sequence,
+        String table,
+        Column id,
+        Function<String, @Nullable Object> ids,
+        Column number,
+        @Nullable Column series,
+        @Nullable Column date,
+        @Nullable Column tenant,
+        Shape shape,
+        String scope,
+        String when,
+        String visible,
+        String orderBy,
+        Naming naming) {
+    /** A condition that all rows fulfil. */
+    public static final String ALL = "1 = 1";
+
+    /** A column, or an expression with one value for each row. */
+    public record Column(String sql, ColumnType type) {}
+
+    /**
+     * The parts of the table's name in keys, for as long as no numbered row shows that name.
+     *
+     * @param table with the column of the number
+     * @param legacyTable the same as driver 0.4.0 has it
+     * @param database the name that the user has configured; null if there is none
+     * @param tenant whose connections lead to the table; null unless each tenant has its own
+     */
+    public record Naming(
+            String table, String legacyTable, @Nullable String database, @Nullable Object tenant) {}
+
+    /** The table that a tenant's connections lead to. */
+    public TableDescription ofTenant(Object of) {
+        return new TableDescription(
+                name + " of tenant " + of,
+                sequence,
+                table,
+                id,
+                ids,
+                number,
+                series,
+                date,
+                tenant,
+                shape,
+                scope,
+                when,
+                visible,
+                orderBy,
+                new Naming(naming.table, naming.legacyTable, naming.database, of));
+    }
+
+    String isFinal() {
+        return scope.equals(ALL) ? "(" + when + ")" : "(" + scope + ") AND (" + when + ")";
+    }
+
+    /** The columns that select a row's counter, and that exist. */
+    List<String> laneColumns() {
+        return Stream.of(tenant, series).filter(Objects::nonNull).map(Column::sql).toList();
+    }
+
+    boolean setsDate() {
+        return shape.dates() == Dates.SET_IF_NULL;
+    }
+}
