@@ -1,0 +1,146 @@
+package io.nextval.integrations.numbering;
+
+import static io.nextval.integrations.numbering.Lab.SEQUENCE;
+import static io.nextval.integrations.numbering.Lab.awaitStates;
+import static io.nextval.integrations.numbering.Lab.cluster;
+import static io.nextval.integrations.numbering.Lab.number;
+import static io.nextval.testkit.Sql.rows;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.zaxxer.hikari.HikariDataSource;
+
+import io.nextval.integrations.Postgres;
+import io.nextval.jdbc.DocumentNumberer;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import javax.net.SocketFactory;
+
+/** How a number is stored in PostgreSQL. */
+@Timeout(120)
+final class StoringIT {
+    private static final AtomicInteger REQUESTS = new AtomicInteger();
+
+    @RegisterExtension static final Postgres POSTGRES = new Postgres("storing");
+    @RegisterExtension final Lab lab = new Lab();
+
+    /** The driver flushes its socket once for each round trip. */
+    public static final class Counting extends SocketFactory {
+        @Override
+        public Socket createSocket() {
+            return new Socket() {
+                @Override
+                public OutputStream getOutputStream() throws IOException {
+                    return new FilterOutputStream(super.getOutputStream()) {
+                        @Override
+                        public void write(byte[] bytes, int from, int length) throws IOException {
+                            REQUESTS.incrementAndGet();
+                            out.write(bytes, from, length);
+                        }
+                    };
+                }
+            };
+        }
+
+        @Override
+        public Socket createSocket(String host, int port) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Socket createSocket(String host, int port, InetAddress local, int localPort) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Socket createSocket(InetAddress host, int port) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Socket createSocket(InetAddress host, int port, InetAddress local, int localPort) {
+            throw new UnsupportedOperationException();
+        }
+    }
+
+    @BeforeEach
+    void create() throws SQLException {
+        POSTGRES.execute(
+                "DROP TABLE IF EXISTS invoice, commits",
+                "CREATE TABLE invoice (id int PRIMARY KEY, code text)");
+        cluster(SEQUENCE);
+    }
+
+    @Test
+    void anInvoiceTakesThreeRoundTripsWithItsInsert() throws SQLException {
+        HikariDataSource pool =
+                lab.pool(
+                        POSTGRES.url()
+                                + "&sslmode=disable&socketFactory="
+                                + Counting.class.getName());
+        DocumentNumberer numberer = lab.start(DocumentNumberer.of(pool, "invoice", "id", "code"));
+        List<Integer> trips = new ArrayList<>();
+        for (int id = 1; id <= 21; id++) {
+            int before = REQUESTS.get();
+            try (Connection connection = pool.getConnection();
+                    Statement insert = connection.createStatement()) {
+                insert.execute("INSERT INTO invoice VALUES (" + id + ")");
+            }
+            number(numberer, id);
+            awaitStates("settled|" + id);
+            trips.add(REQUESTS.get() - before);
+        }
+        // The pool also tests a connection that has been idle.
+        assertThat(Collections.min(trips)).as("%s", trips).isEqualTo(3);
+    }
+
+    @Test
+    void aNumberCommitsDurablyAlthoughTheSessionDoesNot() throws SQLException {
+        POSTGRES.execute(
+                "CREATE TABLE commits (setting text)",
+                "CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN INSERT INTO commits VALUES (current_setting('synchronous_commit')); RETURN NULL; END $$",
+                "CREATE CONSTRAINT TRIGGER note AFTER UPDATE ON invoice INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION note()",
+                "INSERT INTO invoice VALUES (1)");
+        HikariDataSource pool = lab.pool(POSTGRES.url());
+        pool.setMaximumPoolSize(1);
+        pool.setConnectionInitSql("SET synchronous_commit = off");
+        number(lab.start(DocumentNumberer.of(pool, "invoice", "id", "code")), 1);
+
+        assertThat(rows(POSTGRES.url(), "TABLE commits")).containsExactly("on");
+        try (Connection connection = pool.getConnection();
+                Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery("SHOW synchronous_commit")) {
+            assertThat(row.next() ? row.getString(1) : null).isEqualTo("off");
+        }
+    }
+
+    @Test
+    void rowsWithoutAUsableIdAreRefusedAlone() throws SQLException {
+        POSTGRES.execute(
+                "DROP TABLE invoice",
+                "CREATE TABLE invoice (id numeric, code text)",
+                "INSERT INTO invoice VALUES (NULL), (0.5), (1), (1), (2)");
+        assertThat(number(lab.start(lab.invoices(POSTGRES.url())), 2)).isEqualTo("INV-1");
+        lab.awaitLogged("invoice null cannot be numbered");
+        lab.awaitLogged("invoice 0.5 cannot be numbered");
+        lab.awaitLogged("invoice 1 cannot be numbered: another row has the same id");
+    }
+}
