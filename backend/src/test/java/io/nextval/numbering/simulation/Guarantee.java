@@ -1,0 +1,281 @@
+package io.nextval.numbering.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.util.Objects.requireNonNull;
+
+import io.nextval.numbering.Account;
+import io.nextval.numbering.RowKey;
+import io.nextval.numbering.simulation.ModelDatabase.Row;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Checks the five statements of the guarantee for documents. It excuses only what {@code
+ * docs/concepts/guarantees.md} lists as undetectable, and counts that.
+ */
+final class Guarantee {
+    /** For reading, waiting for a young number, and a lagging replica. */
+    private static final long SLACK = World.seconds(5);
+
+    private static final long YOUNG = World.seconds(10);
+
+    private final World world;
+    private final Map<String, Long> counts;
+
+    /** The document that each row has held when it got a number, by database and number. */
+    private final Map<List<Object>, Integer> stored = new HashMap<>();
+
+    private final Map<String, Integer> announcedDocuments = new HashMap<>();
+    private final Map<Integer, String> announcedNumbers = new HashMap<>();
+
+    /** The numbers that were open while a table that had lost rows showed no sign of that. */
+    private final Set<String> openWithoutSign = new HashSet<>();
+
+    /** The names of which a table has lost, or hidden, all numbers. */
+    private final Set<String> lostNames = new HashSet<>();
+
+    private final Set<String> voidedAfterAPause = new HashSet<>();
+    private final Set<String> excused = new HashSet<>();
+    private long progressNanos;
+
+    Guarantee(World world, Map<String, Long> counts) {
+        this.world = world;
+        this.counts = counts;
+    }
+
+    private void violated(String what) {
+        world.time.fail(new AssertionError(what));
+    }
+
+    private void excuse(String reason, String number) {
+        if (excused.add(reason + number)) {
+            counts.merge("undetectable: " + reason, 1L, Long::sum);
+        }
+    }
+
+    @Nullable String announcedNumber(int document) {
+        return announcedNumbers.get(document);
+    }
+
+    void announced(ModelDatabase database, Object id, String number) {
+        Integer document = stored.get(List.of(database, id, number));
+        if (document == null) {
+            violated(id + " is announced with " + number + ", which it has never had");
+            return;
+        }
+        twoDocuments(number, document, announcedDocuments.putIfAbsent(number, document));
+        String earlier = announcedNumbers.putIfAbsent(document, number);
+        if (earlier != null && !earlier.equals(number)) {
+            if (lostNames.contains(nameOf(earlier)) || lostNames.contains(nameOf(number))) {
+                excuse("all numbers of a name were lost", number);
+            } else {
+                violated("2: " + id + " is announced with " + earlier + " and " + number);
+            }
+        }
+    }
+
+    private void twoDocuments(String number, int one, @Nullable Integer other) {
+        if (other != null && other != one) {
+            if (openWithoutSign.contains(number)) {
+                excuse("an id was used again while its number was open", number);
+            } else {
+                violated("1: " + number + " is on two documents");
+            }
+        }
+    }
+
+    private String nameOf(String number) {
+        return world.cluster.accounts().stream()
+                .filter(account -> account.code().equals(number))
+                .map(Guarantee::name)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static String name(Account account) {
+        return requireNonNull(RowKey.parse(account.key())).name();
+    }
+
+    /** Call it when a table has lost or hidden numbers, or has been copied. */
+    void lostNumbers(ModelDatabase database, Collection<Row> before) {
+        Set<String> names = namesOf(before.stream());
+        names.removeAll(
+                namesOf(
+                        database.rows().values().stream()
+                                .filter(row -> !database.hidden.contains(row.id()))));
+        lostNames.addAll(names);
+    }
+
+    /** A copy without any number cannot know the name that its original takes. */
+    void copiedWithoutNumbers(ModelDatabase copy) {
+        lostNames.add(World.MAPPING + '@' + copy.incarnation);
+    }
+
+    private Set<String> namesOf(Stream<Row> rows) {
+        return rows.map(Row::number)
+                .filter(Objects::nonNull)
+                .map(this::nameOf)
+                .collect(Collectors.toSet());
+    }
+
+    void lookedForLosses(ModelDatabase database, String series) {
+        if (world.hasUuids
+                || !(world.events.contains(Event.FAILOVER) || world.events.contains(Event.COPY))) {
+            return;
+        }
+        Set<String> numbers =
+                database.rows().values().stream().map(Row::number).collect(Collectors.toSet());
+        List<Account> accounts = world.cluster.select(account -> account.series().equals(series));
+        Set<String> withSign =
+                accounts.stream()
+                        .filter(
+                                account ->
+                                        account.state().equals("settled")
+                                                && !numbers.contains(account.code()))
+                        .map(Guarantee::name)
+                        .collect(Collectors.toSet());
+        accounts.stream()
+                .filter(account -> account.isOpen() && !withSign.contains(name(account)))
+                .forEach(account -> openWithoutSign.add(account.code()));
+    }
+
+    void voiding(Account account, long pausedNanos) {
+        counts.merge("voided", 1L, Long::sum);
+        if (pausedNanos > YOUNG / 2) {
+            voidedAfterAPause.add(account.code());
+        }
+    }
+
+    void logged(String message) {
+        if (message.contains(" is held: ")) {
+            counts.merge(
+                    world.isHarmless() ? "held although nothing was wrong" : "held", 1L, Long::sum);
+            if (world.isHarmless()) {
+                violated("nothing is wrong, but " + message);
+            }
+        } else if (message.contains("has it again")) {
+            counts.merge("given back", 1L, Long::sum);
+        }
+    }
+
+    /** Statements 1 and 3. Statement 2 is checked at each announcement. */
+    void checkNumbers() {
+        Map<String, Integer> present = new HashMap<>();
+        for (ModelDatabase database : world.databases) {
+            for (Row row : database.rows().values()) {
+                String number = row.number();
+                if (number != null) {
+                    stored.put(List.of(database, row.id(), number), row.document());
+                    twoDocuments(number, row.document(), present.put(number, row.document()));
+                    twoDocuments(number, row.document(), announcedDocuments.get(number));
+                }
+            }
+        }
+        for (Account account : world.cluster.accounts()) {
+            if (account.isVoid()
+                    && (present.containsKey(account.code())
+                            || announcedDocuments.containsKey(account.code()))) {
+                if (voidedAfterAPause.contains(account.code())) {
+                    excuse("an instance paused as it voided", account.code());
+                } else {
+                    violated("3: " + account.code() + " is void, but a document has it");
+                }
+            }
+        }
+    }
+
+    /** Its bounds are seconds, so it skips the steps within one tenth of a second. */
+    void checkProgress() {
+        if (world.time.now() - progressNanos > World.seconds(1) / 10) {
+            progressNanos = world.time.now();
+            world.instances.forEach(this::checkProgress);
+        }
+    }
+
+    /** Statements 4 and 5, for the time in which nothing has disturbed an instance. */
+    private void checkProgress(Instance instance) {
+        ModelDatabase database = instance.database;
+        int overdue = 0;
+        for (Row row : database.rows().values()) {
+            if (!row.isDue() || database.hidden.contains(row.id())) {
+                continue;
+            }
+            long waited =
+                    world.time.now()
+                            - Math.max(
+                                    instance.calmSince,
+                                    requireNonNull(database.dueSince.get(row.id())));
+            overdue += waited > World.INTERVAL + SLACK ? 1 : 0;
+            waited = Math.min(waited, world.time.now() - world.clusterCalmSince);
+            if (waited > World.INTERVAL + YOUNG + SLACK) {
+                String warning = instance.warnings.getOrDefault(row.id().toString(), "");
+                boolean hasObstacle =
+                        database.locked.contains(row.id())
+                                || database.refused.contains(row.document());
+                if (hasObstacle && warning.isEmpty()) {
+                    violated("4: " + instance.label + " has not logged why " + row.id() + " waits");
+                } else if (!hasObstacle && !warning.contains(" is held: ")) {
+                    violated(
+                            "5: "
+                                    + instance.label
+                                    + " has not numbered "
+                                    + row.id()
+                                    + ", which has no obstacle");
+                }
+            }
+        }
+        if (overdue > 0 && instance.numberer.summary().waiting() < overdue) {
+            violated(
+                    "4: "
+                            + instance.label
+                            + " counts fewer than the "
+                            + overdue
+                            + " waiting documents");
+        }
+    }
+
+    /** Call it when all obstacles have been gone for a while, and all held rows are released. */
+    void checkEnd() {
+        Set<String> numbers = new HashSet<>();
+        for (ModelDatabase database : world.databases) {
+            for (Row row : database.rows().values()) {
+                assertThat(row.isDue()).as("4: %s has no number in the end", row).isFalse();
+                assertThat(
+                                !row.isFinal()
+                                        || announcedNumbers.containsKey(row.document())
+                                        || excused.stream()
+                                                .anyMatch(each -> each.endsWith(row.number())))
+                        .as("5: %s was never announced", row)
+                        .isTrue();
+                numbers.add(row.number());
+            }
+        }
+        counts.merge("documents", (long) announcedNumbers.size(), Long::sum);
+        if (world.isHarmless()) {
+            checkGaps(numbers);
+        }
+    }
+
+    /** Until a table has a number, instances can disagree on its name, for one row at a time. */
+    private void checkGaps(Set<String> numbers) {
+        for (Account account : world.cluster.accounts()) {
+            if (!numbers.contains(account.code())) {
+                assertThat(world.drawnWithoutAName)
+                        .as("%s is a gap", account)
+                        .contains(account.code());
+                counts.merge("gaps among a table's first numbers", 1L, Long::sum);
+            }
+        }
+    }
+}

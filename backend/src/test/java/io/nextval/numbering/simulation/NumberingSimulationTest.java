@@ -1,0 +1,74 @@
+package io.nextval.numbering.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nextval.testkit.Size;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Stream;
+
+/** See "The numbering's simulation" in {@code docs/internals/harnesses.md}. */
+@Timeout(1800)
+@Tag("sized")
+final class NumberingSimulationTest {
+    private static final long FIRST = Long.getLong("nextval.seed", 0);
+    private static final int RUNS =
+            Integer.getInteger("nextval.simulation.runs", Size.of(240, 2_400));
+
+    @Test
+    void documentsKeepTheirGuaranteeThroughAllEvents() {
+        Map<String, Long> counts = new TreeMap<>();
+        ExecutorService threads = Executors.newCachedThreadPool();
+        try {
+            for (long seed = FIRST; seed < FIRST + RUNS; seed++) {
+                World world = new World(seed, events(seed), threads, counts);
+                try {
+                    world.run();
+                } catch (AssertionError e) {
+                    throw new AssertionError(
+                            "%s, with %s; repeat with -Dnextval.seed=%d -Dnextval.simulation.runs=1%n%s"
+                                    .formatted(e.getMessage(), world.events, seed, world.trace()),
+                            e);
+                }
+            }
+        } finally {
+            threads.shutdownNow();
+        }
+        System.out.println(RUNS + " seeds from " + FIRST + ": " + counts);
+        if (RUNS >= 100) {
+            assertThat(counts)
+                    .containsKeys(
+                            "kills",
+                            "held",
+                            "voided",
+                            "given back",
+                            "released with a new number",
+                            "released with the earlier number");
+        }
+    }
+
+    /** In turn: each event alone, harmless events together, and any events together. */
+    static Set<Event> events(long seed) {
+        Event[] all = Event.values();
+        SplittableRandom random = new SplittableRandom(~seed);
+        Set<Event> events = EnumSet.noneOf(Event.class);
+        if (seed % 3 == 0) {
+            events.add(all[(int) (seed / 3 % all.length)]);
+        } else {
+            Stream.of(all)
+                    .filter(event -> (event.isHarmless || seed % 3 == 2) && random.nextInt(5) < 2)
+                    .forEach(events::add);
+        }
+        return events;
+    }
+}

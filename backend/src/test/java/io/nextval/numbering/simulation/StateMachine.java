@@ -1,0 +1,200 @@
+package io.nextval.numbering.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.util.Objects.requireNonNull;
+
+import io.nextval.numbering.Account;
+import io.nextval.numbering.KeyedDraws.Call;
+import io.nextval.numbering.KeyedDraws.Drawn;
+import io.nextval.numbering.NumberRef;
+import io.nextval.server.command.Batch;
+import io.nextval.server.command.Command;
+import io.nextval.server.command.CounterChoice;
+import io.nextval.server.command.CounterKeyCommand;
+import io.nextval.server.command.EndDocumentsCommand;
+import io.nextval.server.command.NumberForCommand;
+import io.nextval.server.command.SetQuotaCommand;
+import io.nextval.server.state.GroupState;
+import io.nextval.server.state.Requests;
+import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.view.AccountList;
+import io.nextval.server.state.view.CounterInfo;
+import io.nextval.sql.DataType;
+import io.nextval.sql.Days;
+import io.nextval.sql.Numbering;
+import io.nextval.sql.SequenceDefinition;
+import io.nextval.wire.Ticket;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+
+/** The real state machine of one group, with one sequence. Its texts name their series. */
+final class StateMachine {
+    private static final String NAME = StateMachineLedger.SEQUENCE.name();
+    private static final Numbering NUMBERING =
+            new Numbering(true, Numbering.Per.YEAR, 1, "", "{series}-{YY}-{N}");
+    private static final long START_MILLIS = 1_800_000_000_000L;
+
+    private final GroupState state = Requests.readyGroup();
+    private final VirtualTime time;
+    private long calls;
+    private @Nullable List<Account> accounts;
+
+    StateMachine(VirtualTime time) {
+        this.time = time;
+        SequenceDefinition definition =
+                new SequenceDefinition(
+                        DataType.BIGINT,
+                        1,
+                        1,
+                        1,
+                        Long.MAX_VALUE,
+                        false,
+                        1,
+                        true,
+                        SequenceDefinition.KEEP_KEYS_SECONDS,
+                        true,
+                        NUMBERING,
+                        false);
+        assertThat(apply(Requests.createSequence(ticket(), NAME, definition)))
+                .isNotInstanceOf(Answer.Rejected.class);
+    }
+
+    private Ticket ticket() {
+        calls++;
+        return new Ticket(Requests.call(1).registration(), calls, calls);
+    }
+
+    private long wallMillis() {
+        return START_MILLIS + TimeUnit.NANOSECONDS.toMillis(time.now());
+    }
+
+    private Answer apply(Command command) {
+        return state.apply(new Batch(wallMillis() - START_MILLIS, wallMillis(), List.of(command)))
+                .get(0);
+    }
+
+    Drawn draw(Call call) {
+        Answer answer =
+                apply(
+                        new CounterKeyCommand(
+                                new CounterChoice(
+                                        call.seriesOrEmpty(),
+                                        Days.of(LocalDate.parse(call.date()))),
+                                true,
+                                new NumberForCommand(0, false, "public", NAME, call.key(), false)));
+        if (answer instanceof Answer.Rejected rejected) {
+            return new Drawn("", false, new SQLException(rejected.message(), rejected.sqlState()));
+        }
+        Answer.Coded coded = (Answer.Coded) answer;
+        if (coded.value().increment() != 0) {
+            accounts = null;
+        }
+        return new Drawn(coded.code(), coded.value().increment() != 0, null);
+    }
+
+    /** Returns whether the number was open. */
+    boolean end(NumberRef number, @Nullable String reason) {
+        boolean wasOpen = find(number).isOpen();
+        accounts = null;
+        Answer answer =
+                apply(
+                        new EndDocumentsCommand(
+                                ticket(),
+                                "public",
+                                NAME,
+                                EndDocumentsCommand.By.KEY,
+                                List.of(
+                                        new EndDocumentsCommand.Document(
+                                                new CounterChoice(number.series(), Days.NONE),
+                                                number.text())),
+                                reason));
+        assertThat(!wasOpen || !(answer instanceof Answer.Rejected)).as("%s", answer).isTrue();
+        return wasOpen;
+    }
+
+    /** A negative quota is the default one. */
+    void setQuota(long accounts) {
+        assertThat(apply(new SetQuotaCommand(ticket(), "public", NAME, null, accounts)))
+                .isNotInstanceOf(Answer.Rejected.class);
+    }
+
+    Account find(NumberRef key) {
+        return accounts().stream()
+                .filter(
+                        account ->
+                                account.key().equals(key.text())
+                                        && account.series().equals(key.series()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** All accounts, with the age 0. */
+    List<Account> accounts() {
+        List<Account> all = accounts;
+        if (all == null) {
+            List<Account> read = new ArrayList<>();
+            state.sequenceList()
+                    .counters(each -> true)
+                    .forEach(list -> list.from(0).forEachRemaining(counter -> add(counter, read)));
+            read.sort(Comparator.comparing(Account::series).thenComparing(Account::number));
+            all = read;
+            accounts = all;
+        }
+        return all;
+    }
+
+    /** Some accounts, with their ages. */
+    List<Account> select(Predicate<Account> condition) {
+        return accounts().stream()
+                .filter(condition)
+                .map(
+                        it ->
+                                new Account(
+                                        it.sequence(),
+                                        it.series(),
+                                        it.periodStart(),
+                                        it.number(),
+                                        it.code(),
+                                        it.key(),
+                                        it.date(),
+                                        it.state(),
+                                        it.drawnMillis(),
+                                        wallMillis() - it.drawnMillis()))
+                .toList();
+    }
+
+    private static void add(CounterInfo counter, List<Account> all) {
+        AccountList list = counter.accounts();
+        if (list != null) {
+            list.between(Long.MIN_VALUE, Long.MAX_VALUE, false, false)
+                    .forEachRemaining(
+                            account ->
+                                    all.add(
+                                            new Account(
+                                                    StateMachineLedger.SEQUENCE,
+                                                    counter.series(),
+                                                    Days.text(counter.periodStart()),
+                                                    account.number(),
+                                                    requireNonNull(
+                                                            NUMBERING.codeIfKnown(
+                                                                    counter.series(),
+                                                                    counter.periodStart(),
+                                                                    account.day(),
+                                                                    account.number())),
+                                                    requireNonNull(account.key()),
+                                                    Days.text(account.day()),
+                                                    account.state().word(),
+                                                    account.drawnMillis(),
+                                                    0)));
+        }
+    }
+}
