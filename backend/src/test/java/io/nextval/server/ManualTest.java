@@ -42,7 +42,8 @@ final class ManualTest {
                     "backend/server",
                     "backend/cli",
                     "backend/testkit",
-                    "backend/interop-tests");
+                    "backend/interop-tests",
+                    "jdbc-driver/tests/frameworks");
 
     /** The addresses that released messages and configuration files cite. */
     private static final List<Path> POINTERS =
@@ -146,6 +147,7 @@ final class ManualTest {
                         "../.github/CONTRIBUTING.md",
                         "internals/tests.md",
                         "internals/harnesses.md",
+                        "internals/numbering.md",
                         "internals/raft.md")) {
             assertThat(matches(CLASS, prose(DOCS.resolve(page))))
                     .as(page)

@@ -37,3 +37,12 @@ codes = [code for code, in db.execute("SELECT code FROM invoice ORDER BY created
 assert codes == [None] + [f"26-{n}" for n in range(1, 7)], codes
 states = cluster.execute("SELECT state FROM nextval.numbers WHERE sequence_name = 'invoices'").fetchall()
 assert states == [("settled",)] * 6, states
+
+# Another database could have the same serial id, and would get the same number.
+db.execute("ALTER TABLE invoice DROP id, ADD id bigserial")
+db.execute("INSERT INTO invoice DEFAULT VALUES")
+try:
+    number_invoices(db, cluster)
+    sys.exit("a serial id got a number")
+except TypeError as refusal:
+    assert "must be a UUID" in str(refusal), refusal
