@@ -49,7 +49,7 @@ final class DueRows {
         for (Object id : wanted) {
             Document row = found.get(id);
             if (row == null
-                    || (witness != null && id.equals(witness.id())
+                    || ((witness != null && id.equals(witness.id()))
                             ? !Objects.equals(row.number(), witness.number())
                             : row.number() == null && !row.isFinal())) {
                 doubted.add(id);

@@ -244,8 +244,8 @@ final class Database {
      */
     static boolean isOfServer(SQLException error) {
         return error instanceof SQLRecoverableException
-                || error instanceof SQLTransientConnectionException
-                        && !SqlStates.of(error).matches("HY000|45...")
+                || (error instanceof SQLTransientConnectionException
+                        && !SqlStates.of(error).matches("HY000|45..."))
                 || error instanceof SQLNonTransientConnectionException
                 || SqlStates.of(error).matches("(08|25|28|53|57|58)...|40003|70100");
     }
