@@ -86,6 +86,11 @@ final class NumberUpdates {
         }
     }
 
+    /**
+     * The CASE leaves the planner only the id to find the rows by. Otherwise it may scan the
+     * number's index for NULL, which has a dead entry for each numbered row until the next vacuum.
+     * The ARRAY makes it lock the rows once, and not again for each row.
+     */
     private Map<Object, String> inOneStatement(Connection connection, List<Change> changes)
             throws SQLException {
         String id = table.id().sql();
@@ -93,8 +98,9 @@ final class NumberUpdates {
                 """
                 UPDATE %s SET %s = nextval_number%s \
                 FROM (VALUES %s) AS nextval_change (nextval_id, nextval_number, nextval_version%s) \
-                WHERE %s = nextval_id AND %s IN (SELECT %s FROM %s WHERE %s FOR UPDATE SKIP LOCKED) \
-                AND %s IS NULL AND %s AND %s = nextval_version RETURNING %s, %s, %s"""
+                WHERE %s = nextval_id \
+                AND CASE WHEN %s = ANY (ARRAY(SELECT %s FROM %s WHERE %s FOR UPDATE SKIP LOCKED)) \
+                AND %s IS NULL AND %s THEN %s END = nextval_version RETURNING %s, %s, %s"""
                         .formatted(
                                 table.table(),
                                 table.number().sql(),
