@@ -41,6 +41,8 @@ assert states == [("settled",)] * 6, states
 # Another database could have the same serial id, and would get the same number.
 db.execute("ALTER TABLE invoice DROP id, ADD id bigserial")
 db.execute("INSERT INTO invoice DEFAULT VALUES")
+# The first connection has prepared the query with the column's earlier type.
+db = psycopg.connect(port=sys.argv[1], user="postgres", dbname="postgres", autocommit=True)
 try:
     number_invoices(db, cluster)
     sys.exit("a serial id got a number")
