@@ -17,14 +17,15 @@ import java.util.concurrent.locks.ReentrantLock;
  * <p><b>Copies of a JVM</b> share the session, and the group would answer the same request id with
  * the same number. A copy cannot know that it is one before it sends its first call. So whenever no
  * call is outstanding, the call numbers jump ahead by an amount that the clocks decide, and differ
- * between copies from then on. A copy also loses its connections, after which the session issues no
- * id until it can jump. The copy with the lower numbers is told that they are settled, and
- * registers a session of its own.
+ * between copies from then on. The first call jumps too, because a session may be copied after its
+ * registration and before its first use. A copy also loses its connections, after which the session
+ * issues no id until it can jump. The copy with the lower numbers is told that they are settled,
+ * and registers a session of its own.
  */
 final class ClientSession {
     private static final int JUMP_BITS = 32;
 
-    /** Leaves headroom for the last jump. A session that is busy for days reaches this limit. */
+    /** Leaves headroom for the last jumps. A session that is busy for days reaches this limit. */
     private static final long CALL_MAX = Long.MAX_VALUE / 2;
 
     private final long number;
@@ -43,7 +44,7 @@ final class ClientSession {
     @Nullable Ticket tryTake() {
         lock.lock();
         try {
-            if (next == lowest && next > 1 && next < CALL_MAX) {
+            if (next == lowest) {
                 long clocks = System.nanoTime() + (System.currentTimeMillis() << JUMP_BITS);
                 next += (clocks * 0x9E3779B97F4A7C15L) >>> (Long.SIZE - JUMP_BITS);
                 lowest = next;
@@ -97,7 +98,7 @@ final class ClientSession {
         }
     }
 
-    /** Whether the call numbers cannot jump any more. */
+    /** Whether the session must be replaced, before its call numbers overflow. */
     static boolean isUsedUp(Ticket ticket) {
         return ticket.call() >= CALL_MAX;
     }

@@ -9,6 +9,9 @@ import io.nextval.wire.Ticket;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+import java.util.HashSet;
+import java.util.Set;
+
 /** Calls are numbered, and a group may forget what is below the lowest unsettled one. */
 @Timeout(30)
 class ClientSessionTest {
@@ -21,37 +24,53 @@ class ClientSessionTest {
     }
 
     @Test
-    void numbersCallsFromOne() {
-        assertThat(take()).isEqualTo(new Ticket(7, 1, 1));
-        assertThat(take()).isEqualTo(new Ticket(7, 2, 1));
+    void numbersOutstandingCallsConsecutively() {
+        long first = take().call();
+
+        assertThat(take()).isEqualTo(new Ticket(7, first + 1, first));
+    }
+
+    /** Unused sessions with the same registration are copies of each other. */
+    @Test
+    void copiesOfAnUnusedSessionShareNoRequestId() {
+        Set<Long> calls = new HashSet<>();
+        for (int i = 0; i < 4; i++) {
+            ClientSession copy = new ClientSession(7);
+            for (int call = 0; call < 3; call++) {
+                calls.add(requireNonNull(copy.tryTake()).call());
+            }
+        }
+
+        assertThat(calls).hasSize(12);
     }
 
     @Test
     void doesNotReleaseAnswersAboveAnUnsettledCall() {
+        long first = take().call();
         take();
         take();
-        take();
-        session.settle(2);
-        session.settle(3);
-        session.settle(3);
-        assertThat(take().answeredBelow()).isEqualTo(1);
-        session.settle(1);
-        assertThat(take().answeredBelow()).isEqualTo(4);
-        session.settle(1);
-        session.settle(4);
-        assertThat(take()).isEqualTo(new Ticket(7, 6, 5));
+        session.settle(first + 1);
+        session.settle(first + 2);
+        session.settle(first + 2);
+        assertThat(take().answeredBelow()).isEqualTo(first);
+        session.settle(first);
+        assertThat(take().answeredBelow()).isEqualTo(first + 3);
+        session.settle(first);
+        session.settle(first + 3);
+        assertThat(take()).isEqualTo(new Ticket(7, first + 5, first + 4));
     }
 
     @Test
     void issuesNoRequestIdWhileTooManyAreOutstanding() {
-        for (int i = 0; i < ClientLimits.OUTSTANDING_CALLS_MAX; i++) {
+        long first = take().call();
+        for (int i = 1; i < ClientLimits.OUTSTANDING_CALLS_MAX; i++) {
             take();
         }
         assertThat(session.tryTake()).isNull();
-        session.settle(2);
+        session.settle(first + 1);
         assertThat(session.take(Deadline.after(1_000_000))).isNull();
-        session.settle(1);
-        assertThat(take().answeredBelow()).isEqualTo(3);
+        session.settle(first);
+        assertThat(take().answeredBelow()).isEqualTo(first + 2);
         assertThat(session.take(Deadline.after(1_000_000))).isNotNull();
         assertThat(session.tryTake()).isNull();
     }
@@ -62,7 +81,7 @@ class ClientSessionTest {
         ClientSession session = new ClientSession(7);
         Ticket first = requireNonNull(session.tryTake());
         Ticket second = requireNonNull(session.tryTake());
-        assertThat(second).isEqualTo(new Ticket(7, 2, 1));
+        assertThat(second).isEqualTo(new Ticket(7, first.call() + 1, first.call()));
 
         session.drain();
         session.settle(first.call());
@@ -70,7 +89,7 @@ class ClientSessionTest {
         session.settle(second.call());
 
         Ticket next = requireNonNull(session.tryTake());
-        assertThat(next.call()).isGreaterThan(3).isEqualTo(next.answeredBelow());
+        assertThat(next.call()).isGreaterThan(second.call() + 1).isEqualTo(next.answeredBelow());
         assertThat(session.tryTake()).isEqualTo(new Ticket(7, next.call() + 1, next.call()));
     }
 }

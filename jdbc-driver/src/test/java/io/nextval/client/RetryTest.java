@@ -224,7 +224,7 @@ class RetryTest {
         List<Register> registers = cluster.node(0).requests(Register.class);
         assertThat(registers).hasSize(2);
         assertThat(registers.get(0).clientId()).isNotEqualTo(registers.get(1).clientId());
-        assertThat(lastNext(0).ticket().call()).isEqualTo(1);
+        assertThat(lastNext(0).ticket().call()).isEqualTo(lastNext(0).ticket().answeredBelow());
         assertThat(lastNext(0).ticket().registration()).isEqualTo(2);
     }
 
