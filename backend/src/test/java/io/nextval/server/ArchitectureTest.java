@@ -45,6 +45,7 @@ final class ArchitectureTest {
                     "config",
                     "security.auth",
                     "security.tls",
+                    "sockets",
                     "instruments",
                     "consensus.internals",
                     "consensus.transport",
@@ -324,7 +325,12 @@ final class ArchitectureTest {
                         Map.entry("org.apache.ratis..", List.of("consensus")),
                         Map.entry(
                                 "io.netty.channel..",
-                                List.of("consensus", "endpoint", "security.tls", "threads")),
+                                List.of(
+                                        "consensus",
+                                        "endpoint",
+                                        "security.tls",
+                                        "sockets",
+                                        "threads")),
                         Map.entry("io.netty.bootstrap..", List.of("consensus", "endpoint")),
                         Map.entry("com.ongres..", List.of("security.auth")),
                         Map.entry("picocli..", List.of("cli")),

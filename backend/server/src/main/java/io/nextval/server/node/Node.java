@@ -71,6 +71,7 @@ public final class Node implements AutoCloseable {
     private @Nullable HostPort httpAddress;
     private @Nullable HostPort raftAddress;
     private volatile @Nullable PostgresPort postgresPort;
+    private volatile @Nullable HttpPort httpPort;
 
     private Node(NodeConfig config, Consumer<String> announcement) {
         this.config = config;
@@ -129,6 +130,7 @@ public final class Node implements AutoCloseable {
                                 tls,
                                 () -> problem(ClusterView::notReady)));
         http.check("/health/started", () -> problem(ClusterView::notStarted));
+        httpPort = http;
         httpAddress = http.address();
         Page.showFiles(http);
         ClientListener listener =
@@ -342,6 +344,10 @@ public final class Node implements AutoCloseable {
         }
         if (postgres != null && failure == null) {
             postgres.awaitSessions();
+        }
+        HttpPort http = httpPort;
+        if (http != null && failure == null) {
+            http.awaitCalls();
         }
         gate.close();
         for (AutoCloseable part = next(); part != null; part = next()) {

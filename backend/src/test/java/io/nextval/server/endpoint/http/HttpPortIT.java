@@ -1,6 +1,7 @@
 package io.nextval.server.endpoint.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.SecurityConfig;
@@ -18,14 +19,18 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 
 /** The HTTP port on real sockets, with valid and invalid requests. */
 @Timeout(60)
 final class HttpPortIT {
     private static final int PATIENCE_MILLIS = 40_000;
+    private static final String CALL = "POST /v1/call HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n";
 
     private final List<Socket> sockets = new ArrayList<>();
     private volatile String missing = "";
@@ -142,6 +147,58 @@ final class HttpPortIT {
         String answers =
                 new String(both.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
         assertThat(answers).contains("\r\n\r\nlate\nHTTP/1.1 200 OK").endsWith("\r\n\r\nnow <b>\n");
+    }
+
+    @Test
+    void answersADeepPipelineInOrderAfterTheClientHasEndedItsOutput() throws IOException {
+        AtomicInteger calls = new AtomicInteger();
+        port.setApi(
+                request ->
+                        CompletableFuture.supplyAsync(
+                                () -> HttpReply.text(200, "call " + calls.incrementAndGet())));
+        Socket socket = say(CALL.repeat(300));
+        socket.shutdownOutput();
+        assertThat(rest(socket).lines().filter(line -> line.startsWith("call ")))
+                .containsExactlyElementsOf(
+                        IntStream.rangeClosed(1, 300).mapToObj(i -> "call " + i).toList());
+    }
+
+    /** Closing a socket that has unread input discards its unsent output. */
+    @Test
+    void sendsTheLastResponseAlthoughMoreRequestsFollow() throws IOException {
+        String large = "x".repeat(4 << 20);
+        port.setApi(request -> HttpReply.text(200, large).with("Connection", "close").now());
+        assertThat(rest(say(CALL.repeat(500))).length()).isGreaterThan(large.length());
+    }
+
+    @Test
+    void answersARunningCallBeforeItStopsAndStartsNoOther() throws Exception {
+        CompletableFuture<HttpReply> late = new CompletableFuture<>();
+        AtomicInteger calls = new AtomicInteger();
+        port.setApi(
+                request -> {
+                    calls.incrementAndGet();
+                    return late;
+                });
+        Socket running = say(CALL.repeat(2));
+        await().until(() -> calls.get() == 1);
+
+        Thread stopping = new Thread(port::close);
+        stopping.start();
+        await().pollInterval(Duration.ofMillis(5))
+                .until(
+                        () ->
+                                stopping.getState() == Thread.State.TIMED_WAITING
+                                        || !stopping.isAlive());
+        late.complete(HttpReply.text(200, "late"));
+
+        assertThat(rest(running)).contains("\r\n\r\nlate\n");
+        stopping.join();
+        assertThat(calls).hasValue(1);
+    }
+
+    private static String rest(Socket socket) throws IOException {
+        return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
     }
 
     @Test

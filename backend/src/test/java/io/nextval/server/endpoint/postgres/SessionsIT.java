@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.BatchUpdateException;
 import java.sql.Connection;
@@ -28,6 +31,10 @@ import java.util.List;
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class SessionsIT {
+    private static final int DRAWS = 50;
+    private static final String SYNC = RawClient.message('S', "");
+    private static final String TERMINATE = RawClient.message('X', "");
+
     private PostgresNode node;
 
     @BeforeAll
@@ -74,5 +81,48 @@ final class SessionsIT {
                     .hasFieldOrPropertyWithValue("SQLState", "22023");
         }
         assertThat(Sql.next(node.nativeUrl(), "piped")).isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void answersAPipelineThatEndsWithTerminate(boolean endsOutput) throws Exception {
+        try (RawClient client = new RawClient(node.port())) {
+            client.write(draws(client, "terminated_" + endsOutput) + SYNC + TERMINATE);
+            if (endsOutput) {
+                client.endOutput();
+            }
+            assertThat(client.reply()).isEqualTo("12DC".repeat(DRAWS) + "Z");
+            assertThat(client.reply()).isEmpty();
+        }
+    }
+
+    @Test
+    void answersAPipelineBeforeItReportsAProtocolViolation() throws Exception {
+        try (RawClient client = new RawClient(node.port())) {
+            client.write(draws(client, "violated") + RawClient.message('!', "") + SYNC);
+            assertThat(client.reply()).isEqualTo("12DC".repeat(DRAWS) + "E FATAL 08P01");
+        }
+    }
+
+    @Test
+    void sendsEveryDrawnNumberToAClientThatHasEndedItsOutput() throws Exception {
+        try (RawClient client = new RawClient(node.port())) {
+            client.write(draws(client, "half_closed") + SYNC);
+            client.endOutput();
+            long received = client.reply().chars().filter(type -> type == 'D').count();
+            assertThat(Sql.next(node.nativeUrl(), "half_closed")).isEqualTo(1 + 1 + received);
+        }
+    }
+
+    /** Logs in, creates a sequence, draws its first number, and returns a pipeline of draws. */
+    private static String draws(RawClient client, String sequence) throws IOException {
+        String draw = "SELECT nextval('" + sequence + "')";
+        assertThat(client.logIn()).matches("RS+KZ");
+        assertThat(client.query("CREATE SEQUENCE " + sequence)).isEqualTo("CZ");
+        assertThat(client.query(draw)).isEqualTo("TDCZ");
+        return (RawClient.message('P', "\0" + draw + "\0\0\0")
+                        + RawClient.message('B', "\0".repeat(8))
+                        + RawClient.message('E', "\0".repeat(5)))
+                .repeat(DRAWS);
     }
 }

@@ -24,6 +24,7 @@ import io.nextval.server.consensus.transport.PeerPort;
 import io.nextval.server.consensus.transport.PrefaceCheck;
 import io.nextval.server.consensus.transport.WrongNode;
 import io.nextval.server.security.tls.ServerTls;
+import io.nextval.server.sockets.WrongProtocolHint;
 import io.nextval.server.threads.EventLoops;
 import io.nextval.server.threads.Periodic;
 
@@ -171,6 +172,10 @@ final class PeerService implements RaftServerRpc {
                                     new ChannelInitializer<Channel>() {
                                         @Override
                                         protected void initChannel(Channel accepted) {
+                                            accepted.pipeline()
+                                                    .addLast(
+                                                            new WrongProtocolHint(
+                                                                    WrongProtocolHint.Port.RAFT));
                                             encrypt(accepted.pipeline());
                                             accepted.pipeline()
                                                     .addLast(new PrefaceCheck())

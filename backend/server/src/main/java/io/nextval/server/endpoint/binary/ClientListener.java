@@ -13,6 +13,7 @@ import io.nextval.server.instruments.Meters;
 import io.nextval.server.instruments.RefusedLogins;
 import io.nextval.server.security.auth.Authenticator;
 import io.nextval.server.security.tls.ServerTls;
+import io.nextval.server.sockets.WrongProtocolHint;
 
 /** A node's client port. TLS handshakes are expensive, so they do not run on its event loops. */
 public final class ClientListener extends ListeningPort {
@@ -64,7 +65,8 @@ public final class ClientListener extends ListeningPort {
                 shared.admission(),
                 (pipeline, place) -> {
                     FrameDecoder decoder = new FrameDecoder(shared.large());
-                    pipeline.addLast(tls.clientHandler())
+                    pipeline.addLast(new WrongProtocolHint(WrongProtocolHint.Port.JDBC))
+                            .addLast(tls.clientHandler())
                             .addLast(decoder)
                             .addLast(
                                     new ClientConnection(

@@ -5,6 +5,9 @@ import io.netty.util.AttributeKey;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.nextval.server.config.ServerLimits;
 
+import org.jspecify.annotations.Nullable;
+
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -26,6 +29,12 @@ final class HttpConnections {
     /** Ordered by last activity, the longest idle first. */
     private final Set<Channel> connections = new LinkedHashSet<>();
 
+    /** The connections whose last request was an API call that they have not finished with. */
+    private final Set<Channel> calling = new HashSet<>();
+
+    /** Runs once no call is left; null until the port stops. */
+    private volatile @Nullable Runnable whenAnswered;
+
     /** Admits a new connection, closing the longest idle one at the limit. */
     void admit(Channel channel) {
         if (connections.size() >= CONNECTIONS_MAX) {
@@ -37,6 +46,7 @@ final class HttpConnections {
                                 closed -> {
                                     connections.remove(channel);
                                     cancelDeadline(channel);
+                                    endCall(channel);
                                 });
         awaitRequest(channel);
     }
@@ -48,6 +58,7 @@ final class HttpConnections {
 
     /** Starts the keep-alive timeout after a reply; clients usually close the connection sooner. */
     void awaitNextRequest(Channel channel) {
+        endCall(channel);
         heard(channel, ServerLimits.HTTP_IDLE_MILLIS);
     }
 
@@ -59,7 +70,37 @@ final class HttpConnections {
     /** Starts the deadline for an API call, and exempts the connection from eviction. */
     void awaitCall(Channel channel) {
         connections.remove(channel);
+        if (channel.isOpen()) {
+            calling.add(channel);
+        }
         setDeadline(channel, ServerLimits.HTTP_ANSWER_MILLIS);
+    }
+
+    /** Starts the deadline of a connection that is closing, which may be evicted again. */
+    void awaitClose(Channel channel) {
+        heard(channel, ServerLimits.HTTP_MILLIS);
+    }
+
+    /**
+     * Marks the port as stopping, and runs the task when the connections with calls have closed.
+     */
+    void stop(Runnable task) {
+        whenAnswered = task;
+        if (calling.isEmpty()) {
+            task.run();
+        }
+    }
+
+    /** Whether the port is stopping. Thread-safe. */
+    boolean isStopping() {
+        return whenAnswered != null;
+    }
+
+    private void endCall(Channel channel) {
+        Runnable task = whenAnswered;
+        if (calling.remove(channel) && calling.isEmpty() && task != null) {
+            task.run();
+        }
     }
 
     private void heard(Channel channel, ServerLimits limit) {

@@ -2,7 +2,6 @@ package io.nextval.server.endpoint.http;
 
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
@@ -19,6 +18,7 @@ import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.nextval.server.config.ServerLimits;
+import io.nextval.server.sockets.GracefulClose;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -52,12 +52,17 @@ final class HttpExchanges extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     private final HttpConnections connections;
+    private final RequestDecoder decoder;
     private final Answers answers;
     private @Nullable HttpRequest request;
     private RequestBody body = new RequestBody(0);
     private boolean ended;
 
-    HttpExchanges(HttpConnections connections, Answers answers) {
+    /** Whether the current request is a HEAD, whose response has no body. */
+    private volatile boolean headOnly;
+
+    HttpExchanges(HttpConnections connections, RequestDecoder decoder, Answers answers) {
+        this.decoder = decoder;
         this.connections = connections;
         this.answers = answers;
     }
@@ -66,6 +71,9 @@ final class HttpExchanges extends SimpleChannelInboundHandler<HttpObject> {
     protected void channelRead0(ChannelHandlerContext context, HttpObject part) {
         if (ended) {
             return;
+        }
+        if (part instanceof HttpRequest head) {
+            headOnly = HttpMethod.HEAD.equals(head.method());
         }
         if (part.decoderResult().isFailure()) {
             end(context, malformed(part.decoderResult().cause()));
@@ -85,7 +93,7 @@ final class HttpExchanges extends SimpleChannelInboundHandler<HttpObject> {
         }
         if (part instanceof LastHttpContent) {
             request = null;
-            context.channel().config().setAutoRead(false);
+            decoder.pause(context);
             if (ApiDispatcher.isApiRequest(begun)) {
                 connections.awaitCall(context.channel());
             } else {
@@ -161,20 +169,28 @@ final class HttpExchanges extends SimpleChannelInboundHandler<HttpObject> {
     private static HttpReply failed(Throwable problem) {
         Throwable cause = problem instanceof CompletionException ? problem.getCause() : problem;
         if (cause instanceof RejectedExecutionException) {
-            return HttpReply.text(503, "this node is stopping");
+            return stopping();
         }
         LOG.warn("an HTTP request failed", problem);
         return HttpReply.text(500, "internal error; see the node's log");
     }
 
+    static HttpReply stopping() {
+        return HttpReply.text(503, "this node is stopping");
+    }
+
     private void end(ChannelHandlerContext context, HttpReply answer) {
         ended = true;
+        decoder.discard();
         send(context, answer, false);
     }
 
     /** Thread-safe. */
     private void send(ChannelHandlerContext context, HttpReply answer, boolean keepAlive) {
-        boolean stays = keepAlive && !"close".equals(answer.headers().get("Connection"));
+        boolean stays =
+                keepAlive
+                        && !connections.isStopping()
+                        && !"close".equals(answer.headers().get("Connection"));
         if (context.executor().isShuttingDown()) {
             return; // the connection closes with its event loop, and Netty would log an error
         }
@@ -182,7 +198,7 @@ final class HttpExchanges extends SimpleChannelInboundHandler<HttpObject> {
                 new DefaultFullHttpResponse(
                         HttpVersion.HTTP_1_1,
                         HttpResponseStatus.valueOf(answer.status()),
-                        Unpooled.wrappedBuffer(answer.body()));
+                        headOnly ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(answer.body()));
         HttpHeaders headers = response.headers();
         headers.set(HttpHeaderNames.CONTENT_TYPE, answer.contentType())
                 .set(HttpHeaderNames.CONTENT_LENGTH, answer.body().length)
@@ -193,17 +209,19 @@ final class HttpExchanges extends SimpleChannelInboundHandler<HttpObject> {
                 .set("x-content-type-options", "nosniff");
         answer.headers().forEach(headers::set);
         HttpUtil.setKeepAlive(response, stays);
-        var written = context.writeAndFlush(response);
-        if (stays) {
-            written.addListener(done -> next(context));
-        } else {
-            written.addListener(ChannelFutureListener.CLOSE);
-        }
+        var unused = context.writeAndFlush(response).addListener(done -> written(context, stays));
     }
 
-    private void next(ChannelHandlerContext context) {
-        connections.awaitNextRequest(context.channel());
-        context.channel().config().setAutoRead(true);
+    /** Continues in a later task, because a reply may be written while its request is decoded. */
+    private void written(ChannelHandlerContext context, boolean stays) {
+        if (stays && !connections.isStopping()) {
+            connections.awaitNextRequest(context.channel());
+            context.executor().execute(() -> decoder.resume(context));
+        } else {
+            decoder.discard();
+            connections.awaitClose(context.channel());
+            GracefulClose.begin(context.channel());
+        }
     }
 
     /** A connection that was reset, or TLS that failed. */

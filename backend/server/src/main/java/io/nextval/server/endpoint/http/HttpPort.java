@@ -6,11 +6,10 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpRequest;
-import io.netty.handler.codec.http.HttpServerCodec;
+import io.netty.handler.codec.http.HttpResponseEncoder;
 import io.netty.handler.codec.http.QueryStringDecoder;
-import io.netty.handler.flow.FlowControlHandler;
+import io.netty.util.concurrent.Promise;
 import io.nextval.client.settings.Password;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.SecurityConfig;
@@ -20,6 +19,7 @@ import io.nextval.server.instruments.ClientActivity;
 import io.nextval.server.security.auth.Authenticator;
 import io.nextval.server.security.auth.SessionUser;
 import io.nextval.server.security.tls.ServerTls;
+import io.nextval.server.sockets.WrongProtocolHint;
 import io.nextval.server.threads.EventLoops;
 
 import java.net.InetSocketAddress;
@@ -43,7 +43,9 @@ import java.util.function.Supplier;
  */
 public final class HttpPort implements AutoCloseable {
     private static final int PARAMETERS_MAX = 16;
-    private static final int HEADER_BYTES_MAX = ServerLimits.HTTP_HEADER_BYTES.asInt();
+
+    /** The time that running API calls have to finish when the node stops. */
+    private static final long CALLS_MILLIS = 2_000;
 
     private final EventLoopGroup loop = EventLoops.of("http", 1);
     private final HttpConnections connections = new HttpConnections();
@@ -121,15 +123,13 @@ public final class HttpPort implements AutoCloseable {
 
     private void open(Channel channel, ServerTls tls) {
         connections.admit(channel);
-        HttpDecoderConfig limits =
-                new HttpDecoderConfig()
-                        .setMaxInitialLineLength(HEADER_BYTES_MAX)
-                        .setMaxHeaderSize(HEADER_BYTES_MAX);
+        RequestDecoder decoder = new RequestDecoder();
         channel.pipeline()
+                .addLast(new WrongProtocolHint(WrongProtocolHint.Port.HTTP))
                 .addLast(tls.httpHandler())
-                .addLast(new HttpServerCodec(limits))
-                .addLast(new FlowControlHandler())
-                .addLast(new HttpExchanges(connections, this::answer));
+                .addLast(decoder)
+                .addLast(new HttpResponseEncoder())
+                .addLast(new HttpExchanges(connections, decoder, this::answer));
     }
 
     /** Registers the handler of a path. Thread-safe. */
@@ -161,7 +161,9 @@ public final class HttpPort implements AutoCloseable {
 
     private CompletableFuture<HttpReply> answer(Channel channel, HttpRequest request, String body) {
         if (ApiDispatcher.isApiRequest(request)) {
-            return apiDispatcher.answer(channel, request, body);
+            return connections.isStopping()
+                    ? HttpExchanges.stopping().now()
+                    : apiDispatcher.answer(channel, request, body);
         }
         QueryStringDecoder uri =
                 new QueryStringDecoder(request.uri(), StandardCharsets.UTF_8, true, PARAMETERS_MAX);
@@ -208,8 +210,21 @@ public final class HttpPort implements AutoCloseable {
         return address;
     }
 
+    /**
+     * Refuses further API calls with 503, and waits for at most two seconds until the running ones
+     * are answered, so that their clients lose no number. Only the first call waits.
+     */
+    public void awaitCalls() {
+        if (!connections.isStopping()) {
+            Promise<Boolean> answered = loop.next().newPromise();
+            loop.execute(() -> connections.stop(() -> answered.trySuccess(true)));
+            answered.awaitUninterruptibly(CALLS_MILLIS);
+        }
+    }
+
     @Override
     public void close() {
+        awaitCalls();
         server.close().awaitUninterruptibly();
         stop();
     }

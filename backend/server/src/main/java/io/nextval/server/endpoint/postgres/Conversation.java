@@ -92,6 +92,19 @@ final class Conversation {
     private boolean idle;
 
     private @Nullable Runnable whenIdle;
+
+    /** Runs after the last queued message, if no other can follow it. */
+    private @Nullable Runnable whenAnswered;
+
+    /** Runs as soon as the turn has returned, after {@link #abort}. */
+    private @Nullable Runnable whenAborted;
+
+    /** Whether the input has ended without Terminate, so that no further work may start. */
+    private boolean abandoned;
+
+    /** How often the turn has returned. */
+    private long turns;
+
     private volatile @Nullable PendingDraw drawing;
 
     /** Whether several statements share that draw. */
@@ -128,7 +141,7 @@ final class Conversation {
     }
 
     void receive(FrontendMessage message) {
-        if (ended) {
+        if (ended || whenAnswered != null) {
             return;
         } else if (!memory.messages().take(SessionMemory.bytesOf(message))) {
             throw new MalformedException(SessionMemory.SQL_STATE, SessionMemory.NO_ROOM);
@@ -147,6 +160,9 @@ final class Conversation {
                 output.flush(); // so that the answers to many short messages do not pile up
                 continue;
             }
+            if (abandoned && !(waiting.peek() instanceof FrontendMessage.Sync)) {
+                waiting.clear();
+            }
             FrontendMessage next = waiting.poll();
             memory.messages().give(answeredBytes);
             answeredBytes = next == null ? 0 : SessionMemory.bytesOf(next);
@@ -163,9 +179,54 @@ final class Conversation {
             channel.config().setAutoRead(true);
         }
         if (whenIdle != null && idle && !ended) {
-            ended = true;
-            whenIdle.run();
+            finish(whenIdle);
+        } else if (whenAnswered != null && !busy && waiting.isEmpty() && !ended) {
+            finish(whenAnswered);
         }
+    }
+
+    /** Sends the replies so far, and executes nothing more. No other thread may be writing. */
+    private void finish(Runnable farewell) {
+        ended = true;
+        output.flush();
+        farewell.run();
+    }
+
+    /** Answers the messages that have arrived, then calls {@code farewell}. */
+    void endWhenAnswered(Runnable farewell) {
+        if (ended && whenAborted == null) {
+            farewell.run();
+        } else if (whenAnswered == null) {
+            whenAnswered = farewell;
+            proceed();
+        }
+    }
+
+    /**
+     * Handles the end of the client's input. Unless the client has sent Terminate, it has probably
+     * died, so only the current message is answered.
+     */
+    void endOfInput(Runnable farewell) {
+        abandoned = !(waiting.peekLast() instanceof FrontendMessage.Terminate);
+        endWhenAnswered(farewell);
+    }
+
+    /** Cancels the running work, sends the replies before it, and calls {@code farewell}. */
+    void abort(Runnable farewell) {
+        if (ended) {
+            return;
+        } else if (!busy || drawing != null) {
+            finish(farewell);
+        } else {
+            ended = true;
+            whenAborted = farewell;
+        }
+        cancel();
+    }
+
+    /** Returns a number that grows whenever work completes. */
+    long progress() {
+        return turns;
     }
 
     /**
@@ -189,8 +250,7 @@ final class Conversation {
         if (message instanceof FrontendMessage.Sync) {
             ready();
         } else if (message instanceof FrontendMessage.Terminate) {
-            ended = true;
-            var unused = channel.close();
+            finish(() -> channel.pipeline().fireUserEventTriggered(message));
         } else if (skipping || message instanceof FrontendMessage.CopyData) {
             return;
         } else if (message instanceof FrontendMessage.Query query) {
@@ -334,7 +394,11 @@ final class Conversation {
                 () -> {
                     busy = false;
                     drawing = null;
+                    turns++;
                     if (ended) {
+                        if (whenAborted != null) {
+                            finish(whenAborted);
+                        }
                         release();
                         return;
                     }
@@ -373,7 +437,7 @@ final class Conversation {
     private void fail(Throwable problem) {
         if (problem instanceof MalformedException malformed
                 && !malformed.sqlState().equals(MalformedException.BAD_TEXT)) {
-            channel.pipeline().fireExceptionCaught(malformed);
+            finish(() -> channel.pipeline().fireExceptionCaught(malformed));
             return;
         }
         if (!(problem instanceof SQLException || problem instanceof MalformedException)) {

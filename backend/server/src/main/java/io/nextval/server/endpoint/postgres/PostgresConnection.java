@@ -4,10 +4,10 @@ import static java.util.Objects.requireNonNull;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.DecoderException;
-import io.netty.handler.ssl.SslHandler;
 import io.nextval.client.ClientException;
 import io.nextval.jdbc.SqlErrorDetail;
 import io.nextval.jdbc.connection.NextvalConnection;
@@ -17,6 +17,7 @@ import io.nextval.server.endpoint.gateway.GatewayUser;
 import io.nextval.server.endpoint.listener.Admission;
 import io.nextval.server.instruments.ClientActivity;
 import io.nextval.server.security.auth.LoginConnection;
+import io.nextval.server.sockets.GracefulClose;
 import io.nextval.sql.SqlState;
 
 import org.jspecify.annotations.Nullable;
@@ -35,7 +36,13 @@ import java.util.concurrent.TimeUnit;
 final class PostgresConnection extends SimpleChannelInboundHandler<FrontendMessage>
         implements StartupHandshake.Exit {
     private static final Logger LOG = LoggerFactory.getLogger(PostgresConnection.class);
-    private static final long LINGER_MILLIS = 500;
+
+    /** How long one statement may still run after the client's input has ended. */
+    private static final long ABANDONED_MILLIS = 2_000;
+
+    /** How long a closing connection waits for a cancelled statement to return. */
+    private static final long CANCEL_MILLIS = 250;
+
     private static final int AUTHENTICATION_OK = 0;
     private static final int SECRET_BYTES = 4;
     private static final int LONG_SECRET_BYTES = 32;
@@ -172,6 +179,7 @@ final class PostgresConnection extends SimpleChannelInboundHandler<FrontendMessa
         number = shared.running().add(talk, secret);
         decoder.loggedIn();
         conversation = talk;
+        on.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
         activity =
                 shared.meters()
                         .clients()
@@ -187,15 +195,46 @@ final class PostgresConnection extends SimpleChannelInboundHandler<FrontendMessa
     @Override
     public void userEventTriggered(ChannelHandlerContext notified, Object event) {
         Conversation talk = conversation;
-        if (!(event instanceof Shutdown phase)) {
+        if (event instanceof FrontendMessage.Terminate) {
+            end();
+        } else if (event instanceof ChannelInputShutdownEvent && talk != null) {
+            talk.endOfInput(this::end);
+            watchAbandoned(talk);
+        } else if (!(event instanceof Shutdown phase)) {
             notified.fireUserEventTriggered(event);
         } else if (talk == null) {
             startupHandshake.shutDown();
         } else if (phase == Shutdown.END_IDLE_SESSIONS) {
             talk.endWhenIdle(() -> endSession("No statement was running."));
         } else if (phase == Shutdown.END_ALL_SESSIONS) {
-            endSession("The outcome of a running statement is unknown.");
+            abort(talk, () -> endSession("The outcome of a running statement is unknown."));
         }
+    }
+
+    /** The farewell runs even if the statement ignores the cancel, so it may run twice. */
+    private void abort(Conversation talk, Runnable farewell) {
+        talk.abort(farewell);
+        var unused = context().executor().schedule(farewell, CANCEL_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /**
+     * A client that has ended its output may still read, or it may be gone. So its statement may
+     * finish, but is cancelled if it has to wait.
+     */
+    private void watchAbandoned(Conversation talk) {
+        if (closing) {
+            return;
+        }
+        long progress = talk.progress();
+        Runnable check =
+                () -> {
+                    if (talk.progress() != progress) {
+                        watchAbandoned(talk);
+                    } else if (!closing) {
+                        abort(talk, this::end);
+                    }
+                };
+        var unused = context().executor().schedule(check, ABANDONED_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private void endSession(String detail) {
@@ -213,30 +252,27 @@ final class PostgresConnection extends SimpleChannelInboundHandler<FrontendMessa
         refuse(new SqlErrorDetail(sqlState, reason, "", "", 0));
     }
 
-    /**
-     * Sends the error, then closes. Further input is discarded briefly first, because closing with
-     * unread bytes would reset the connection and lose the error.
-     */
+    /** Sends the error, then closes. */
     private void refuse(SqlErrorDetail reason) {
         ChannelHandlerContext on = context();
         if (closing) {
             return;
         }
-        closing = true;
-        startupHandshake.abandon();
-        decoder.discard();
         LOG.debug("closing {}: {}", on.channel().remoteAddress(), reason.message());
         ByteBuf out = on.alloc().buffer();
         BackendWriter.errorResponse(out, "FATAL", reason);
-        var written = on.writeAndFlush(out);
-        if (on.channel() instanceof SocketChannel socket
-                && on.pipeline().get(SslHandler.class) == null) {
-            written.addListener(
-                    done -> {
-                        var unused = socket.shutdownOutput();
-                    });
+        var unused = on.write(out);
+        end();
+    }
+
+    /** Closes once the client has all that was written. */
+    private void end() {
+        if (!closing) {
+            closing = true;
+            startupHandshake.abandon();
+            decoder.discard();
+            GracefulClose.begin(context().channel());
         }
-        var unused = on.executor().schedule(() -> close(on), LINGER_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private ChannelHandlerContext context() {
@@ -288,7 +324,16 @@ final class PostgresConnection extends SimpleChannelInboundHandler<FrontendMessa
     public void exceptionCaught(ChannelHandlerContext failing, Throwable cause) {
         Throwable reason = cause instanceof DecoderException ? cause.getCause() : cause;
         if (reason instanceof MalformedException malformed && !closing) {
-            refuse(malformed.sqlState(), String.valueOf(malformed.getMessage()));
+            Runnable farewell =
+                    () -> refuse(malformed.sqlState(), String.valueOf(malformed.getMessage()));
+            if (conversation == null) {
+                farewell.run();
+            } else {
+                decoder.discard();
+                conversation.endWhenAnswered(farewell);
+            }
+        } else if (reason instanceof MalformedException) {
+            LOG.debug("ignoring malformed input of a closing connection", reason);
         } else if (closing || reason instanceof IOException) {
             close(failing);
         } else {

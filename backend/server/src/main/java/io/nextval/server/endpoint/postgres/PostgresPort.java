@@ -14,6 +14,7 @@ import io.nextval.server.instruments.Meters;
 import io.nextval.server.instruments.RefusedLogins;
 import io.nextval.server.security.auth.Authenticator;
 import io.nextval.server.security.tls.ServerTls;
+import io.nextval.server.sockets.WrongProtocolHint;
 
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -79,7 +80,8 @@ public final class PostgresPort extends ListeningPort {
                 shared.admission(),
                 (pipeline, place) -> {
                     FrontendDecoder decoder = new FrontendDecoder(shared.large());
-                    pipeline.addLast(shared.tls().postgresHandler())
+                    pipeline.addLast(new WrongProtocolHint(WrongProtocolHint.Port.POSTGRES))
+                            .addLast(shared.tls().postgresHandler())
                             .addLast(decoder)
                             .addLast(new PostgresConnection(shared, decoder, place));
                 });
