@@ -19,6 +19,7 @@ import io.nextval.server.cluster.directory.NodeIdentity;
 import io.nextval.server.cluster.health.Heartbeat;
 import io.nextval.server.cluster.membership.NodeTracker;
 import io.nextval.server.cluster.peers.PeerStatusExchange;
+import io.nextval.server.cluster.transaction.ExportPoll;
 import io.nextval.server.cluster.transaction.TwoPhaseCommitCoordinator;
 import io.nextval.server.command.ClusterVersion;
 import io.nextval.server.command.NodeRecord;
@@ -258,7 +259,9 @@ public final class NodeGroups implements AutoCloseable {
                                                 opened.replicas().get(0).state())
                                         .toText(),
                         tls);
-        TwoPhaseCommitCoordinator running = new TwoPhaseCommitCoordinator(opened.replicas());
+        TwoPhaseCommitCoordinator running =
+                new TwoPhaseCommitCoordinator(
+                        opened.replicas(), new ExportPoll(known.id(), opened.replicas(), others));
         coordinator = running;
         RaftGroups groups = new RaftGroups(opened, known, directory, nodes, running);
         ControlPlane plane = new ControlPlane(opened, groups, known, starting, others);

@@ -26,6 +26,8 @@ final class Readiness {
     private static final long ELECTION_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private static final String DISK_OVERDUE = "an fsync on the disk of this node is overdue";
+    private static final String DIFFERS =
+            "a replica on this node differs from a majority of the voters; replace the node";
 
     private final List<GroupReplica> replicas;
     private final List<GroupHealthProbe> known = new ArrayList<>();
@@ -64,6 +66,8 @@ final class Readiness {
     CompletableFuture<String> notReady() {
         if (diskOverdue.getAsBoolean()) {
             return CompletableFuture.completedFuture(DISK_OVERDUE);
+        } else if (replicas.stream().anyMatch(GroupReplica::diverges)) {
+            return CompletableFuture.completedFuture(DIFFERS);
         }
         List<CompletableFuture<String>> probes = probe();
         CompletableFuture<String> verdict =

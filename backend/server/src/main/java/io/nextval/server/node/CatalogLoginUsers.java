@@ -78,7 +78,7 @@ public final class CatalogLoginUsers implements LoginUsers, AutoCloseable {
     public List<LoginUser> known() {
         GroupReplica catalog = catalog();
         long confirmed = confirmedEntries.get();
-        if (catalog == null || confirmed == NEVER) {
+        if (catalog == null || confirmed == NEVER || catalog.diverges()) {
             return List.of();
         }
         GroupState state = catalog.state();

@@ -28,7 +28,7 @@ class DivergedReplicaIT {
     void handsOverRefusesATransferAndStaysMarkedAfterARestart() throws Exception {
         try (LocalGroup nodes = new LocalGroup(directory, IDS)) {
             String odd = nodes.leader();
-            nodes.group(odd).diverges(true);
+            nodes.group(odd).markAsDiffering();
             assertThat(nodes.group(odd).leading()).isFalse();
             assertThat(nodes.leader()).isNotEqualTo(odd);
 
@@ -49,7 +49,7 @@ class DivergedReplicaIT {
         try (LocalGroup nodes = new LocalGroup(directory, IDS)) {
             String leader = nodes.leader();
             List<String> others = IDS.stream().filter(id -> !id.equals(leader)).toList();
-            nodes.group(others.get(0)).diverges(true);
+            nodes.group(others.get(0)).markAsDiffering();
             nodes.stop(others.get(1));
             long entries = nodes.group(leader).read(GroupState::appliedEntries).get();
             nodes.stop(leader);

@@ -18,8 +18,8 @@ public final class RenamedSequence {
     /** The SQLSTATE for a name that the sequence does not have now. */
     public static final String UNDEFINED = "42P01";
 
-    /** The target group had no capacity in time, and nothing was changed. */
-    private static final String ABORTED = "54000";
+    /** The target group had no capacity, or a group no quorum, in time. Nothing was changed. */
+    private static final List<String> ABORTED = List.of("54000", "55000");
 
     /** Their slots are far apart, so most renames change the group. */
     private static final String FIRST = "public.receipts";
@@ -79,7 +79,7 @@ public final class RenamedSequence {
             statement.execute(sql);
             return true;
         } catch (SQLException e) {
-            if (!ABORTED.equals(e.getSQLState())) {
+            if (!ABORTED.contains(String.valueOf(e.getSQLState()))) {
                 throw e;
             }
             return false;

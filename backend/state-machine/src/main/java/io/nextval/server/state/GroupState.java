@@ -526,6 +526,11 @@ public final class GroupState implements OfflineTransfers.Group {
         return catalog.tasks().outcome(taskId);
     }
 
+    /** The outcome of a task that is aborted but not completed; otherwise null. Thread-safe. */
+    public @Nullable Answer abortOutcome(long taskId) {
+        return catalog.tasks().abortOutcome(taskId);
+    }
+
     /**
      * The task that has locked something in this group, 0 if there is none. The applying thread
      * only.

@@ -3,6 +3,7 @@ package io.nextval.server.cluster.bootstrap;
 import io.nextval.server.cluster.directory.NodeIdentity;
 import io.nextval.server.cluster.health.HeartbeatCodec;
 import io.nextval.server.cluster.peers.PeerStatusExchange;
+import io.nextval.server.cluster.transaction.ExportPoll;
 import io.nextval.server.command.AdmitNodeCommand;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.BatchCodec;
@@ -32,8 +33,8 @@ import java.util.function.UnaryOperator;
 
 /**
  * Answers the control requests that nodes exchange outside the Raft groups: introduction,
- * admission, removal check, stale directory check and status. Thread-safe; may block for a few
- * seconds.
+ * admission, removal check, stale directory check, export check and status. Thread-safe; may block
+ * for a few seconds.
  */
 public final class ControlRequestHandler implements UnaryOperator<String> {
     private static final Logger LOG = LoggerFactory.getLogger(ControlRequestHandler.class);
@@ -96,6 +97,8 @@ public final class ControlRequestHandler implements UnaryOperator<String> {
             return LATER;
         } else if (question.startsWith(StaleDataDirectoryGuard.QUESTION)) {
             return staleCheck.apply(question);
+        } else if (question.startsWith(ExportPoll.QUESTION)) {
+            return ExportPoll.answer(question, introduction.get().id(), groups);
         } else if (question.startsWith(REMOVED)) {
             String[] words = question.substring(REMOVED.length()).split(" ", -1);
             boolean ours = words[0].equals(String.valueOf(introduction.get().cluster()));

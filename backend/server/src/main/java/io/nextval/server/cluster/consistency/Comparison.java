@@ -28,8 +28,11 @@ final class Comparison {
 
     private final int group;
 
-    /** The nodes whose state differed at the last index that both had hashed. */
-    private final Set<String> differing = new TreeSet<>();
+    /**
+     * The peer ids of the nodes whose state has differed from this node's, by node id. A later
+     * agreement removes none, because a DROP or a move may only have erased the evidence.
+     */
+    private final Map<String, String> differing = new TreeMap<>();
 
     /** For each node, the last index that was compared. */
     private final Map<String, Long> compared = new HashMap<>();
@@ -37,10 +40,7 @@ final class Comparison {
     /** The first term with two leaders. It stays until this node restarts. */
     private Optional<Finding> twoLeaders = Optional.empty();
 
-    /**
-     * Whether the latest comparison with an agreeing majority of the voters showed a difference.
-     */
-    private Optional<Boolean> outvoted = Optional.empty();
+    private boolean outvoted;
 
     private long comparisons;
     private long ownApplied = -1;
@@ -67,16 +67,15 @@ final class Comparison {
     }
 
     /**
-     * Whether this node's replica differs from an agreeing majority of the voters; empty until the
-     * evidence has decided that. These are inconclusive: a tie, replicas that all differ, a silent
-     * node, or another version.
+     * Whether this node's replica has ever differed from an agreeing majority of the voters. These
+     * are inconclusive: a tie, replicas that all differ, a silent node, or another version.
      */
-    Optional<Boolean> outvoted() {
+    boolean outvoted() {
         return outvoted;
     }
 
     /**
-     * Updates {@link #outvoted} from the latest index at which a majority agrees.
+     * Updates {@link #outvoted} from each index at which a majority agrees.
      *
      * @param voters the peer ids of the group's voters
      */
@@ -109,9 +108,7 @@ final class Comparison {
                                                     Collections.frequency(digests, each)
                                                             >= majority)
                                     .findAny()
-                                    .ifPresent(
-                                            agreed ->
-                                                    outvoted = Optional.of(!agreed.equals(digest)));
+                                    .ifPresent(agreed -> outvoted |= !agreed.equals(digest));
                         });
     }
 
@@ -128,14 +125,18 @@ final class Comparison {
         }
         String self = PeerIds.node(round.own().peer());
         List<ReplicaEvidence> all = new ArrayList<>(List.of(own));
-        differing.retainAll(round.nodes());
+        differing.keySet().retainAll(round.nodes());
         compared.keySet().retainAll(round.nodes());
         for (NodeEvidence node : round.others()) {
+            String id = PeerIds.node(node.peer());
+            if (!node.peer().equals(differing.get(id))) {
+                differing.remove(id); // The node may have been replaced under its name.
+            }
             ReplicaEvidence other = node.replica(group);
             if (other != null) {
                 all.add(other);
                 if (node.version().equals(round.own().version())) {
-                    compareStates(own, PeerIds.node(node.peer()), other);
+                    compareStates(own, node.peer(), other);
                 }
             }
         }
@@ -152,7 +153,8 @@ final class Comparison {
                             Kind.REPLICAS_DIFFER,
                             group,
                             "the state of %s on node %s differs from that on %s"
-                                    .formatted(name(), self, String.join(", ", differing))));
+                                    .formatted(
+                                            name(), self, String.join(", ", differing.keySet()))));
         }
         if (own.contradictedIndex() >= 0) {
             findings.add(
@@ -172,7 +174,8 @@ final class Comparison {
         return findings;
     }
 
-    private void compareStates(ReplicaEvidence own, String node, ReplicaEvidence other) {
+    private void compareStates(ReplicaEvidence own, String peer, ReplicaEvidence other) {
+        String node = PeerIds.node(peer);
         Long index =
                 own.digests().keySet().stream()
                         .filter(other.digests()::containsKey)
@@ -184,10 +187,8 @@ final class Comparison {
         if (!index.equals(compared.put(node, index))) {
             comparisons++;
         }
-        if (Objects.equals(own.digests().get(index), other.digests().get(index))) {
-            differing.remove(node);
-        } else {
-            differing.add(node);
+        if (!Objects.equals(own.digests().get(index), other.digests().get(index))) {
+            differing.put(node, peer);
         }
     }
 
@@ -234,7 +235,7 @@ final class Comparison {
         return new Finding(
                 Kind.REPLICAS_DIFFER,
                 group,
-                "node %s does not lead %s, because its state differs from an agreeing majority of the voters; replace that node: remove it with ALTER CLUSTER REMOVE NODE, and let it join with an empty data directory"
+                "node %s does not lead %s or supply its data, because its state differs from an agreeing majority of the voters; replace that node: remove it with ALTER CLUSTER REMOVE NODE, and let it join with an empty data directory"
                         .formatted(self, name()));
     }
 

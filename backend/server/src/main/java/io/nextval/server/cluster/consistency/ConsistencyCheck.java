@@ -31,8 +31,8 @@ import java.util.concurrent.ScheduledExecutorService;
 
 /**
  * Fetches the other nodes' evidence every five seconds, compares it with this node's, and logs what
- * it finds. A replica that differs from an agreeing majority is kept from leading. It runs on its
- * own thread and writes nothing to the Raft logs. Thread-safe.
+ * it finds. A replica that differs from an agreeing majority is marked for good. It runs on its own
+ * thread and writes nothing to the Raft logs. Thread-safe.
  */
 public final class ConsistencyCheck implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ConsistencyCheck.class);
@@ -88,12 +88,8 @@ public final class ConsistencyCheck implements AutoCloseable {
             Comparison comparison = groups.computeIfAbsent(replica.group(), Comparison::new);
             found.addAll(comparison.update(round, replica.leader(), isNeeded(replica)));
             comparison.vote(round, replica.peers().voters());
-            if (replica.peers().voters().equals(List.of(peer))) {
-                replica.diverges(false); // no other node could lead
-            } else {
-                comparison.outvoted().ifPresent(replica::diverges);
-            }
-            if (replica.diverges()) {
+            if (comparison.outvoted() || replica.diverges()) {
+                replica.markAsDiffering();
                 found.add(comparison.diverged(PeerIds.node(peer)));
             }
         }

@@ -79,6 +79,7 @@ public final class RaftGroups implements LocalGroups, AutoCloseable {
                 peers,
                 raft.diskSlow(),
                 raft.diskOverdue(),
+                raft.replicas().stream().anyMatch(GroupReplica::diverges),
                 warm,
                 peers.isEmpty() ? ProcessorUse.IDLE : processors.observe(commands),
                 created,

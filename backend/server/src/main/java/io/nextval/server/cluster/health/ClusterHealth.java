@@ -15,6 +15,8 @@ import java.util.TreeMap;
  *     others than to itself, and a group cannot be handed in a circle
  * @param groups by number, the catalog first
  * @param diskOverdue whether an fsync of this node is overdue
+ * @param differs whether any replica of this node is marked as differing. A leader reads other
+ *     groups too, so such a node should lead none
  * @param createdGroups how many groups this node has finished creating, the catalog included
  */
 public record ClusterHealth(
@@ -22,6 +24,7 @@ public record ClusterHealth(
         Map<String, NodeHealth> nodes,
         List<GroupHealth> groups,
         boolean diskOverdue,
+        boolean differs,
         int createdGroups) {
     public NodeHealth node(String id) {
         return nodes.getOrDefault(id, NodeHealth.UNKNOWN);

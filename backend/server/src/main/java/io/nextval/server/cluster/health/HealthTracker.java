@@ -114,7 +114,8 @@ public final class HealthTracker {
             nodes.put(peer, new NodeHealth(silent ? Contact.SILENT : recent, last.heartbeat()));
         }
         nodes.put(self, new NodeHealth(Contact.RESPONSIVE, assess(seen, nodes, groups, nowNanos)));
-        return new ClusterHealth(self, nodes, groups, seen.diskOverdue(), seen.createdGroups());
+        return new ClusterHealth(
+                self, nodes, groups, seen.diskOverdue(), seen.differs(), seen.createdGroups());
     }
 
     private GroupHealth group(int number, Observation.Replica replica, long nowNanos) {
@@ -180,7 +181,10 @@ public final class HealthTracker {
         for (GroupHealth group : groups) {
             leads |= group.leader().equals(self);
             reaches.addAll(group.followers().following()); // Its heartbeat may only be late.
-            if (!seen.diskOverdue() && group.keepsUp() && reachesQuorum(group, reaches)) {
+            if (!seen.diskOverdue()
+                    && !seen.differs()
+                    && group.keepsUp()
+                    && reachesQuorum(group, reaches)) {
                 ready.add(group.number());
             }
         }

@@ -13,6 +13,7 @@ import java.util.function.IntUnaryOperator;
  * @param peers the ids of the other nodes
  * @param slowDisk whether its latest timed fsync was slow
  * @param diskOverdue whether an fsync is overdue; the node can then neither commit nor transfer
+ * @param differs whether any replica of this node is marked as differing
  * @param warm see {@link Heartbeat#warm}
  * @param processors how busy it is
  * @param createdGroups how many groups it has finished creating, the catalog included
@@ -22,6 +23,7 @@ public record Observation(
         Set<String> peers,
         boolean slowDisk,
         boolean diskOverdue,
+        boolean differs,
         boolean warm,
         ProcessorUse processors,
         int createdGroups,

@@ -228,6 +228,7 @@ final class LeaderRules {
         boolean isCatalog = group.number() == GroupState.CATALOG_GROUP;
         return Rank.FLAWLESS
                 .with(Flaw.STOPPING, reported.stopping())
+                .with(Flaw.UNABLE, id.equals(self) && health.differs())
                 .with(Flaw.LEAVING, catalog.isLeaving(id))
                 .with(Flaw.CUT_OFF, reported.connectivity() == Connectivity.CUT_OFF && !isCatalog)
                 .with(Flaw.PARTIAL, reported.connectivity() != Connectivity.FULL)

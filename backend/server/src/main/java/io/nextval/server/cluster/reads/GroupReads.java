@@ -129,7 +129,9 @@ public final class GroupReads {
 
     /** This node's state of a sequencer group that has no slots as far as it knows; else null. */
     private @Nullable GroupReading<Boolean> withoutSlots(GroupReplica replica) {
-        if (replica.group() == GroupState.CATALOG_GROUP || mayHaveSlots(replica.group())) {
+        if (replica.group() == GroupState.CATALOG_GROUP
+                || mayHaveSlots(replica.group())
+                || replica.diverges()) {
             return null;
         }
         GroupReading<Boolean> local = replica.lastKnown(state -> GroupReading.of(state, true));

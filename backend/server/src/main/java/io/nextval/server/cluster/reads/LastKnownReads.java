@@ -23,7 +23,8 @@ import java.util.function.ToIntFunction;
 /**
  * Reads this node's replicas as they are, without a quorum. The result may be stale, and may lack
  * sequences that were being moved, but has no name twice. Thread-safe. A read briefly waits for
- * each group's log, and up to 100 ms for a transfer to finish.
+ * each group's log, and up to 100 ms for a transfer to finish. It fails if a replica is marked as
+ * differing.
  */
 public final class LastKnownReads {
     private static final int REPEATS_MAX = 20;
@@ -77,7 +78,7 @@ public final class LastKnownReads {
             for (GroupReplica replica : view.replicas()) {
                 if (replica.group() != GroupState.CATALOG_GROUP) {
                     readings.add(
-                            replica.lastKnown(
+                            replica.readStale(
                                     state -> GroupReading.of(state, reader.apply(state))));
                 }
             }
@@ -127,7 +128,7 @@ public final class LastKnownReads {
         return view.replicas().stream()
                 .anyMatch(
                         replica ->
-                                replica.lastKnown(
+                                replica.readStale(
                                         state -> NameLookup.INFO.find(state, name) != null));
     }
 }

@@ -23,8 +23,12 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Runs the {@link TransferProtocol} on this node's replicas, for {@link TwoPhaseCommit}. It aborts
- * a move that is stuck, so that the source can serve the frozen slots again. A rename has a client
- * that waits for it, and is retried until it is decided.
+ * a transfer that is stuck, so that the source can serve what it has frozen again. A move is
+ * aborted soon, because the planner repeats it. A rename has a client that waits for it, and is
+ * retried until the {@link TransferDeadline}.
+ *
+ * <p>An abort is only a proposal to the catalog, whose first decision counts, and {@link #finish}
+ * acts on that decision alone. So no clock here can give a sequence two owners.
  */
 final class TransferCoordinator implements TransferProtocol.Groups<GroupUnavailableException> {
     private static final Logger LOG = LoggerFactory.getLogger(TransferCoordinator.class);
@@ -43,15 +47,21 @@ final class TransferCoordinator implements TransferProtocol.Groups<GroupUnavaila
 
     private final List<? extends GroupLog> replicas;
     private final Waiter waiter;
+    private final ExportCheck exports;
     private long task;
     private long sinceNanos;
+    private long deadlineNanos;
+
+    /** Why the last attempt has failed. */
+    private String obstacle = "";
 
     /** The last task that this node saw while it did not lead, and since when. */
     private long observedTask;
 
     private long observedNanos;
 
-    TransferCoordinator(List<? extends GroupLog> replicas, Waiter waiter) {
+    TransferCoordinator(List<? extends GroupLog> replicas, Waiter waiter, ExportCheck exports) {
+        this.exports = exports;
         this.waiter = waiter;
         this.replicas = replicas;
     }
@@ -66,11 +76,17 @@ final class TransferCoordinator implements TransferProtocol.Groups<GroupUnavaila
 
     /** The command with which the catalog decides; null if this must be called again. */
     @Nullable DecideTaskCommand prepare(TaskInfo info, List<SlotRun> slots) {
+        var protocol = new TransferProtocol<>(this, info, slots);
         if (task != info.id()) {
             task = info.id();
             sinceNanos = waiter.nanos();
+            // A change of the catalog's leader gains one attempt, but does not restart the time.
+            deadlineNanos =
+                    (task == observedTask ? observedNanos : sinceNanos) + TransferDeadline.NANOS;
+            obstacle = "the copy was not completed";
+        } else if (waiter.nanos() - deadlineNanos > 0) {
+            return protocol.abort(TransferDeadline.missed(obstacle));
         }
-        var protocol = new TransferProtocol<>(this, info, slots);
         if (info.task() instanceof Task.MoveSlots
                 && info.id() == observedTask
                 && waiter.nanos() - observedNanos > ORPHANED_NANOS) {
@@ -84,10 +100,9 @@ final class TransferCoordinator implements TransferProtocol.Groups<GroupUnavaila
                     : decision;
         } catch (GroupUnavailableException e) {
             LOG.debug("task {}: a group cannot prepare yet", task, e);
+            obstacle = String.valueOf(e.getMessage());
             if (info.task() instanceof Task.MoveSlots) {
-                return waited(UNANSWERED_NANOS)
-                        ? protocol.abort(String.valueOf(e.getMessage()))
-                        : null;
+                return waited(UNANSWERED_NANOS) ? protocol.abort(obstacle) : null;
             }
             sinceNanos = waiter.nanos();
             return null;
@@ -122,7 +137,17 @@ final class TransferCoordinator implements TransferProtocol.Groups<GroupUnavaila
     public @Nullable TransferExport export(int group, long taskId)
             throws GroupUnavailableException {
         CompletableFuture<Optional<TransferExport>> export =
-                replica(group).read(state -> Optional.ofNullable(state.export(taskId)));
+                replica(group)
+                        .readForExport(
+                                state ->
+                                        Optional.ofNullable(state.export(taskId))
+                                                .map(
+                                                        own ->
+                                                                new CheckedExport(
+                                                                        own,
+                                                                        group,
+                                                                        state.appliedEntries(),
+                                                                        exports)));
         try {
             return await(group, export).orElse(null);
         } catch (GroupUnavailableException e) {

@@ -45,15 +45,19 @@ public final class TwoPhaseCommit {
 
     /**
      * @param replicas by group number; the list grows when groups are added
-     * @param completed gets the id and the outcome of each task that this node completes
+     * @param completed gets the id and the outcome of each task that this node completes, and
+     *     repeatedly that of an aborted transfer which a group cannot finish yet
      */
     public TwoPhaseCommit(
-            List<? extends GroupLog> replicas, Waiter waiter, BiConsumer<Long, Answer> completed) {
+            List<? extends GroupLog> replicas,
+            Waiter waiter,
+            ExportCheck exports,
+            BiConsumer<Long, Answer> completed) {
         this.replicas = replicas;
         this.catalog = replicas.get(GroupState.CATALOG_GROUP);
         this.waiter = waiter;
         this.completed = completed;
-        this.transfers = new TransferCoordinator(replicas, waiter);
+        this.transfers = new TransferCoordinator(replicas, waiter, exports);
     }
 
     /** Advances the current task by one step; false if this node has none to take, or it failed. */
@@ -74,7 +78,15 @@ public final class TwoPhaseCommit {
     private boolean stepOfTransfer(TaskInfo task) {
         List<SlotRun> slots = catalog.state().slots();
         if (task.decided()) {
-            return transfers.finish(task, slots) && complete(task);
+            if (transfers.finish(task, slots)) {
+                return complete(task);
+            }
+            // An abort is final and changes nothing, so its client need not wait for a lost group.
+            Answer aborted = catalog.state().abortOutcome(task.id());
+            if (aborted != null) {
+                completed.accept(task.id(), aborted);
+            }
+            return false;
         }
         Command decision = transfers.prepare(task, slots);
         return decision != null && !proposeToCatalog(decision).isEmpty();

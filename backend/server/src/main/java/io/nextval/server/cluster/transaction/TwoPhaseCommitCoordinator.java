@@ -37,9 +37,8 @@ public final class TwoPhaseCommitCoordinator implements Waiter, AutoCloseable {
     private final Map<Long, CompletableFuture<Answer>> waiting = new ConcurrentHashMap<>();
     private final ScheduledExecutorService thread;
 
-    public TwoPhaseCommitCoordinator(List<GroupReplica> replicas) {
-
-        this.steps = new TwoPhaseCommit(replicas, this, this::answer);
+    public TwoPhaseCommitCoordinator(List<GroupReplica> replicas, ExportCheck exports) {
+        this.steps = new TwoPhaseCommit(replicas, this, exports, this::answer);
         this.catalog = replicas.get(GroupState.CATALOG_GROUP);
         this.thread =
                 Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("two-phase-commit"));

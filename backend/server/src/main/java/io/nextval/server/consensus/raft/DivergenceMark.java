@@ -11,22 +11,25 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Whether a replica differs from an agreeing majority of the voters. It is kept as the empty file
- * {@code current/differs}, because after a restart the replica could be elected before the next
- * comparison. Thread-safe.
+ * Whether a replica has differed from an agreeing majority of the voters. It is kept as the empty
+ * file {@code current/differs}, because after a restart the replica could be elected before the
+ * next comparison. Nothing removes the mark: a state that agrees again has only lost the evidence
+ * of a fault, whose cause remains. Thread-safe.
  */
 final class DivergenceMark {
     private static final Logger LOG = LoggerFactory.getLogger(DivergenceMark.class);
 
     private @Nullable Path file;
     private volatile boolean set;
+    private boolean stored;
 
     /**
      * @param current the group's subdirectory {@code current}
      */
     synchronized void open(Path current) {
         file = current.resolve("differs");
-        set = Files.exists(file);
+        stored = Files.exists(file);
+        set = stored;
     }
 
     /** Never blocks. */
@@ -34,21 +37,18 @@ final class DivergenceMark {
         return set;
     }
 
-    /** Takes effect at once, then blocks for an fsync. */
-    synchronized void set(boolean differs) {
-        if (file == null || differs == set) {
+    /** Takes effect at once, then blocks for an fsync. A later call repeats a failed write. */
+    synchronized void set() {
+        if (file == null || stored) {
             return;
         }
-        set = differs;
+        set = true;
         try {
-            if (differs) {
-                Files.write(file, new byte[0]);
-            } else {
-                Files.deleteIfExists(file);
-            }
+            Files.write(file, new byte[0]);
             Fsync.parentOf(file);
+            stored = true;
         } catch (IOException e) {
-            LOG.error("cannot update {}: {}", file, e.toString());
+            LOG.error("cannot write {}: {}", file, e.toString());
         }
     }
 }

@@ -19,4 +19,6 @@ public interface GroupLog {
     CompletableFuture<Answer> submit(Command command);
 
     <T> CompletableFuture<T> read(Function<GroupState, T> reader);
+
+    <T> CompletableFuture<T> readForExport(Function<GroupState, T> reader);
 }

@@ -52,6 +52,8 @@ public final class GroupReplica implements GroupLog, AutoCloseable {
     private final LargeProposals large = new LargeProposals();
     private final LeaderWaitQueue leaderWaitQueue = new LeaderWaitQueue(this::leaderless);
     private final LinearizableReads reads;
+    private final LinearizableReads exportReads;
+    private final ExportDigests exportDigests = new ExportDigests();
     private final LeaderLink link;
     private final NotableSequenceScanner notableScanner = new NotableSequenceScanner(this);
     private final Supplier<Collection<RaftPeer>> nodes;
@@ -83,6 +85,7 @@ public final class GroupReplica implements GroupLog, AutoCloseable {
                 new Proposer(
                         this::onLoop, (entry, batch) -> entries.append(division, entry, batch));
         this.reads = new LinearizableReads(group, this::submit);
+        this.exportReads = new LinearizableReads(group, ExportDigests.newReader(), this::submit);
         this.link = new LeaderLink(group, peers -> PeerClient.ordering(groupId, peers, tls));
     }
 
@@ -155,9 +158,9 @@ public final class GroupReplica implements GroupLog, AutoCloseable {
         return divergence.isSet();
     }
 
-    /** Records the result of a comparison. A replica that differs serves no call. Blocks. */
-    public void diverges(boolean differs) {
-        divergence.set(differs);
+    /** Marks this replica for good: it then serves no call and supplies no data. Blocks. */
+    public void markAsDiffering() {
+        divergence.set();
         followIfOvertaken();
     }
 
@@ -274,24 +277,66 @@ public final class GroupReplica implements GroupLog, AutoCloseable {
     /**
      * Performs a linearizable read on this replica: it reflects everything that was acknowledged
      * anywhere in the cluster before this call. The future fails with {@link
-     * GroupUnavailableException} if the group does not answer within 5 seconds.
+     * GroupUnavailableException} if the group does not answer within 5 seconds, or if this replica
+     * {@link #diverges}.
      *
      * @param reader runs on the thread that applies the log; must be fast, and must not return the
      *     state itself
      */
     @Override
     public <T> CompletableFuture<T> read(Function<GroupState, T> reader) {
+        return read(reads, reader);
+    }
+
+    /** As {@link #read}, at an entry at which every replica computes its {@link #exportDigest}. */
+    @Override
+    public <T> CompletableFuture<T> readForExport(Function<GroupState, T> reader) {
+        return read(exportReads, state -> lastKnown(reader)); // Taking a view needs the lock.
+    }
+
+    /** The hash of this replica's export at an entry; null if it has none, or none yet. */
+    public @Nullable String exportDigest(long entry) {
+        return exportDigests.at(entry);
+    }
+
+    private <T> CompletableFuture<T> read(LinearizableReads by, Function<GroupState, T> reader) {
         RaftServer.Division d = division;
-        if (d != null && !leading() && PeerRpcType.disk(d.getRaftServer()).stalled()) {
+        if (diverges()) {
+            return CompletableFuture.failedFuture(differs());
+        } else if (d != null && !leading() && PeerRpcType.disk(d.getRaftServer()).stalled()) {
             return CompletableFuture.failedFuture(
                     new GroupUnavailableException(
                             group, "is unavailable on this node: an fsync is overdue"));
         }
-        return reads.read(reader);
+        return by.read(state -> unlessMarked(reader, state));
+    }
+
+    private <T> T unlessMarked(Function<GroupState, T> reader, GroupState state) {
+        if (diverges()) {
+            throw differs();
+        }
+        return reader.apply(state);
+    }
+
+    private GroupUnavailableException differs() {
+        return new GroupUnavailableException(
+                group,
+                "is unavailable on this node: its replica differs from a majority of the voters;"
+                        + " use another node, and replace this one");
     }
 
     /**
-     * Reads this replica's state, which may be stale. Works without a leader.
+     * As {@link #lastKnown}, for data that a client will see.
+     *
+     * @throws GroupUnavailableException if this replica {@link #diverges}
+     */
+    public <T> T readStale(Function<GroupState, T> reader) {
+        return lastKnown(state -> unlessMarked(reader, state));
+    }
+
+    /**
+     * Reads this replica's state, which may be stale or marked as differing, for the node's own
+     * use. Works without a leader.
      *
      * @param reader blocks the applying of entries while it runs; must not return the state itself
      */
@@ -418,6 +463,10 @@ public final class GroupReplica implements GroupLog, AutoCloseable {
         stampIfReadable(state);
         meters.applied(batch.commands().size());
         reads.applied(batch, state);
+        if (state.currentTransfer() != null && ExportDigests.isRequestedBy(batch)) {
+            var unused = lastKnown(exportDigests::capture); // Taking a view needs the lock.
+        }
+        exportReads.applied(batch, state);
     }
 
     private void stampIfReadable(GroupState state) {

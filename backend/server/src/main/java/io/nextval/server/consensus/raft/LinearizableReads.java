@@ -60,7 +60,7 @@ final class LinearizableReads {
 
     private final int group;
     private final Function<Command, CompletableFuture<Answer>> log;
-    private final long id = UUID.randomUUID().getMostSignificantBits();
+    private final long id;
     private List<Read<?>> queued = new ArrayList<>();
     private List<Read<?>> inFlight = List.of();
     private long number;
@@ -69,6 +69,14 @@ final class LinearizableReads {
     private volatile long awaited;
 
     LinearizableReads(int group, Function<Command, CompletableFuture<Answer>> log) {
+        this(group, UUID.randomUUID().getMostSignificantBits(), log);
+    }
+
+    /**
+     * @param id the reader of the barriers, which no other instance on any node may have
+     */
+    LinearizableReads(int group, long id, Function<Command, CompletableFuture<Answer>> log) {
+        this.id = id;
         this.group = group;
         this.log = log;
     }

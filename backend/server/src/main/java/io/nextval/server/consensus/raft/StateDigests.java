@@ -102,7 +102,7 @@ public final class StateDigests {
 
     private void record(long index, SnapshotWriter snapshot) {
         try {
-            MessageDigest sha = MessageDigest.getInstance("SHA-256");
+            MessageDigest sha = sha256();
             snapshot.writeTo((bytes, length) -> sha.update(bytes, 0, length));
             NavigableMap<Long, String> more = new TreeMap<>(digests);
             more.put(index, HexFormat.of().formatHex(sha.digest(), 0, DIGEST_BYTES));
@@ -110,10 +110,16 @@ public final class StateDigests {
                 more.pollFirstEntry();
             }
             digests = Collections.unmodifiableNavigableMap(more);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
         } finally {
             hashing = false;
+        }
+    }
+
+    static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
         }
     }
 }

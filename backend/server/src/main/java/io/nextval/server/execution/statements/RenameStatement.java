@@ -1,6 +1,7 @@
 package io.nextval.server.execution.statements;
 
 import io.nextval.server.cluster.ClusterView;
+import io.nextval.server.cluster.transaction.TransferDeadline;
 import io.nextval.server.command.BeginTaskCommand;
 import io.nextval.server.command.Privileges;
 import io.nextval.server.command.Target;
@@ -23,6 +24,7 @@ import io.nextval.wire.Failure;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Redirect;
 import io.nextval.wire.RedirectReason;
+import io.nextval.wire.Retry;
 import io.nextval.wire.Ticket;
 
 import java.util.function.UnaryOperator;
@@ -77,7 +79,7 @@ final class RenameStatement {
             if (!context.actor().may(Privileges.CREATE, schema)) {
                 throw PermissionErrors.schema(schema.name());
             }
-            return proposed(schema.id(), ticket, planned);
+            return shown(proposed(schema.id(), ticket, planned), frame -> frame);
         } catch (SqlException e) {
             return refused(e, ticket, planned);
         }
@@ -133,9 +135,29 @@ final class RenameStatement {
                                         && failure.sqlState().equals(SqlState.UNDEFINED_SCHEMA)
                                 ? reply
                                 : frame;
+        return shown(proposed(NO_SCHEMA, ticket, planned), explained);
+    }
+
+    private static StatementRouter.Outcome shown(
+            StatementRouter.Outcome outcome, UnaryOperator<Frame> explained) {
         return new StatementRouter.Shown(
-                proposed(NO_SCHEMA, ticket, planned),
-                replies -> new ObservedReplies(replies, explained));
+                outcome,
+                replies -> new ObservedReplies(replies, frame -> explained.apply(late(frame))));
+    }
+
+    /** The catalog reports every abort as a lack of memory, and its released texts are frozen. */
+    private static Frame late(Frame frame) {
+        return frame instanceof Failure failure
+                        && failure.sqlState().equals(SqlState.PROGRAM_LIMIT)
+                        && TransferDeadline.caused(failure.message())
+                ? new Failure(
+                        SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+                        Retry.NEVER,
+                        failure.message(),
+                        "Nothing was changed, and the sequence keeps its name.",
+                        "Run \"nextval status\", and repeat the statement when it shows no problem.",
+                        0)
+                : frame;
     }
 
     private StatementRouter.Outcome proposed(

@@ -116,7 +116,7 @@ final class AccountData {
             List<String> some = series.subList(from, Math.min(series.size(), from + KEYS_AT_ONCE));
             List<KeyId> hashes = some.stream().map(name -> CounterKeys.keyId(name, key)).toList();
             List<Optional<KeyNumber>> numbers =
-                    replica.lastKnown(
+                    replica.readStale(
                             state ->
                                     hashes.stream()
                                             .map(

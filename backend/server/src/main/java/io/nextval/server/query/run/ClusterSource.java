@@ -167,7 +167,7 @@ public final class ClusterSource implements QuerySource {
         return orLocal(
                 catalog().read(reader),
                 () -> catalog().leader().isEmpty() ? List.of(GroupState.CATALOG_GROUP) : List.of(),
-                () -> catalog().lastKnown(reader));
+                () -> catalog().readStale(reader));
     }
 
     @Override

@@ -11,7 +11,6 @@ import org.junit.jupiter.api.Timeout;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 
@@ -25,15 +24,18 @@ class ComparisonTest {
     private boolean needed = true;
 
     @Test
-    void aDifferenceLastsUntilALaterIndexIsEqualOrTheNodeIsRemoved() {
+    void aDifferenceLastsUntilTheNodeIsReplacedOrRemoved() {
         String differs = "the state of group 1 on node n1 differs from that on ";
         assertThat(round(state("n1", 7, "a"), state("n2", 7, "b"), state("n3~x", 7, "c")))
                 .containsExactly(differs + "n2, n3");
         assertThat(round(state("n1", 9, "a"), state("n2", 8, "a")))
                 .containsExactly(differs + "n2, n3");
-        assertThat(round(state("n1", 9, "a"), state("n2", 9, "a"))).containsExactly(differs + "n3");
+        assertThat(round(state("n1", 9, "a"), state("n2", 9, "a")))
+                .containsExactly(differs + "n2, n3");
+        assertThat(round(state("n1", 9, "a"), state("n2~y", 9, "a")))
+                .containsExactly(differs + "n3");
         nodes = Set.of("n2");
-        assertThat(round(state("n1", 9, "a"), state("n2", 9, "a"))).isEmpty();
+        assertThat(round(state("n1", 9, "a"), state("n2~y", 9, "a"))).isEmpty();
         assertThat(comparison.comparisons()).isEqualTo(3);
     }
 
@@ -123,26 +125,28 @@ class ComparisonTest {
         List<String> voters = List.of("n1", "n2", "n3");
         NodeEvidence own = state("n1", 7, "a");
         NodeEvidence older = new NodeEvidence("n3", "0.2.0", state("n3", 7, "b").replicas());
-        assertThat(vote(voters, own, state("n2", 7, "b"))).as("one is silent").isEmpty();
-        assertThat(vote(voters, own, state("n2", 7, "b"), state("n3", 7, "c"))).isEmpty();
-        assertThat(vote(voters, own, state("n2", 7, "b"), state("n3", 8, "b"))).isEmpty();
-        assertThat(vote(voters, own, state("n2", 7, "b"), state("learner", 7, "b"))).isEmpty();
-        assertThat(vote(voters, own, state("n2", 7, "b"), older)).isEmpty();
-        assertThat(vote(List.of("n2"), own, state("n2", 7, "b"))).as("one against one").isEmpty();
+        assertThat(vote(voters, own, state("n2", 7, "b"))).as("one is silent").isFalse();
+        assertThat(vote(voters, own, state("n2", 7, "b"), state("n3", 7, "c"))).isFalse();
+        assertThat(vote(voters, own, state("n2", 7, "b"), state("n3", 8, "b"))).isFalse();
+        assertThat(vote(voters, own, state("n2", 7, "b"), state("learner", 7, "b"))).isFalse();
+        assertThat(vote(voters, own, state("n2", 7, "b"), older)).isFalse();
+        assertThat(vote(List.of("n2"), own, state("n2", 7, "b"))).as("one against one").isFalse();
         assertThat(
                         vote(
                                 List.of("n1", "n2", "n3", "n4", "n5"),
                                 own,
                                 state("n2", 7, "b"),
                                 state("n3", 7, "b")))
-                .isEmpty();
+                .isFalse();
 
-        assertThat(vote(voters, own, state("n2", 7, "b"), state("n3", 7, "b"))).contains(true);
-        assertThat(vote(voters, state("n1", 8, "a"))).as("silence clears nothing").contains(true);
-        assertThat(vote(voters, state("n1", 9, "d"), state("n2", 9, "d"))).contains(false);
+        assertThat(vote(voters, own, state("n2", 7, "b"), state("n3", 7, "b"))).isTrue();
+        assertThat(vote(voters, state("n1", 8, "a"))).as("silence clears nothing").isTrue();
+        assertThat(vote(voters, state("n1", 9, "d"), state("n2", 9, "d")))
+                .as("nor does agreement")
+                .isTrue();
     }
 
-    private Optional<Boolean> vote(List<String> voters, NodeEvidence own, NodeEvidence... others) {
+    private boolean vote(List<String> voters, NodeEvidence own, NodeEvidence... others) {
         comparison.vote(new Comparison.Round(own, nodes, silent, List.of(others)), voters);
         return comparison.outvoted();
     }

@@ -165,6 +165,7 @@ final class TranscriptCluster {
                 health,
                 groupNumbers().stream().map(this::groupHealth).toList(),
                 node(self).is("fsync-overdue"),
+                false,
                 groups.size());
     }
 

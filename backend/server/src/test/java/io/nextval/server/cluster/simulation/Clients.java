@@ -67,12 +67,7 @@ final class Clients {
         String to = (from.startsWith("s") ? "r" : "s") + from.substring(1);
         Task task =
                 mayRename && cluster.random.nextBoolean()
-                        ? new Task.RenameSequence(
-                                new Target("public", from),
-                                new Target("public", to),
-                                0,
-                                false,
-                                false)
+                        ? renaming(from, to)
                         : new Task.GrantInSchemas(
                                 List.of("public"),
                                 new GrantChange(
@@ -80,6 +75,15 @@ final class Clients {
                                         Privileges.USAGE,
                                         List.of(0L)));
         send(GroupState.CATALOG_GROUP, ticket -> new BeginTaskCommand(ticket, task));
+    }
+
+    void rename(String from, String to) {
+        send(GroupState.CATALOG_GROUP, ticket -> new BeginTaskCommand(ticket, renaming(from, to)));
+    }
+
+    private static Task renaming(String from, String to) {
+        return new Task.RenameSequence(
+                new Target("public", from), new Target("public", to), 0, false, false);
     }
 
     /** Sends an ALTER CLUSTER statement. */

@@ -52,6 +52,9 @@ final class SimulatedCluster {
     final Clients clients = new Clients(this);
     final Demand demand = new Demand(this);
 
+    /** What the coordinators have told the clients of tasks, by task id. */
+    final Map<Long, Answer> outcomes = new HashMap<>();
+
     /** What has happened, with the times. */
     final List<String> trace = new ArrayList<>();
 

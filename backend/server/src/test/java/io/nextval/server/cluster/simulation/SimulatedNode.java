@@ -170,7 +170,8 @@ final class SimulatedNode {
                         this,
                         this);
         private final TwoPhaseCommit coordinator =
-                new TwoPhaseCommit(replicas, this, (task, outcome) -> {});
+                new TwoPhaseCommit(
+                        replicas, this, (group, entry, digest) -> {}, cluster.outcomes::put);
         private boolean coordinating;
         private Set<String> peers = Set.of();
         private @Nullable List<KnownNode> peersSource;
@@ -247,6 +248,7 @@ final class SimulatedNode {
                     peers,
                     slowDisk || diskHangs,
                     diskHangs,
+                    false,
                     nanos() - startNanos >= WARM_UP,
                     cluster.demand.processors(SimulatedNode.this),
                     replicas.size(),

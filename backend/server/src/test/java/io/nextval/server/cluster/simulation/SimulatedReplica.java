@@ -141,6 +141,12 @@ final class SimulatedReplica implements GroupLog {
         return group.submit(node, command).copy();
     }
 
+    /** Simulated replicas share one state, so their exports cannot differ. */
+    @Override
+    public <T> CompletableFuture<T> readForExport(Function<GroupState, T> reader) {
+        return read(reader);
+    }
+
     /** A read waits for an election. */
     @Override
     public <T> CompletableFuture<T> read(Function<GroupState, T> reader) {

@@ -31,8 +31,8 @@ import java.util.TreeMap;
  *
  * <p>A task goes through three entries of the catalog's log. It starts with the entry that queues
  * it, or with the one that completes its predecessor. {@link #decide} commits or aborts it,
- * irrevocably. {@link #complete} ends it, and only then is its client answered. A decision or
- * completion is ignored unless the task is waiting for it, so both may be repeated.
+ * irrevocably. {@link #complete} ends it, and only then is the client of a commit answered. A
+ * decision or completion is ignored unless the task is waiting for it, so both may be repeated.
  */
 public final class TaskQueue {
     /** The result of a completed task, kept while its client may ask for it. */
@@ -64,6 +64,9 @@ public final class TaskQueue {
 
     /** The answer for the client of the current task; null until the task is decided. */
     private @Nullable Answer decision;
+
+    /** The current task's id and {@link #decision} if it is aborted, for other threads. */
+    private volatile Map<Long, Answer> aborted = Map.of();
 
     private volatile boolean hadCreations;
 
@@ -285,6 +288,7 @@ public final class TaskQueue {
             end(id, answer, nowMillis);
             current = null;
             decision = null;
+            aborted = Map.of();
             beginNext(nowMillis);
             return answer;
         }
@@ -316,6 +320,11 @@ public final class TaskQueue {
             return done.answer();
         }
         return open.containsKey(id) ? null : CatalogRefusals.unknownTask(id);
+    }
+
+    /** The outcome of a task that is aborted but not completed; otherwise null. Thread-safe. */
+    public @Nullable Answer abortOutcome(long id) {
+        return aborted.get(id);
     }
 
     /** Whether the current task is a DROP SCHEMA that names this schema, existing or not. */
@@ -378,6 +387,7 @@ public final class TaskQueue {
         long id = open.firstKey();
         Open first = open.firstEntry().getValue();
         decision = answer;
+        aborted = answer == null || commit ? Map.of() : Map.of(id, answer);
         current = new TaskInfo(id, first.task(), first.userId(), dropped, answer != null, commit);
     }
 }

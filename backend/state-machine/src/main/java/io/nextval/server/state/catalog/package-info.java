@@ -10,7 +10,8 @@
  *   <li>PrepareTask, in each group's log, locks the names and reports what exists.
  *   <li>DecideTask, in the catalog's log, commits or aborts it, by {@link Verdict}.
  *   <li>FinishTask, in each group's log, applies the decision and releases the locks.
- *   <li>CompleteTask, in the catalog's log, records the outcome, and the client is answered.
+ *   <li>CompleteTask, in the catalog's log, records the outcome, and the client is answered. The
+ *       client of an aborted rename is answered earlier if a group cannot finish.
  * </ol>
  *
  * <p>All durable state is in the logs; the catalog's leader only proposes the next step. Any node
