@@ -3,6 +3,7 @@ package io.nextval.server.endpoint.http.api;
 import io.nextval.server.endpoint.http.HttpReply;
 import io.nextval.server.endpoint.http.Json;
 import io.nextval.sql.DataType;
+import io.nextval.sql.Interval;
 import io.nextval.sql.Numbering;
 import io.nextval.sql.NumberingOptions;
 import io.nextval.sql.Parser;
@@ -32,7 +33,15 @@ import java.util.stream.Stream;
 final class CreateOperation {
 
     private static final List<String> OPTIONS =
-            List.of("type", "start", "increment", "minvalue", "maxvalue", "cycle", "cache");
+            List.of(
+                    "type",
+                    "start",
+                    "increment",
+                    "minvalue",
+                    "maxvalue",
+                    "cycle",
+                    "cache",
+                    SequenceDescription.KEEP_KEYS);
 
     private CreateOperation() {}
 
@@ -91,6 +100,7 @@ final class CreateOperation {
                 .maxValue(bound(parameters.number("maxvalue")))
                 .cycle(parameters.flag("cycle"))
                 .cache(parameters.number("cache"))
+                .keepKeysSeconds(keepKeysSeconds(parameters.text(SequenceDescription.KEEP_KEYS)))
                 .numbering(NumberingFields.options(parameters))
                 .build();
     }
@@ -104,6 +114,17 @@ final class CreateOperation {
         return type;
     }
 
+    private static @Nullable Long keepKeysSeconds(@Nullable String text) throws SQLException {
+        if (text == null) {
+            return null;
+        }
+        try {
+            return text.equals("forever") ? Interval.SECONDS_MAX : Interval.seconds(text, 0);
+        } catch (SqlException e) {
+            throw ApiErrors.of(e);
+        }
+    }
+
     private static @Nullable Bound bound(@Nullable Long value) {
         return value == null ? null : new Bound(value);
     }
@@ -114,6 +135,7 @@ final class CreateOperation {
         DataType type = requested.dataType();
         Bound min = requested.minValue();
         Bound max = requested.maxValue();
+        Long keepKeys = requested.keepKeysSeconds();
         NumberingOptions numbering = requested.numbering();
         Numbering.Per per = numbering.per();
         Numbering has = existing.numbering();
@@ -127,6 +149,10 @@ final class CreateOperation {
                                 "maxvalue", max == null ? null : max.value(), existing.maxValue()),
                         new Option("cycle", requested.cycle(), existing.cycle()),
                         new Option("cache", requested.cache(), existing.cache()),
+                        new Option(
+                                SequenceDescription.KEEP_KEYS,
+                                keepKeys == null ? null : Interval.text(keepKeys),
+                                existing.keepKeys()),
                         new Option(NumberingFields.WITH_SERIES, numbering.series(), has.series()),
                         new Option(
                                 NumberingFields.PER,

@@ -2,6 +2,7 @@ package io.nextval.server.endpoint.http.api;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 
+import io.nextval.sql.Interval;
 import io.nextval.sql.Numbering;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;
@@ -17,6 +18,7 @@ import java.util.List;
 /**
  * A sequence as the API returns it, with the option names of CREATE SEQUENCE.
  *
+ * @param keepKeys how long it keeps idempotency keys, as {@link Interval#text} writes it
  * @param lastValue null if no number has been drawn, or if the user may not read it
  * @param formatChanges the clauses FORMAT … FROM; null if there are none
  * @param closedBefore the first open date; null if none is closed
@@ -33,19 +35,29 @@ record SequenceDescription(
         long maxValue,
         boolean cycle,
         long cache,
+        String keepKeys,
         @Nullable Long lastValue,
         Numbering numbering,
         @Nullable String formatChanges,
         @Nullable String closedBefore,
         @Nullable Long counters,
         @Nullable String status) {
+    /** The parameter, the field and the column of {@code nextval.sequences} have this name. */
+    static final String KEEP_KEYS = "keep_keys";
+
+    private static final String KEEP_KEYS_DEFAULT =
+            Interval.text(SequenceDefinition.KEEP_KEYS_SECONDS);
+
     /** The columns of {@code nextval.sequences} that {@link #read} requires. */
     private static final String COLUMNS =
             "schema, name, data_type, start_value, increment, min_value, max_value, cycle, cache,"
                     + " last_value";
 
     private static final String NUMBERING_COLUMNS =
-            ", " + String.join(", ", NumberingFields.NAMES) + ", closed_before, counters";
+            ", "
+                    + String.join(", ", NumberingFields.NAMES)
+                    + ", closed_before, counters, "
+                    + KEEP_KEYS;
 
     /** The columns to ask for, from those of this release to those that every release has. */
     static final List<String> COLUMN_LISTS =
@@ -68,6 +80,7 @@ record SequenceDescription(
                 definition.maxValue(),
                 definition.cycle(),
                 definition.cache(),
+                Interval.text(definition.keepKeysSeconds()),
                 null,
                 definition.numbering(),
                 null,
@@ -82,11 +95,14 @@ record SequenceDescription(
         boolean unknown = row.wasNull();
         ResultSetMetaData columns = row.getMetaData();
         boolean numbered = false;
+        String keepKeys = KEEP_KEYS_DEFAULT;
         String status = null;
         for (int i = 1; i <= columns.getColumnCount(); i++) {
             numbered |= columns.getColumnLabel(i).equals(NumberingFields.FORMAT);
             if (columns.getColumnLabel(i).equals("status")) {
                 status = row.getString(i);
+            } else if (columns.getColumnLabel(i).equals(KEEP_KEYS)) {
+                keepKeys = row.getString(i);
             }
         }
         return new SequenceDescription(
@@ -98,6 +114,7 @@ record SequenceDescription(
                 row.getLong("max_value"),
                 row.getBoolean("cycle"),
                 row.getLong("cache"),
+                keepKeys,
                 unknown ? null : last,
                 numbered ? NumberingFields.read(row, status != null) : Numbering.NONE,
                 status == null ? null : row.getString("format_changes"),
@@ -118,6 +135,9 @@ record SequenceDescription(
         json.writeNumberField("maxvalue", maxValue);
         json.writeBooleanField("cycle", cycle);
         json.writeNumberField("cache", cache);
+        if (!keepKeys.equals(KEEP_KEYS_DEFAULT)) {
+            json.writeStringField(KEEP_KEYS, keepKeys);
+        }
         NumberingFields.write(json, numbering);
         if (formatChanges != null) {
             json.writeStringField("format_changes", formatChanges);

@@ -394,6 +394,12 @@ paths:
         - name: cache
           in: query
           schema: { type: integer, format: int64, minimum: 1, default: 1 }
+        - name: keep_keys
+          in: query
+          description: >-
+            How long an idempotency key returns its number, such as `400 days`. `forever` is the
+            longest period, 100 years.
+          schema: { type: string, default: 30 days }
         - name: with_series
           in: query
           description: Whether each series has its own counters.
@@ -578,6 +584,9 @@ components:
         maxvalue: { $ref: "#/components/schemas/number" }
         cycle: { type: boolean }
         cache: { $ref: "#/components/schemas/number" }
+        keep_keys:
+          type: string
+          description: How long idempotency keys are kept. Absent if that is 30 days.
         with_series:
           const: true
           description: Like the following options, absent unless it is set.
