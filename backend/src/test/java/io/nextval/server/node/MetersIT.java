@@ -9,6 +9,7 @@ import io.nextval.server.instruments.CallKind;
 import io.nextval.server.instruments.CallOutcome;
 import io.nextval.server.instruments.Meters;
 import io.nextval.server.instruments.Sample;
+import io.nextval.testkit.Sql;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -20,6 +21,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 
 /** What a node counts while the driver draws numbers from it. */
@@ -59,6 +61,46 @@ class MetersIT {
             assertThat(meters.calls(CallKind.NEXT, CallOutcome.OK)).isGreaterThanOrEqualTo(DRAWN);
             assertThat(meters.calls(CallKind.SETVAL, CallOutcome.OK)).isEqualTo(1);
             assertThat(meters.calls(CallKind.SQL, CallOutcome.OK)).isPositive();
+        }
+    }
+
+    @Test
+    void countsAndTimesDrawsWithAKeyOrACounter() throws SQLException, InterruptedException {
+        NodeConfig config =
+                new NodeConfig("n1", directory.resolve("n1"), ANY, null, ANY, ANY, Map.of());
+        try (Node node = Node.start(config)) {
+            assertThat(node.awaitReady(Duration.ofSeconds(60))).isTrue();
+            Meters meters = node.meters();
+            String url = "jdbc:nextval://" + node.clientAddress();
+            Sql.execute(
+                    url,
+                    "CREATE SEQUENCE s; CREATE SEQUENCE f WITH SERIES WITH ACCOUNTS FORMAT 'F-{N}'");
+            List<String> draws =
+                    List.of(
+                            "SELECT number_for('s', 'a')",
+                            "SELECT 'B-' || number_for('s', 'b')",
+                            "SELECT nextcode('f', series => 'x', key => 'a')",
+                            "SELECT nextcode('f', series => 'x')",
+                            "SELECT nextval('f', series => 'x')");
+            for (String draw : draws) {
+                Sample before = meters.sample();
+                Sql.execute(url, draw);
+                await(draw).until(() -> meters.sample().since(before).calls() > 0);
+                assertThat(meters.sample().since(before).medianNanos()).as(draw).isPositive();
+                assertThat(meters.sample().numbers()).as(draw).isEqualTo(before.numbers() + 1);
+            }
+            Sql.execute(url, "SELECT peekcode('f', series => 'x')");
+            Sql.execute(url, "SELECT settle('f', 1, series => 'x')");
+            assertThat(meters.calls(CallKind.NEXT, CallOutcome.OK)).isEqualTo(draws.size());
+
+            String activity =
+                    "SELECT node FROM nextval.activity WHERE calls_per_second > 0 AND p99_ms > 0";
+            await().atMost(Duration.ofSeconds(60))
+                    .until(
+                            () -> {
+                                Sql.execute(url, draws.get(0));
+                                return Sql.rows(url, activity).equals(List.of("n1"));
+                            });
         }
     }
 }

@@ -8,6 +8,7 @@ import io.nextval.server.command.CommandFormatException;
 import io.nextval.server.command.Feature;
 import io.nextval.server.command.NextByNameCommand;
 import io.nextval.server.command.NextCommand;
+import io.nextval.server.command.OnCounterCommand;
 import io.nextval.server.command.RegisterClientCommand;
 import io.nextval.server.command.ReserveCommand;
 import io.nextval.server.command.SetValueCommand;
@@ -260,6 +261,9 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
         if (outcome instanceof StatementRouter.Answered answered) {
             replies.reply(requestId, unlessBootstrapping(answered.frame()));
         } else if (outcome instanceof StatementRouter.Proposed proposed) {
+            if (draws(proposed.command())) {
+                replies.countAsDraw();
+            }
             propose(proposed.group(), proposed.command(), proposed.messages(), requestId, replies);
         } else if (outcome instanceof StatementRouter.Noted noted) {
             settle(noted.outcome(), requestId, noted.note().on(replies, events));
@@ -280,6 +284,14 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
                                         }
                                     });
         }
+    }
+
+    private static boolean draws(Command wrapped) {
+        Command command = wrapped.withoutUser();
+        return switch (command.tag()) {
+            case NEXT, NEXT_BY_NAME, NUMBER_FOR, COUNTER_KEY -> true;
+            default -> command instanceof OnCounterCommand counter && draws(counter.command());
+        };
     }
 
     /** A driver would wait for the slot map in silence, so this tells it what the cluster lacks. */

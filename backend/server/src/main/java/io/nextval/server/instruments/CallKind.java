@@ -4,12 +4,12 @@ import java.util.Locale;
 
 /** The kind of a client's call. */
 public enum CallKind {
-    /** A draw that the caller waits for. */
+    /** A draw that the caller waits for, whichever request carries it. */
     NEXT,
     /** A reservation of a block of a CACHE sequence. */
     RESERVE,
     SETVAL,
-    /** A SQL statement to compile, prepare or execute. */
+    /** A SQL statement to compile or prepare, or one to execute that is not a draw. */
     SQL,
     /** The registration of a client session with a group. */
     REGISTER,

@@ -43,6 +43,7 @@ final class ClientCall implements Replies {
     private final long readNanos;
     private final int largeFrameBytes;
     private int statementBytes;
+    private boolean draw;
     private @Nullable EntryTimes entry;
     private CallOutcome outcome = CallOutcome.OK;
     private long answeredNanos;
@@ -63,6 +64,11 @@ final class ClientCall implements Replies {
     @Override
     public void inEntry(EntryTimes times) {
         entry = times;
+    }
+
+    @Override
+    public void countAsDraw() {
+        draw = true;
     }
 
     @Override
@@ -117,7 +123,7 @@ final class ClientCall implements Replies {
     /** Records the call's metrics, once the reply is written or the client has disconnected. */
     void end(Meters meters, long nowNanos) {
         long elapsedNanos = nowNanos - readNanos;
-        meters.answered(kind, outcome, elapsedNanos);
+        meters.answered(draw ? CallKind.NEXT : kind, outcome, elapsedNanos);
         if (meters.slowCalls().isSlow(elapsedNanos)) {
             SlowCall slow =
                     new SlowCall(

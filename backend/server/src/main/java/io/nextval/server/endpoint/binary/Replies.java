@@ -15,6 +15,9 @@ public interface Replies {
     /** Reports the times of the log entry that carried the request, if any, before the reply. */
     default void inEntry(EntryTimes entry) {}
 
+    /** Reports, before the reply, that the request is a draw, although it may be SQL text. */
+    default void countAsDraw() {}
+
     /** The client that the answers go to. */
     ClientInfo client();
 }

@@ -20,6 +20,11 @@ record ObservedReplies(Replies replies, UnaryOperator<Frame> look) implements Re
     }
 
     @Override
+    public void countAsDraw() {
+        replies.countAsDraw();
+    }
+
+    @Override
     public ClientInfo client() {
         return replies.client();
     }
