@@ -277,6 +277,19 @@ tests:
           - {labels: '{alertname="NextvalWrongNode"}', value: 1}
       - {eval_time: 9m, expr: 'ALERTS{alertname="NextvalGroupUnreachable"}', exp_samples: []}
 
+  - name: one clock is right, one is set soon after a reboot, and one stays behind
+    interval: 15s
+    input_series:
+      - {series: 'nextval_clock_offset_seconds{job="nextval", instance="db1"}', values: '0x40'}
+      - {series: 'nextval_clock_offset_seconds{job="nextval", instance="db2"}', values: '3600x4 0x35'}
+      - {series: 'nextval_clock_offset_seconds{job="nextval", instance="db3"}', values: '-90x40'}
+    promql_expr_test:
+      - {eval_time: 90s, expr: 'ALERTS{alertstate="firing"}', exp_samples: []}
+      - eval_time: 3m
+        expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - {labels: '{alertname="NextvalClockWrong", instance="db3"}', value: 1}
+
   - name: one sequence always has a young open number, and another keeps one for good
     interval: 1m
     input_series:

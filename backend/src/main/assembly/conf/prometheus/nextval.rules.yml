@@ -105,6 +105,18 @@ groups:
             All other sequences keep serving. `nextval status` names the sequence and the statement that
             repairs it. See docs/incidents/damaged-sequence.md.
 
+      # Long enough for NTP to set the clock after a reboot.
+      - alert: NextvalClockWrong
+        expr: nextval_clock_offset_seconds != 0
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: The clock of {{ $labels.instance }} is off by {{ $value | humanizeDuration }}
+          description: >-
+            Synchronize the clock with NTP. Unless a majority of the nodes agrees on the time, draws that
+            need today's date wait, and a single node issues wrong dates. See docs/incidents/clock.md.
+
       - alert: NextvalManyLeaderChanges
         expr: max by (job, group) (increase(nextval_leader_changes_total[15m])) > 10
         labels:

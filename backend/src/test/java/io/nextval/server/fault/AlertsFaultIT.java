@@ -74,6 +74,7 @@ class AlertsFaultIT {
                     "NextvalNodeDown");
     private static final Set<String> OF_CONSISTENCY =
             Set.of("NextvalDiverged", "NextvalSequenceDamaged", "NextvalWrongNode");
+    private static final String OF_CLOCKS = "NextvalClockWrong";
     private static final Pattern NAME = Pattern.compile("- alert: (\\w+)");
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String DRAW_MOST = "SELECT NEXTVAL('small') FROM generate_series(1, 900)";
@@ -109,6 +110,7 @@ class AlertsFaultIT {
         Set<String> all = new TreeSet<>(OF_ONE_NODE);
         all.addAll(OF_THREE_NODES);
         all.addAll(OF_CONSISTENCY);
+        all.add(OF_CLOCKS);
         assertThat(NAME.matcher(Files.readString(RULES)).results().map(found -> found.group(1)))
                 .allMatch(all::contains)
                 .containsAll(all);
@@ -196,6 +198,19 @@ class AlertsFaultIT {
                     .start();
             await().atMost(LIMIT)
                     .until(() -> names(prometheus.firing()).contains("NextvalWrongNode"));
+        }
+    }
+
+    @Test
+    @Tag("nightly")
+    void aClockThatJumpsFiresItsAlert() throws Exception {
+        Path programs = programs();
+        assumeTrue(FaultyMachine.isPossible(), "no C compiler");
+        TestCluster cluster = clusters.prepare(1);
+        FaultyMachine machine = FaultyMachine.attach(cluster.nodes().get(0), directory);
+        cluster.restartAll();
+        try (Prometheus prometheus = watch(programs, cluster)) {
+            expect(prometheus, Set.of(OF_CLOCKS), () -> machine.clockOffset(Duration.ofHours(-3)));
         }
     }
 

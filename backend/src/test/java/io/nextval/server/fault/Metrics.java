@@ -5,7 +5,7 @@ import io.nextval.testkit.NodeProcess;
 
 import java.net.URI;
 
-/** Reads the metrics of a node's consistency check. */
+/** Reads the metrics of a node's consistency check and clock. */
 final class Metrics {
     private Metrics() {}
 
@@ -15,6 +15,10 @@ final class Metrics {
 
     static long problems(NodeProcess node, String kind) {
         return value(node, "nextval_consistency_problems{kind=\"" + kind + "\"}");
+    }
+
+    static long clockOffsetSeconds(NodeProcess node) {
+        return value(node, "nextval_clock_offset_seconds");
     }
 
     private static long value(NodeProcess node, String series) {

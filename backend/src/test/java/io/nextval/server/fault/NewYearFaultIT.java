@@ -41,8 +41,8 @@ import java.util.stream.LongStream;
 
 /**
  * Clients draw invoice numbers without a date while the year ends, on three nodes whose clocks
- * disagree. The leader reaches midnight first and is killed. Its successor is still in the old
- * year, so the old year's counters continue until that node reaches midnight too.
+ * disagree. The leader's clock reaches midnight first, and the old year continues, also after the
+ * leader is killed. The new year begins once the other two reach midnight.
  */
 @Timeout(300)
 @Tag("thorough")
@@ -106,10 +106,9 @@ class NewYearFaultIT {
             NodeProcess leader = cluster.leaderOf(group);
             List<NodeProcess> followers =
                     cluster.nodes().stream().filter(node -> !node.equals(leader)).toList();
-            setClock(followers.get(0), 40);
-            setClock(followers.get(1), 47);
-            setClock(leader, 2);
-            awaitInvoices(FIRST_DAY, workload);
+            setClock(leader, -2);
+            awaitInvoices(LAST_DAY, workload);
+            assertThat(invoices).allMatch(each -> each.date().equals(LAST_DAY));
 
             leader.kill();
             NodeProcess successor = cluster.awaitOtherLeader(group, leader);

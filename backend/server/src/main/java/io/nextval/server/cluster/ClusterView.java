@@ -1,5 +1,6 @@
 package io.nextval.server.cluster;
 
+import io.nextval.server.cluster.clock.ClusterClock;
 import io.nextval.server.cluster.consistency.ConsistencyCheck;
 import io.nextval.server.cluster.control.Controller;
 import io.nextval.server.cluster.health.ClusterHealth;
@@ -39,6 +40,7 @@ public final class ClusterView {
     private final PeerStatusExchange others;
     private final ConsistencyCheck consistency;
     private final Controller controller;
+    private final ClusterClock clock;
     private final BootstrapStatus bootstrap;
     private final Readiness readiness;
     private volatile MemoryReport memory = MemoryReport.of(HeapPlan.OF_JVM, List.of());
@@ -53,10 +55,12 @@ public final class ClusterView {
             PeerStatusExchange others,
             ConsistencyCheck consistency,
             Controller controller,
+            ClusterClock clock,
             BootstrapStatus bootstrap) {
         this.bootstrap = bootstrap;
         this.consistency = consistency;
         this.controller = controller;
+        this.clock = clock;
         this.others = others;
         this.raft = raft;
         this.config = config;
@@ -94,6 +98,11 @@ public final class ClusterView {
     /** The health of the nodes and groups; null while this node starts. */
     public @Nullable ClusterHealth health() {
         return controller.health();
+    }
+
+    /** The wall-clock time on which the nodes agree. */
+    public ClusterClock clock() {
+        return clock;
     }
 
     /** What this node's planner has found due or blocked. */

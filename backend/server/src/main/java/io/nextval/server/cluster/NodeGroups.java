@@ -286,6 +286,7 @@ public final class NodeGroups implements AutoCloseable {
                 others,
                 consistency,
                 plane.controller(),
+                plane.clock(),
                 bootstrap);
     }
 

@@ -3,6 +3,7 @@ package io.nextval.server.clusterstatus;
 import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.cluster.MemoryReport;
 import io.nextval.server.cluster.MoveProgress;
+import io.nextval.server.cluster.clock.ClockProblem;
 import io.nextval.server.cluster.peers.PeerStatusExchange;
 import io.nextval.server.clusterstatus.ClusterReport.GroupReport;
 import io.nextval.server.clusterstatus.ClusterReport.NodeReport;
@@ -20,7 +21,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -159,12 +159,20 @@ public final class ClusterStatusCollector implements AutoCloseable {
                 nodes,
                 groups,
                 seconds,
-                withState(HealthChecks.of(nodes, groups, Instant.now())),
+                withState(HealthChecks.of(nodes, groups, view.clock().now())),
                 moves);
     }
 
     private List<Problem> withState(List<Problem> others) {
         List<Problem> all = new ArrayList<>(others);
+        for (ClockProblem clock : view.clock().problems()) {
+            all.add(
+                    new Problem(
+                            Problem.Kind.CLOCK_WRONG,
+                            clock.subject(),
+                            clock.text(),
+                            clock.advice()));
+        }
         MemoryReport memory = view.memory();
         for (MemoryReport.Limit limit : memory.near()) {
             all.add(

@@ -78,6 +78,8 @@ public record Problem(
         DISK_OVERDUE,
         /** A node's certificate expires soon, or has expired. */
         CERTIFICATE_ENDS,
+        /** A node's clock differs from those of the others, or has jumped. */
+        CLOCK_WRONG,
         /** Two replicas of a group have different states or committed entries. */
         REPLICAS_DIFFER,
         /** A group had two leaders in one term. */

@@ -16,7 +16,6 @@ import io.nextval.wire.Failure;
 
 import org.jspecify.annotations.Nullable;
 
-import java.time.Clock;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -30,11 +29,12 @@ final class PostCommitActions {
     private final NearestNames names;
     private final NodeRemovalWaiter nodeRemovalWaiter;
     private final HeldAnswers held = new HeldAnswers();
-    private final Today today = new Today(Clock.systemUTC());
+    private final Today today;
 
     PostCommitActions(ClusterView view, NearestNames names) {
         this.coordinator = view.coordinator();
         this.names = names;
+        this.today = new Today(view.clock());
         this.nodeRemovalWaiter =
                 new NodeRemovalWaiter(view.replicas().get(GroupState.CATALOG_GROUP));
     }

@@ -115,8 +115,13 @@ final class WireProposal implements Proposal {
         Answer.Rejected refusal = Today.refusal(needed);
         if (refusal != null) {
             refuse(refusal);
+            return;
+        }
+        Command dated = postCommitActions.today().add(command, needed);
+        if (dated == null) {
+            replies.reply(requestId, FailureFrames.dateInDoubt(postCommitActions.today().doubt()));
         } else {
-            proposed = postCommitActions.today().add(command, needed);
+            proposed = dated;
             replica.propose(this);
         }
     }

@@ -24,7 +24,7 @@ import io.nextval.wire.program.ResultColumn;
 
 import org.jspecify.annotations.Nullable;
 
-import java.time.Clock;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -48,18 +48,18 @@ public final class CatalogQueries implements AutoCloseable {
 
     private final ThreadPoolExecutor threads;
     private final QueryEngine engine;
-    private final Clock clock;
+    private final InstantSource clock;
 
     /** Creates the query runner of a node. */
     public CatalogQueries(ClusterView view, ClusterStatusCollector clusterStatus) {
-        this(new ClusterSource(view, clusterStatus), Clock.systemUTC());
+        this(new ClusterSource(view, clusterStatus), view.clock()::now);
     }
 
-    CatalogQueries(QuerySource source, Clock clock) {
+    CatalogQueries(QuerySource source, InstantSource clock) {
         this(source, clock, new PlanCache());
     }
 
-    CatalogQueries(QuerySource source, Clock clock, PlanCache plans) {
+    CatalogQueries(QuerySource source, InstantSource clock, PlanCache plans) {
         this.clock = clock;
         this.threads =
                 new ThreadPoolExecutor(

@@ -35,8 +35,8 @@ import io.nextval.wire.program.ResultColumn;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
-import java.time.Clock;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -61,14 +61,14 @@ final class QueryEngine {
 
     private final QuerySource source;
     private final Executor threads;
-    private final Clock clock;
+    private final InstantSource clock;
     private final PlanCache plans;
 
     /**
      * @param threads where plans are made and run
      * @param clock gives {@code now()}
      */
-    QueryEngine(QuerySource source, PlanCache plans, Executor threads, Clock clock) {
+    QueryEngine(QuerySource source, PlanCache plans, Executor threads, InstantSource clock) {
         this.plans = plans;
         this.source = source;
         this.threads = threads;

@@ -147,7 +147,9 @@ public final class ControlRequestHandler implements UnaryOperator<String> {
                             .get();
             return answer.isEmpty()
                     ? ClusterVersion.V0_2
-                    : HeartbeatCodec.decode(answer.substring(answer.indexOf(' ') + 1)).version();
+                    : HeartbeatCodec.decode(answer.substring(answer.indexOf(' ') + 1))
+                            .heartbeat()
+                            .version();
         } catch (ExecutionException e) {
             LOG.debug("{} does not report its version", node.id(), e);
             return ClusterVersion.UNKNOWN;

@@ -3,6 +3,7 @@ package io.nextval.server.cluster.control;
 import static java.util.Objects.requireNonNull;
 
 import io.nextval.server.cluster.bootstrap.SequencerGroups;
+import io.nextval.server.cluster.clock.ClusterClock;
 import io.nextval.server.cluster.directory.NodeIdentity;
 import io.nextval.server.cluster.health.ClusterHealth;
 import io.nextval.server.cluster.health.Heartbeat;
@@ -12,6 +13,7 @@ import io.nextval.server.cluster.planner.BootstrapRules;
 import io.nextval.server.cluster.planner.Settings;
 import io.nextval.server.cluster.planner.Step;
 import io.nextval.server.command.Task;
+import io.nextval.server.consensus.raft.PeerIds;
 import io.nextval.server.consensus.raft.RaftNode;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.view.TaskInfo;
@@ -21,6 +23,7 @@ import io.nextval.server.threads.Periodic;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -40,6 +43,7 @@ public final class ControlPlane implements Loop, AutoCloseable {
     private final RaftGroups groups;
     private final Controller controller;
     private final HeartbeatExchange heartbeats;
+    private final ClusterClock clock;
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("control-plane"));
 
@@ -64,7 +68,9 @@ public final class ControlPlane implements Loop, AutoCloseable {
                         TimeUnit.SECONDS.toNanos(Long.getLong("nextval.raft.regroupSeconds", 30)),
                         !SequencerGroups.isConfigured());
         this.controller = new Controller(settings, starting, groups, this);
-        this.heartbeats = new HeartbeatExchange(others, identity.clusterId(), this);
+        this.clock = new ClusterClock(identity.id(), InstantSource.system(), System::nanoTime);
+        raft.stampWith(clock::now);
+        this.heartbeats = new HeartbeatExchange(others, identity.clusterId(), this, clock);
         Periodic.selfPaced(thread, "control plane", this::tick);
     }
 
@@ -73,11 +79,21 @@ public final class ControlPlane implements Loop, AutoCloseable {
         return controller;
     }
 
+    /** The time on which the nodes agree, according to their heartbeats. */
+    public ClusterClock clock() {
+        return clock;
+    }
+
     /** Returns the pause before the next tick, in milliseconds. */
     private long tick() {
         controller.tick();
         ClusterHealth health = requireNonNull(controller.health());
         raft.versions().update(health::olderThan);
+        clock.observe(
+                health.nodes().keySet(),
+                health.groups().stream()
+                        .map(group -> group.peers().voters().stream().map(PeerIds::node).toList())
+                        .toList());
         if (nanos() - polledNanos >= Timing.HEARTBEAT) {
             polledNanos = nanos();
             heartbeats.poll(health, controller);

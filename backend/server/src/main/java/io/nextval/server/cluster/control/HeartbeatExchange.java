@@ -1,8 +1,10 @@
 package io.nextval.server.cluster.control;
 
+import io.nextval.server.cluster.clock.ClusterClock;
 import io.nextval.server.cluster.health.ClusterHealth;
 import io.nextval.server.cluster.health.Heartbeat;
 import io.nextval.server.cluster.health.HeartbeatCodec;
+import io.nextval.server.cluster.health.HeartbeatCodec.Timed;
 import io.nextval.server.cluster.health.LegacyStatus;
 import io.nextval.server.cluster.health.Timing;
 import io.nextval.server.cluster.peers.PeerStatusExchange;
@@ -34,16 +36,18 @@ public final class HeartbeatExchange {
     private final PeerStatusExchange others;
     private final UUID cluster;
     private final Loop loop;
+    private final ClusterClock clock;
 
     /** The nodes that have not answered their latest poll yet. */
     private final Set<String> awaited = new HashSet<>();
 
     private final Set<String> older = ConcurrentHashMap.newKeySet();
 
-    HeartbeatExchange(PeerStatusExchange others, UUID cluster, Loop loop) {
+    HeartbeatExchange(PeerStatusExchange others, UUID cluster, Loop loop, ClusterClock clock) {
         this.others = others;
         this.cluster = cluster;
         this.loop = loop;
+        this.clock = clock;
     }
 
     /**
@@ -55,7 +59,10 @@ public final class HeartbeatExchange {
             PeerStatusExchange others, Supplier<String> address, Supplier<Heartbeat> own) {
         others.answerWith(
                 PeerStatusExchange.HEARTBEAT,
-                () -> address.get() + " " + HeartbeatCodec.encode(own.get()));
+                () ->
+                        address.get()
+                                + " "
+                                + HeartbeatCodec.encode(own.get(), System.currentTimeMillis()));
         others.answerWith(PeerStatusExchange.WHICH_LEADS, () -> LegacyStatus.answer(own.get()));
         others.answerWith(
                 PeerStatusExchange.WHICH_HEAP, () -> Long.toString(own.get().heapBytes()));
@@ -70,8 +77,14 @@ public final class HeartbeatExchange {
     void poll(ClusterHealth health, Controller controller) {
         for (String node : health.nodes().keySet()) {
             if (!node.equals(health.self()) && awaited.add(node)) {
+                long askedNanos = loop.nanos();
                 var unused =
                         (older.contains(node) ? askOlder(node, health) : ask(node, health))
+                                .thenApply(
+                                        answer -> {
+                                            clock.received(node, answer.wallMillis(), askedNanos);
+                                            return answer.heartbeat();
+                                        })
                                 .whenComplete(
                                         (heartbeat, failure) ->
                                                 loop.after(
@@ -96,7 +109,7 @@ public final class HeartbeatExchange {
         }
     }
 
-    private CompletableFuture<Heartbeat> ask(String node, ClusterHealth health) {
+    private CompletableFuture<Timed> ask(String node, ClusterHealth health) {
         return question(node, PeerStatusExchange.HEARTBEAT)
                 .thenCompose(
                         text -> {
@@ -110,7 +123,7 @@ public final class HeartbeatExchange {
                         });
     }
 
-    private Heartbeat decode(String node, String text) {
+    private Timed decode(String node, String text) {
         String prefix = address(cluster, node) + " ";
         if (!text.startsWith(prefix)) {
             throw new IllegalArgumentException("another node has answered");
@@ -118,7 +131,7 @@ public final class HeartbeatExchange {
         return HeartbeatCodec.decode(text.substring(prefix.length()));
     }
 
-    private CompletableFuture<Heartbeat> askOlder(String node, ClusterHealth health) {
+    private CompletableFuture<Timed> askOlder(String node, ClusterHealth health) {
         return question(node, PeerStatusExchange.WHICH_LEADS)
                 .thenCompose(
                         answer -> {
@@ -134,10 +147,14 @@ public final class HeartbeatExchange {
                                             : CompletableFuture.completedFuture("");
                             return heap.thenApply(
                                     bytes ->
-                                            LegacyStatus.heartbeat(
-                                                    answer,
-                                                    bytes.isEmpty() ? 0 : Long.parseLong(bytes),
-                                                    health.groups().size()));
+                                            new Timed(
+                                                    LegacyStatus.heartbeat(
+                                                            answer,
+                                                            bytes.isEmpty()
+                                                                    ? 0
+                                                                    : Long.parseLong(bytes),
+                                                            health.groups().size()),
+                                                    0));
                         });
     }
 

@@ -20,6 +20,7 @@ import java.util.function.Supplier;
  *            | n, ready group… | reaches a majority | n, serving node… | n, silent node…
  *            | percent of all processors u8 | percent of the busiest thread u8
  *            | percent of the time spent on clients u8
+ *            | wall-clock time of the answer in milliseconds, absent before 0.5.0
  * </pre>
  *
  * <p>A later version may append fields, which earlier versions ignore.
@@ -33,7 +34,14 @@ public final class HeartbeatCodec {
 
     private HeartbeatCodec() {}
 
-    public static String encode(Heartbeat heartbeat) {
+    /**
+     * A heartbeat as a peer has sent it.
+     *
+     * @param wallMillis the peer's own clock when it answered; 0 if it does not report that
+     */
+    public record Timed(Heartbeat heartbeat, long wallMillis) {}
+
+    public static String encode(Heartbeat heartbeat, long wallMillis) {
         ByteWriter out = new ByteWriter(64, IllegalArgumentException::new);
         out.writeUnsigned(heartbeat.version());
         out.writeUnsigned(heartbeat.heapBytes());
@@ -52,6 +60,7 @@ public final class HeartbeatCodec {
         out.writeByte(heartbeat.processors().all());
         out.writeByte(heartbeat.processors().thread());
         out.writeByte(heartbeat.processors().clients());
+        out.writeSigned(wallMillis);
         return Base64.getEncoder().encodeToString(out.toByteArray());
     }
 
@@ -60,12 +69,16 @@ public final class HeartbeatCodec {
      *
      * @throws IllegalArgumentException if the text is malformed
      */
-    public static Heartbeat decode(String text) {
+    public static Timed decode(String text) {
         ByteReader in =
                 new ByteReader(
                         ByteBuffer.wrap(Base64.getDecoder().decode(text)),
                         IllegalArgumentException::new);
+        Heartbeat heartbeat = read(in);
+        return new Timed(heartbeat, in.remaining() == 0 ? 0 : in.readSigned("time"));
+    }
 
+    private static Heartbeat read(ByteReader in) {
         return Heartbeat.builder(
                         (int) in.readUpTo(Integer.MAX_VALUE, "version"),
                         in.readUpTo(Long.MAX_VALUE, "heap"))

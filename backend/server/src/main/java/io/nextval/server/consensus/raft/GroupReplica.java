@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -467,6 +468,10 @@ public final class GroupReplica implements GroupLog, AutoCloseable {
             var unused = lastKnown(exportDigests::capture); // Taking a view needs the lock.
         }
         exportReads.applied(batch, state);
+    }
+
+    void stampWith(InstantSource wallClock) {
+        proposer.stampWith(wallClock);
     }
 
     private void stampIfReadable(GroupState state) {

@@ -6,6 +6,7 @@ import io.nextval.server.command.Command;
 import io.nextval.server.config.ServerLimits;
 import io.nextval.server.threads.DeferredWakeUps;
 
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -75,6 +76,7 @@ final class Proposer implements AutoCloseable {
     private volatile boolean leading;
     private volatile boolean closed;
     private volatile boolean stamps;
+    private volatile InstantSource wallClock = InstantSource.system();
     private volatile long busyUntilNanos = System.nanoTime();
 
     /** {@code turns} must run its tasks one at a time, like an event loop. */
@@ -93,6 +95,11 @@ final class Proposer implements AutoCloseable {
     /** Writes the wall-clock time into every entry from now on. All nodes must support that. */
     void stamp() {
         stamps = true;
+    }
+
+    /** Sets the source of the wall-clock time, in place of this node's clock. */
+    void stampWith(InstantSource source) {
+        wallClock = source;
     }
 
     /** Stops accepting requests, and refuses the queued ones. */
@@ -187,7 +194,7 @@ final class Proposer implements AutoCloseable {
             busyUntilNanos = System.nanoTime() + BUSY_NANOS;
         }
         PendingBatch batch = new PendingBatch(this, proposals);
-        long wallMillis = stamps ? Batch.stamp(System.currentTimeMillis()) : 0;
+        long wallMillis = stamps ? Batch.stamp(wallClock.millis()) : 0;
         log.append(BatchCodec.encode(new Batch(clock.millis(), wallMillis, commands)), batch);
     }
 

@@ -28,6 +28,7 @@ import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +61,7 @@ public final class RaftNode implements AutoCloseable {
     private final ServerTls tls;
     private final Consumer<StartupException> fatal;
     private final ConfigurationChanges changes;
+    private volatile InstantSource wallClock = InstantSource.system();
     private final LeadershipTransfers transfers = new LeadershipTransfers();
 
     /**
@@ -134,7 +136,17 @@ public final class RaftNode implements AutoCloseable {
     private GroupReplica newReplica(UUID clusterId, int group) {
         return byId.computeIfAbsent(
                 groupId(clusterId, group),
-                id -> new GroupReplica(group, id, addresses::all, versions, tls));
+                id -> {
+                    GroupReplica replica =
+                            new GroupReplica(group, id, addresses::all, versions, tls);
+                    replica.stampWith(() -> wallClock.instant());
+                    return replica;
+                });
+    }
+
+    /** Sets the source of the wall-clock time in log entries, in place of this node's clock. */
+    public void stampWith(InstantSource source) {
+        wallClock = source;
     }
 
     /** Sets the addresses of these nodes, by peer id. Other nodes keep theirs. */

@@ -94,6 +94,11 @@ public final class FailureFrames {
                 0);
     }
 
+    /** The nodes do not agree on today's date; this attempt was not executed. */
+    public static Failure dateInDoubt(String why) {
+        return new Failure(SqlState.CANNOT_CONNECT_NOW, Retry.SAFE, why, "", "", 0);
+    }
+
     /** The node's heap is full during an upgrade; this attempt was not executed. */
     public static Failure fullWithoutBudget() {
         return new Failure(

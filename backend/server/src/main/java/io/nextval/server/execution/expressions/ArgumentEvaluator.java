@@ -3,6 +3,7 @@ package io.nextval.server.execution.expressions;
 import io.nextval.jdbc.functions.Calculator;
 import io.nextval.jdbc.functions.time.SessionClock;
 import io.nextval.jdbc.functions.value.ValueException;
+import io.nextval.server.cluster.clock.ClusterClock;
 import io.nextval.server.endpoint.binary.ClientInfo;
 import io.nextval.server.query.run.SessionInfo;
 import io.nextval.sql.Errors;
@@ -17,17 +18,20 @@ import io.nextval.wire.program.ColumnSource;
 import org.jspecify.annotations.Nullable;
 
 import java.time.Instant;
+import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 
 /**
  * Evaluates expressions without sequence functions for one request: with its parameters, in its
- * session's time zone, and at one instant of this node's clock. For one thread at a time.
+ * session's time zone, and at one instant of the time on which the nodes agree. For one thread at a
+ * time.
  */
 public final class ArgumentEvaluator {
     private static final String DATABASE = "nextval";
 
     private final Execute request;
     private final ClientInfo client;
+    private final ClusterClock clock;
     private final int parameterCount;
     private final @Nullable RepeatedArgument repeated;
     private @Nullable Calculator calculator;
@@ -36,24 +40,27 @@ public final class ArgumentEvaluator {
     /**
      * @param parameterCount how many parameters the statement has
      */
-    public ArgumentEvaluator(Execute request, ClientInfo client, int parameterCount) {
-        this(request, client, parameterCount, null);
+    public ArgumentEvaluator(
+            Execute request, ClientInfo client, ClusterClock clock, int parameterCount) {
+        this(request, client, clock, parameterCount, null);
     }
 
     private ArgumentEvaluator(
             Execute request,
             ClientInfo client,
+            ClusterClock clock,
             int parameterCount,
             @Nullable RepeatedArgument repeated) {
         this.repeated = repeated;
         this.request = request;
         this.client = client;
+        this.clock = clock;
         this.parameterCount = parameterCount;
     }
 
     /** Returns an evaluator for the same request that fails with 0AX00 when it reads the clock. */
     public ArgumentEvaluator of(RepeatedArgument argument) {
-        return new ArgumentEvaluator(request, client, parameterCount, argument);
+        return new ArgumentEvaluator(request, client, clock, parameterCount, argument);
     }
 
     /**
@@ -118,7 +125,7 @@ public final class ArgumentEvaluator {
 
     private Object sessionValue(String name) throws SqlException {
         return switch (name) {
-            case "now" -> now();
+            case "now" -> now(SessionInfo.zone(request.timeZone()));
             case "current_schema" -> request.schema();
             case "current_catalog", "current_database" -> DATABASE;
             case "current_user", "session_user", "user" ->
@@ -127,20 +134,23 @@ public final class ArgumentEvaluator {
         };
     }
 
-    private Instant now() {
+    private Instant now(ZoneId zone) {
         if (repeated != null) {
             throw repeated.refusal();
         } else if (now == null) {
-            now = Instant.now().truncatedTo(ChronoUnit.MICROS);
+            Instant agreed = clock.agreedIn(zone);
+            if (agreed == null) {
+                throw new ValueException(SqlState.CANNOT_CONNECT_NOW, clock.doubt());
+            }
+            now = agreed.truncatedTo(ChronoUnit.MICROS);
         }
         return now;
     }
 
     Calculator calculator() throws SqlException {
         if (calculator == null) {
-            calculator =
-                    new Calculator(
-                            new SessionClock(SessionInfo.zone(request.timeZone()), this::now));
+            ZoneId zone = SessionInfo.zone(request.timeZone());
+            calculator = new Calculator(new SessionClock(zone, () -> now(zone)));
         }
         return calculator;
     }

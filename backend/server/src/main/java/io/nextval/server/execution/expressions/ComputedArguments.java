@@ -1,6 +1,7 @@
 package io.nextval.server.execution.expressions;
 
 import io.nextval.jdbc.functions.value.TypeNames;
+import io.nextval.server.cluster.clock.ClusterClock;
 import io.nextval.server.endpoint.binary.ClientInfo;
 import io.nextval.sql.CounterArguments;
 import io.nextval.sql.SqlException;
@@ -71,11 +72,12 @@ public final class ComputedArguments {
     }
 
     /** Returns the statement with the values of its computed arguments. */
-    public static Statement bound(Statement statement, Execute request, ClientInfo client)
+    public static Statement bound(
+            Statement statement, Execute request, ClientInfo client, ClusterClock clock)
             throws SqlException {
         if (statement instanceof AccountCall call) {
             ArgumentEvaluator values =
-                    new ArgumentEvaluator(request, client, call.parameterCount());
+                    new ArgumentEvaluator(request, client, clock, call.parameterCount());
             Expression reason = call.reason();
             if (reason != null && isComputed(reason)) {
                 reason = new Expression.Literal(values.value(reason, "text"), "text");
@@ -90,7 +92,7 @@ public final class ComputedArguments {
                     call.parameterCount());
         } else if (statement instanceof CounterCall call) {
             ArgumentEvaluator values =
-                    new ArgumentEvaluator(request, client, call.parameterCount());
+                    new ArgumentEvaluator(request, client, clock, call.parameterCount());
             return new CounterCall(
                     call.function(),
                     call.label(),

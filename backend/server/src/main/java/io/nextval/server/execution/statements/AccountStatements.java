@@ -49,6 +49,7 @@ import io.nextval.wire.program.RowSource;
 import org.jspecify.annotations.Nullable;
 
 import java.math.BigDecimal;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -297,8 +298,8 @@ final class AccountStatements {
             @Nullable Answer refusal,
             @Nullable Long settled,
             @Nullable Account last) {
-        static Found of(GroupState state, SequenceInfo info, CounterChoice asked) {
-            CounterChoice choice = Today.addTo(asked, info.definition().numbering());
+        static Found of(GroupState state, SequenceInfo info, CounterChoice asked, Instant now) {
+            CounterChoice choice = Today.addTo(asked, info.definition().numbering(), now);
             Answer refusal = state.counters().refusal(info.id(), choice);
             AccountList accounts =
                     refusal == null ? state.counters().accounts(info.id(), choice) : null;
@@ -338,7 +339,9 @@ final class AccountStatements {
                         name,
                         (state, sequence) -> {
                             SequenceInfo info = NameLookup.INFO.find(state, sequence);
-                            return info == null ? null : Found.of(state, info, choice);
+                            return info == null
+                                    ? null
+                                    : Found.of(state, info, choice, view.clock().now());
                         })
                 .thenApply(
                         read -> {

@@ -1,5 +1,6 @@
 package io.nextval.server.execution.statements;
 
+import io.nextval.server.cluster.clock.ClusterClock;
 import io.nextval.server.command.AddKeysCommand;
 import io.nextval.server.command.AdvanceCountersCommand;
 import io.nextval.server.command.AlterCountersCommand;
@@ -51,6 +52,7 @@ import io.nextval.sql.statement.Statement;
 import io.nextval.sql.statement.UseSequence;
 import io.nextval.wire.Ticket;
 
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -209,7 +211,6 @@ public final class CommandPlanner {
                     quota.keys(),
                     quota.accounts());
         } else if (statement instanceof AlterCounters alter) {
-            checkClose(alter);
             return new AlterCountersCommand(
                     ticket,
                     schemas.of(alter.name(), sessionSchema, Schemas.Use.ALTER).name(),
@@ -271,9 +272,16 @@ public final class CommandPlanner {
      * CLOSE BEFORE cannot be undone, so a mistyped year must not close the dates in use. Tomorrow,
      * anywhere on earth, is allowed: a period may be closed on its last evening.
      */
-    private static void checkClose(AlterCounters alter) throws SqlException {
-        if (alter.setting() == AlterCounters.Setting.CLOSE_BEFORE
-                && alter.value() > Days.of(LocalDate.now(ZoneOffset.ofHours(14))) + 1) {
+    static void checkClose(Statement statement, ClusterClock clock) throws SqlException {
+        if (!(statement instanceof AlterCounters alter)
+                || alter.setting() != AlterCounters.Setting.CLOSE_BEFORE) {
+            return;
+        }
+        ZoneOffset easternmost = ZoneOffset.ofHours(14);
+        Instant now = clock.agreedIn(easternmost);
+        if (now == null) {
+            throw new SqlException(SqlState.CANNOT_CONNECT_NOW, clock.doubt(), "", "", 0);
+        } else if (alter.value() > Days.of(LocalDate.ofInstant(now, easternmost)) + 1) {
             throw new SqlException(
                     SqlState.INVALID_PARAMETER_VALUE,
                     alter.clause() + " would close future dates, which cannot be reopened",

@@ -4,6 +4,7 @@ import io.nextval.jdbc.functions.Calculator;
 import io.nextval.jdbc.functions.time.SessionClock;
 import io.nextval.jdbc.functions.value.TypeNames;
 import io.nextval.jdbc.functions.value.ValueException;
+import io.nextval.server.cluster.clock.ClusterClock;
 import io.nextval.server.endpoint.binary.ClientInfo;
 import io.nextval.server.execution.expressions.ArgumentEvaluator;
 import io.nextval.server.execution.expressions.ExpressionTyper;
@@ -57,17 +58,18 @@ final class ComputedNames {
     private ComputedNames() {}
 
     /** Returns the statement with the names that a request's parameters give. */
-    static Statement bound(Statement statement, Execute request, ClientInfo client)
+    static Statement bound(
+            Statement statement, Execute request, ClientInfo client, ClusterClock clock)
             throws SqlException {
         if (statement instanceof Explain explain
                 && explain.statement() instanceof Select select
                 && select.parameterCount() == 0) {
-            return new Explain(bound(select, request, client));
+            return new Explain(bound(select, request, client, clock));
         }
         Map<SequenceReference, SequenceReference> plain = new HashMap<>();
         for (SequenceReference.Computed computed : in(statement)) {
             ArgumentEvaluator names =
-                    new ArgumentEvaluator(request, client, parameterCount(statement));
+                    new ArgumentEvaluator(request, client, clock, parameterCount(statement));
             plain.put(
                     computed,
                     (isRunByDriver(statement) ? names : names.of(RepeatedArgument.NAME))

@@ -170,7 +170,8 @@ final class CounterStatements {
                                     call.around(),
                                     type(call),
                                     call.parameterCount(),
-                                    new ArgumentEvaluator(request, client, call.parameterCount()));
+                                    new ArgumentEvaluator(
+                                            request, client, view.clock(), call.parameterCount()));
             Actor actor = actors.of(client.sessionUser());
             int group =
                     request.ticket() != null
@@ -251,7 +252,7 @@ final class CounterStatements {
         }
     }
 
-    private static BiFunction<GroupState, SequenceInfo, Frame> reader(
+    private BiFunction<GroupState, SequenceInfo, Frame> reader(
             CounterCall call, CounterChoice choice, Execute request, Actor actor)
             throws SqlException {
         String code = CounterArguments.code(call.named(), request.parameters());
@@ -300,14 +301,16 @@ final class CounterStatements {
                         frame -> frame.orElseGet(() -> previewed(Refusals.unknownRelation(name))));
     }
 
-    private static Frame peek(
-            GroupState state, SequenceInfo info, CounterChoice choice, Actor actor) {
+    private Frame peek(GroupState state, SequenceInfo info, CounterChoice choice, Actor actor) {
         return actor.may(PEEKING, info)
                 ? previewed(
                         state.counters()
                                 .peek(
                                         info.id(),
-                                        Today.addTo(choice, info.definition().numbering())))
+                                        Today.addTo(
+                                                choice,
+                                                info.definition().numbering(),
+                                                view.clock().now())))
                 : FailureFrames.of(PermissionErrors.sequence(info.name()));
     }
 

@@ -165,7 +165,7 @@ final class NumberForStatement {
             Select select, Expression.NumberFor number, Execute request, ClientInfo client) {
         try {
             ArgumentEvaluator arguments =
-                    new ArgumentEvaluator(request, client, select.parameterCount());
+                    new ArgumentEvaluator(request, client, view.clock(), select.parameterCount());
             QualifiedName name =
                     number.sequence() instanceof SequenceReference.Computed computed
                             ? arguments.of(RepeatedArgument.NAME).name(computed).name()

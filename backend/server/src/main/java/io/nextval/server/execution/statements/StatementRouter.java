@@ -311,12 +311,15 @@ public final class StatementRouter implements AutoCloseable {
         try {
             Statement statement =
                     ComputedArguments.bound(
-                            ComputedNames.bound(written, request, client), request, client);
+                            ComputedNames.bound(written, request, client, view.clock()),
+                            request,
+                            client,
+                            view.clock());
             if (statement instanceof CounterCall call) {
                 return counters.execute(call, request, client);
             } else if (statement instanceof ForwardSetval set) {
                 ArgumentEvaluator arguments =
-                        new ArgumentEvaluator(request, client, set.parameterCount());
+                        new ArgumentEvaluator(request, client, view.clock(), set.parameterCount());
                 return attempt(
                         client.sessionUser(),
                         context -> forward.outcome(set, request, arguments, context));
@@ -384,6 +387,7 @@ public final class StatementRouter implements AutoCloseable {
             if (UserStatements.takes(statement)) {
                 return users.outcome(statement, ticket, group, schema, context);
             }
+            CommandPlanner.checkClose(statement, view.clock());
             Proposed proposed =
                     new CommandPlanner.Planned(
                                     group, CommandPlanner.actor(statement, schema, context))

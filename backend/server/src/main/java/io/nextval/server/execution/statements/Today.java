@@ -1,5 +1,6 @@
 package io.nextval.server.execution.statements;
 
+import io.nextval.server.cluster.clock.ClusterClock;
 import io.nextval.server.command.AsUserCommand;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CounterChoice;
@@ -14,7 +15,6 @@ import io.nextval.sql.SqlState;
 
 import org.jspecify.annotations.Nullable;
 
-import java.time.Clock;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -31,6 +31,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * a date with {@link Answer.NeedsDate}. The command also names the zone, and the state machine
  * answers the same way if that is no longer the sequence's. So what is remembered here may be stale
  * or missing, and a command on a plain sequence never waits for the state.
+ *
+ * <p>A command gets only a date on which the nodes agree; see {@link ClusterClock}.
  */
 public final class Today {
     /** Forgetting costs each sequence one more log entry. */
@@ -39,17 +41,21 @@ public final class Today {
     /** By the id or the name that commands give for their sequence. */
     private final Map<Object, ZoneId> zones = new ConcurrentHashMap<>();
 
-    private final Clock clock;
+    private final ClusterClock clock;
 
-    public Today(Clock clock) {
+    public Today(ClusterClock clock) {
         this.clock = clock;
     }
 
-    /** The command with today's date, if its sequence is known to need one that it lacks. */
+    /**
+     * The command with today's date, if its sequence is known to need one that it lacks, and the
+     * nodes agree on it.
+     */
     public Command addIfKnown(Command command) {
         Object sequence = zones.isEmpty() ? null : sequenceOf(command);
         ZoneId zone = sequence == null ? null : zones.get(sequence);
-        return zone == null ? command : dated(command, zone);
+        Command dated = zone == null ? null : datedIfAgreed(command, zone);
+        return dated == null ? command : dated;
     }
 
     /** Returns why this node cannot supply the date that the state machine asks for, or null. */
@@ -82,10 +88,10 @@ public final class Today {
     }
 
     /**
-     * The command with today's date in the zone that the state machine has asked for. Requires that
-     * there is no {@link #refusal}.
+     * The command with today's date in the zone that the state machine has asked for; null if the
+     * nodes do not agree on the date. Requires that there is no {@link #refusal}.
      */
-    public Command add(Command command, Answer.NeedsDate needed) {
+    public @Nullable Command add(Command command, Answer.NeedsDate needed) {
         Object sequence = sequenceOf(command);
         if (sequence == null) {
             throw new IllegalStateException(command.tag() + " cannot take a date");
@@ -94,17 +100,22 @@ public final class Today {
         }
         ZoneId zone = ZoneId.of(needed.zone());
         zones.put(sequence, zone);
-        return dated(command, zone);
+        return datedIfAgreed(command, zone);
+    }
+
+    /** Returns why {@link #add} has returned null. */
+    public String doubt() {
+        return clock.doubt();
     }
 
     /**
-     * The choice for a read: with this node's date if the sequence has a zone and no date is given.
-     * If this node lacks the zone, the choice stays without a date; see {@link #explained}.
+     * The choice for a read: with the date of {@code now} if the sequence has a zone and no date is
+     * given. If this node lacks the zone, the choice stays without a date; see {@link #explained}.
      */
-    static CounterChoice addTo(CounterChoice choice, Numbering numbering) {
+    static CounterChoice addTo(CounterChoice choice, Numbering numbering, Instant now) {
         ZoneId zone =
                 choice.hasOwnDate() || numbering.zone().isEmpty() ? null : find(numbering.zone());
-        return zone == null ? choice : dated(choice, zone, Instant.now());
+        return zone == null ? choice : dated(choice, zone, now);
     }
 
     /** What the command's sequence is remembered by; null if the command takes no date. */
@@ -122,20 +133,23 @@ public final class Today {
                 : null;
     }
 
-    private Command dated(Command command, ZoneId zone) {
+    private @Nullable Command datedIfAgreed(Command command, ZoneId zone) {
+        Instant now = clock.agreedIn(zone);
+        return now == null ? null : dated(command, zone, now);
+    }
+
+    private static Command dated(Command command, ZoneId zone, Instant now) {
         if (command instanceof AsUserCommand as) {
             return new AsUserCommand(
-                    as.userId(), as.superuser(), (Command.Ticketed) dated(as.command(), zone));
+                    as.userId(), as.superuser(), (Command.Ticketed) dated(as.command(), zone, now));
         } else if (command instanceof OnCounterCommand counter) {
             return new OnCounterCommand(
-                    dated(counter.choice(), zone, clock.instant()),
-                    counter.asCode(),
-                    counter.command());
+                    dated(counter.choice(), zone, now), counter.asCode(), counter.command());
         } else if (command instanceof CounterKeyCommand key) {
             return new CounterKeyCommand(
-                    dated(key.choice(), zone, clock.instant()), key.asCode(), key.command());
+                    dated(key.choice(), zone, now), key.asCode(), key.command());
         }
-        CounterChoice choice = dated(CounterChoice.NONE, zone, clock.instant());
+        CounterChoice choice = dated(CounterChoice.NONE, zone, now);
         return command instanceof NumberForCommand key
                 ? new CounterKeyCommand(choice, false, key)
                 : new OnCounterCommand(choice, false, (Command.Ticketed) command);

@@ -13,7 +13,7 @@ enum Metric {
     CALLS_TOTAL(
             Type.COUNTER,
             "kind, outcome",
-            "Completed calls. `kind` is `next`, `reserve` (a block of a"
+            "Completed calls. `kind` is `next` (a draw, with or without a key), `reserve` (a block of a"
                     + " sequence with CACHE), `setval`, `sql`, `register` (a new client"
                     + " session) or `other`. `outcome` is `ok`, `refused` (an error that"
                     + " a retry would repeat), `redirected` (to another node), `unknown`"
@@ -98,6 +98,10 @@ enum Metric {
     LOG_SIZE_BYTES(Type.GAUGE, "group", "Size of the Raft log's files."),
     DISK_FREE_BYTES(Type.GAUGE, "", "Usable space on the file system of the data directory."),
     DISK_SIZE_BYTES(Type.GAUGE, "", "Size of the file system of the data directory."),
+    CLOCK_OFFSET_SECONDS(
+            Type.GAUGE,
+            "",
+            "How far this node's clock is ahead of the other nodes, or has jumped if it has no peers; negative if behind. 0 while the clock is right within 5 seconds."),
     CERTIFICATE_EXPIRY_TIMESTAMP_SECONDS(
             Type.GAUGE,
             "",

@@ -119,6 +119,7 @@ record MetricsCollector(
         } catch (IOException e) {
             LOG.debug("cannot read the disk usage", e);
         }
+        families.gauge(Metric.CLOCK_OFFSET_SECONDS, view.clock().aheadMillis() / 1e3);
         long ends = certificateEnds.getAsLong();
         if (ends != 0) {
             families.gauge(Metric.CERTIFICATE_EXPIRY_TIMESTAMP_SECONDS, ends);
@@ -220,7 +221,7 @@ record MetricsCollector(
         }
     }
 
-    private static void openNumbers(MetricFamilies families, List<OpenNumbers> all, Actor actor) {
+    private void openNumbers(MetricFamilies families, List<OpenNumbers> all, Actor actor) {
         Set<SequenceName> reported = new HashSet<>();
         for (OpenNumbers open : all) {
             SequenceInfo info = open.sequence();
@@ -230,7 +231,8 @@ record MetricsCollector(
                 if (open.oldestMillis() != 0) {
                     families.gauge(
                             Metric.SEQUENCE_OLDEST_OPEN_SECONDS,
-                            Math.max(0, System.currentTimeMillis() - open.oldestMillis()) / 1e3,
+                            Math.max(0, view.clock().now().toEpochMilli() - open.oldestMillis())
+                                    / 1e3,
                             info.schema(),
                             info.name());
                 }

@@ -3,6 +3,7 @@ package io.nextval.server.cluster.health;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.nextval.server.cluster.health.HeartbeatCodec.Timed;
 import io.nextval.testkit.Seed;
 
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,7 @@ final class HeartbeatCodecTest {
                     .processors(new ProcessorUse(90, 40, 55))
                     .build();
     private static final byte[] BYTES = {
-        4, -128, -128, 64, 0, 1, 1, 1, 0, 1, 2, 1, 1, 2, 'n', '2', 0, 90, 40, 55
+        4, -128, -128, 64, 0, 1, 1, 1, 0, 1, 2, 1, 1, 2, 'n', '2', 0, 90, 40, 55, 14
     };
 
     private static String text(byte[] bytes) {
@@ -36,9 +37,15 @@ final class HeartbeatCodecTest {
 
     @Test
     void keepsItsFormatAndIgnoresTheFieldsOfLaterVersions() {
-        assertThat(HeartbeatCodec.encode(SAMPLE)).isEqualTo(text(BYTES));
+        assertThat(HeartbeatCodec.encode(SAMPLE, 7)).isEqualTo(text(BYTES));
         assertThat(HeartbeatCodec.decode(text(Arrays.copyOf(BYTES, BYTES.length + 9))))
-                .isEqualTo(SAMPLE);
+                .isEqualTo(new Timed(SAMPLE, 7));
+    }
+
+    @Test
+    void readsAHeartbeatOfAReleaseThatSendsNoTime() {
+        assertThat(HeartbeatCodec.decode(text(Arrays.copyOf(BYTES, BYTES.length - 1))))
+                .isEqualTo(new Timed(SAMPLE, 0));
     }
 
     @Test
@@ -49,14 +56,17 @@ final class HeartbeatCodecTest {
             for (int damage = random.nextInt(4); damage > 0; damage--) {
                 bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
             }
-            Heartbeat[] decoded = {SAMPLE};
+            Timed[] decoded = {new Timed(SAMPLE, 7)};
             Throwable refusal =
                     catchThrowable(() -> decoded[0] = HeartbeatCodec.decode(text(bytes)));
 
             assertThat(refusal == null || refusal instanceof IllegalArgumentException)
                     .as("%s", refusal)
                     .isTrue();
-            assertThat(HeartbeatCodec.decode(HeartbeatCodec.encode(decoded[0])))
+            assertThat(
+                            HeartbeatCodec.decode(
+                                    HeartbeatCodec.encode(
+                                            decoded[0].heartbeat(), decoded[0].wallMillis())))
                     .isEqualTo(decoded[0]);
         }
     }

@@ -5,6 +5,7 @@ import static io.nextval.server.state.Requests.one;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.server.cluster.clock.ClusterClock;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.command.CounterKeyCommand;
@@ -21,9 +22,11 @@ import io.nextval.sql.statement.CreateSequence;
 
 import org.junit.jupiter.api.Test;
 
-import java.time.Clock;
 import java.time.Instant;
-import java.time.ZoneOffset;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 
 /** The leader's date, at the last second of a period and the first of the next. */
 class TodayTest {
@@ -45,13 +48,16 @@ class TodayTest {
     }
 
     private static Today at(String time) {
-        return new Today(Clock.fixed(Instant.parse(time), ZoneOffset.UTC));
+        ClusterClock clock =
+                new ClusterClock("n1", InstantSource.fixed(Instant.parse(time)), () -> 0);
+        clock.observe(Set.of("n1"), List.of());
+        return new Today(clock);
     }
 
     private String code(Today leader, Command command) {
         Answer answer = one(state, leader.addIfKnown(command));
         if (answer instanceof Answer.NeedsDate needed) {
-            answer = one(state, leader.add(command, needed));
+            answer = one(state, Objects.requireNonNull(leader.add(command, needed)));
         }
         return ((Answer.Coded) answer).code();
     }
