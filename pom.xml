@@ -150,6 +150,9 @@
     <!-- Tests are short programs: compiling them well costs more than it saves. So is Maven itself
          (.mvn/jvm.config), which builds three modules at a time (.mvn/maven.config). -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
+    <!-- Tests block in CompletableFuture.supplyAsync to call a node from several threads. On two cores, Java 25
+         would run those calls one after the other, where Java 17 starts a thread for each. -->
+    <integration-test.threads>-Djava.util.concurrent.ForkJoinPool.common.parallelism=64</integration-test.threads>
     <unit-test.compiler>${test.compiler}</unit-test.compiler>
     <!-- These hold limits of time and look for races: in code that is compiled as a server's is. -->
     <thorough-unit-test.compiler>-XX:FreqInlineSize=50 -XX:InlineSmallCode=500</thorough-unit-test.compiler>
@@ -601,7 +604,7 @@
           <version>${surefire.version}</version>
           <configuration>
             <jvm>${test.jvm}</jvm>
-            <argLine>${test.argLine} ${test.compiler}</argLine>
+            <argLine>${test.argLine} ${test.compiler} ${integration-test.threads}</argLine>
             <groups>${tests.run}</groups>
             <failIfNoTests>${failsafe.hasNamedTest}</failIfNoTests>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
@@ -934,7 +937,7 @@
                       thorough.tags=${thorough.tags}
                       ordinary.tags=${ordinary.tags}
                       unit-test.options=${test.argLine} ${thorough-unit-test.compiler}
-                      integration-test.options=${test.argLine} ${test.compiler}
+                      integration-test.options=${test.argLine} ${test.compiler} ${integration-test.threads}
                       -Dbasedir=${project.basedir}
                       -Djazzer.hooks=false
                       -Dnextval.distribution=${nextval.distribution}

@@ -158,7 +158,9 @@ class NoQuorumFaultIT {
         assertThat(Sql.next(cluster.url(), "orders")).isBetween(101L, 103L);
     }
 
+    /** Each call needs a thread at once, because the leader appends only until it steps down. */
     private static CompletableFuture<SQLException> failure(String url, String sql) {
-        return CompletableFuture.supplyAsync(() -> Sql.failure(url, sql));
+        return CompletableFuture.supplyAsync(
+                () -> Sql.failure(url, sql), call -> new Thread(call).start());
     }
 }
