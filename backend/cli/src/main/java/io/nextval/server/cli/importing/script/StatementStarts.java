@@ -281,13 +281,18 @@ final class StatementStarts {
             case "BEGIN" -> dialect != Dialect.ORACLE || ROUTINES.contains(object);
             case "SET", "RESET" ->
                     assigns
-                            || object.equals("FUNCTION")
-                            || object.equals("PROCEDURE")
+                            || takesSettings()
                             || (alter && (CONFIGURABLE.contains(object) || isNextWord("schema")));
             case "VALUES" -> assigns;
             case "RENAME" -> alter && !isNextWord("table");
             default -> false;
         };
+    }
+
+    /** Whether this is a routine that may have a SET clause. In MySQL, SET is part of a body. */
+    private boolean takesSettings() {
+        return (object.equals("FUNCTION") || object.equals("PROCEDURE"))
+                && dialect != Dialect.MYSQL;
     }
 
     private boolean isPrivilege() {
