@@ -3,14 +3,17 @@ package io.nextval.numbering;
 import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.stream.Collectors;
 
 /** The log of the numbering. Thread-safe. */
 public final class Log {
     private static final int REMEMBERED_MAX = 10_000;
+    private static final int FRAMES_MAX = 5;
 
     private final Logger logger;
     private final Map<String, String> lastFailures = new ConcurrentHashMap<>();
@@ -39,8 +42,18 @@ public final class Log {
         }
         String kind = cause.getClass().getName() + SqlStates.of(cause);
         if (!kind.equals(lastFailures.put(action, kind))) {
-            write(Level.WARNING, failure(action, cause));
+            write(Level.WARNING, failure(action, cause) + origin(cause));
         }
+    }
+
+    /** Where an unexpected exception was thrown. A whole trace would print user text as lines. */
+    private static String origin(Throwable cause) {
+        return cause instanceof SQLException
+                ? ""
+                : Arrays.stream(cause.getStackTrace())
+                        .limit(FRAMES_MAX)
+                        .map(frame -> ", at " + frame)
+                        .collect(Collectors.joining());
     }
 
     static String failure(String action, Throwable cause) {

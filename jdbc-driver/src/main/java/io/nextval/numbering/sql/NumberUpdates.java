@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 
 /** Stores numbers in their rows. See {@link DocumentTable#store}. Thread-safe. */
@@ -31,6 +32,7 @@ final class NumberUpdates {
     private final Database database;
     private final TableDescription table;
     private final RowQueries queries;
+    private final Map<Integer, String> singleStatements = new ConcurrentHashMap<>();
     private volatile @Nullable Boolean hasSingleStatement;
 
     NumberUpdates(Database database, TableDescription table, RowQueries queries) {
@@ -61,18 +63,14 @@ final class NumberUpdates {
 
     Map<Object, String> store(List<Change> changes, BooleanSupplier isInTime) throws SQLException {
         boolean single = hasSingleStatement();
-        String lock =
-                database.locking(
-                        queries.columns(false),
-                        database.clauses().skipping(),
-                        queries.idIn(Batches.padded(changes).size()));
+        Database.Lock skipping = database.clauses().skipping();
         Connections.Work<Map<Object, String>> work =
                 connection ->
                         !isInTime.getAsBoolean()
                                 ? Map.of()
                                 : single
                                         ? inOneStatement(connection, Batches.padded(changes))
-                                        : lockAndUpdate(connection, lock, changes);
+                                        : lockAndUpdate(connection, skipping, changes);
         try {
             return single ? database.statement(true, work) : database.transaction(true, work);
         } catch (SQLException e) {
@@ -91,39 +89,41 @@ final class NumberUpdates {
      * number's index for NULL, which has a dead entry for each numbered row until the next vacuum.
      * The ARRAY makes it lock the rows once, and not again for each row.
      */
-    private Map<Object, String> inOneStatement(Connection connection, List<Change> changes)
-            throws SQLException {
+    private String singleStatement(int rows) {
         String id = table.id().sql();
-        String sql =
-                """
+        return """
                 UPDATE %s SET %s = nextval_number%s \
                 FROM (VALUES %s) AS nextval_change (nextval_id, nextval_number, nextval_version%s) \
                 WHERE %s = nextval_id \
                 AND CASE WHEN %s = ANY (ARRAY(SELECT %s FROM %s WHERE %s FOR UPDATE SKIP LOCKED)) \
                 AND %s IS NULL AND %s THEN %s END = nextval_version RETURNING %s, %s, %s"""
-                        .formatted(
-                                table.table(),
-                                table.number().sql(),
-                                table.setsDate()
-                                        ? ", " + date().sql() + " = CAST(nextval_date AS date)"
-                                        : "",
-                                String.join(
-                                        ", ",
-                                        Collections.nCopies(
-                                                changes.size(),
-                                                table.setsDate() ? "(?, ?, ?, ?)" : "(?, ?, ?)")),
-                                table.setsDate() ? ", nextval_date" : "",
-                                id,
-                                id,
-                                id,
-                                table.table(),
-                                queries.idIn(changes.size()),
-                                table.number().sql(),
-                                table.isFinal(),
-                                queries.version(),
-                                id,
-                                table.number().sql(),
-                                DURABLE);
+                .formatted(
+                        table.table(),
+                        table.number().sql(),
+                        table.setsDate()
+                                ? ", " + date().sql() + " = CAST(nextval_date AS date)"
+                                : "",
+                        String.join(
+                                ", ",
+                                Collections.nCopies(
+                                        rows, table.setsDate() ? "(?, ?, ?, ?)" : "(?, ?, ?)")),
+                        table.setsDate() ? ", nextval_date" : "",
+                        id,
+                        id,
+                        id,
+                        table.table(),
+                        queries.idIn(rows),
+                        table.number().sql(),
+                        table.isFinal(),
+                        queries.version(),
+                        id,
+                        table.number().sql(),
+                        DURABLE);
+    }
+
+    private Map<Object, String> inOneStatement(Connection connection, List<Change> changes)
+            throws SQLException {
+        String sql = singleStatements.computeIfAbsent(changes.size(), this::singleStatement);
         try (PreparedStatement update = connection.prepareStatement(sql)) {
             int index = 1;
             for (Change change : changes) {
@@ -152,9 +152,11 @@ final class NumberUpdates {
     }
 
     private Map<Object, String> lockAndUpdate(
-            Connection connection, String lock, List<Change> changes) throws SQLException {
+            Connection connection, Database.Lock skipping, List<Change> changes)
+            throws SQLException {
         List<Object> ids =
                 Batches.padded(changes.stream().map(change -> change.before().id()).toList());
+        String lock = database.locking(queries.columns(false), skipping, queries.idIn(ids.size()));
         Set<Document> locked = Set.copyOf(queries.select(connection, lock, ids, 0));
         List<Change> made =
                 changes.stream().filter(change -> locked.contains(change.before())).toList();

@@ -25,6 +25,8 @@ final class RowQueries {
     private static final int HIDDEN = 2;
 
     private final TableDescription table;
+    private final String columns;
+    private final String columnsWithVersion;
 
     /** Stands for an id that is NULL, or that the application's type cannot hold. */
     record InvalidId(@Nullable String text) {
@@ -36,10 +38,17 @@ final class RowQueries {
 
     RowQueries(TableDescription table) {
         this.table = table;
+        this.columns = columnsBeforeVersion(table) + "NULL";
+        this.columnsWithVersion = columnsBeforeVersion(table) + version(table);
     }
 
-    /** The select list. A row with a number is final, unless it is another entity's. */
+    /** The select list. */
     String columns(boolean withVersion) {
+        return withVersion ? columnsWithVersion : columns;
+    }
+
+    /** A row with a number is final, unless it is another entity's. */
+    private static String columnsBeforeVersion(TableDescription table) {
         return Stream.of(table.id(), table.number(), table.series(), table.date(), table.tenant())
                         .map(column -> column == null ? "NULL" : column.sql())
                         .collect(Collectors.joining(", "))
@@ -50,12 +59,15 @@ final class RowQueries {
                                 table.isFinal(),
                                 table.visible().equals(TableDescription.ALL)
                                         ? "1"
-                                        : "CASE WHEN " + table.visible() + " THEN 1 ELSE 2 END")
-                + (withVersion ? version() : "NULL");
+                                        : "CASE WHEN " + table.visible() + " THEN 1 ELSE 2 END");
     }
 
     /** In PostgreSQL, one text for all that a draw depends on, whatever the columns' types. */
     String version() {
+        return version(table);
+    }
+
+    private static String version(TableDescription table) {
         return Stream.of(table.series(), table.date(), table.tenant())
                 .filter(Objects::nonNull)
                 .map(Column::sql)

@@ -101,7 +101,8 @@ final class ListenerIT {
                                 }));
         awaitStates("open|2", "settled|" + (INVOICES - 2));
         assertThat(lab.awaitLogged("listener of invoice 2")).contains("has not returned");
-        assertThat(lab.awaitLogged("listener of invoice 3")).contains("StackOverflowError");
+        assertThat(lab.awaitLogged("listener of invoice 3"))
+                .contains("StackOverflowError, at ", "(ListenerIT.java:");
         await().atMost(LONG).until(() -> meters().unannounced() == 2);
 
         released.countDown();

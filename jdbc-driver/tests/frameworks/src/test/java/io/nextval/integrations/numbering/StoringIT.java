@@ -132,6 +132,31 @@ final class StoringIT {
         }
     }
 
+    /** The index has a dead NULL for each row that was numbered since the last vacuum. */
+    @Test
+    void theUpdateDoesNotSearchTheIndexOfTheNumbersForNull() throws SQLException {
+        POSTGRES.execute(
+                "CREATE UNIQUE INDEX codes ON invoice (code)",
+                "INSERT INTO invoice SELECT id, 'OLD-' || id FROM generate_series(101, 5000) id",
+                "ANALYZE invoice",
+                "CREATE TABLE commits (at serial, scans bigint)",
+                "CREATE FUNCTION note_scans() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN INSERT INTO commits (scans) VALUES (pg_stat_get_xact_numscans('codes'::regclass)); RETURN NULL; END $$",
+                "CREATE TRIGGER first BEFORE UPDATE OF code ON invoice EXECUTE FUNCTION note_scans()",
+                "CREATE TRIGGER last AFTER UPDATE OF code ON invoice EXECUTE FUNCTION note_scans()",
+                "INSERT INTO invoice SELECT generate_series(1, 20)");
+        DocumentNumberer numberer = lab.start(lab.invoices(POSTGRES.url()));
+        for (int id = 1; id <= 20; id++) {
+            number(numberer, id);
+        }
+
+        assertThat(
+                        rows(
+                                POSTGRES.url(),
+                                "SELECT max(scans) - min(scans) FROM commits GROUP BY (at + 1) / 2"))
+                .isNotEmpty()
+                .containsOnly("0");
+    }
+
     @Test
     void rowsWithoutAUsableIdAreRefusedAlone() throws SQLException {
         POSTGRES.execute(
