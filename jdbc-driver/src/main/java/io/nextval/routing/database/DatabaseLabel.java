@@ -88,13 +88,22 @@ public final class DatabaseLabel {
     static String server(String url) {
         Matcher service = SERVICE.matcher(url);
         Matcher server = SERVER.matcher(url);
-        boolean oracle = url.startsWith("jdbc:oracle:") && service.find();
+        boolean oracle =
+                url.startsWith("jdbc:oracle:")
+                        && service.find()
+                        && !isInProperty(url, service.start());
         if (oracle || server.matches()) {
             String found = (oracle ? service : server).group(1);
             return THIS_MACHINE.matcher(found).replaceAll("$1localhost");
         }
-        int end = url.indexOf('@') < 0 ? url.length() : url.indexOf(':', "jdbc:".length());
-        return url.substring("jdbc:".length(), end).replaceFirst("[?;].*", "");
+        String rest = url.substring("jdbc:".length()).replaceFirst("[?;].*", "");
+        // A login or a property in an unknown place may hold a password.
+        return url.contains("@") || rest.contains("=") ? rest.replaceFirst("(?s):.*", "") : rest;
+    }
+
+    /** Whether a position follows the address and the name of a property. */
+    private static boolean isInProperty(String url, int position) {
+        return url.substring(0, position).matches("(?s).*@.*\\?.*=.*");
     }
 
     /** Identifies this process or host, for a server that reports no identifier. */

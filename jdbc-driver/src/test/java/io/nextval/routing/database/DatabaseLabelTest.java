@@ -29,6 +29,9 @@ class DatabaseLabelTest {
                     jdbc:oracle:thin:u/s3cret@localhost:1521:app | localhost:1521:app
                     jdbc:oracle:thin:u/s3c@ret@//db:1521/app | db:1521/app
                     jdbc:oracle:thin:u/s3cret@(DESCRIPTION=(HOST=db)) | oracle
+                    jdbc:mysql://(host=db,password=s3cret)/app | mysql
+                    jdbc:db2:app:password=s3cret; | db2
+                    jdbc:oracle:thin:@(HOST=db)?password=s3@cret | oracle
                     jdbc:h2:mem:app;USER=u;PASSWORD=s3cret | h2:mem:app
                     jdbc:h2:file:/data/app | h2:file:/data/app
                     jdbc:postgresql:app?password=s3cret | postgresql:app

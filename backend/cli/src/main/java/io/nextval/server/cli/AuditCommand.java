@@ -160,7 +160,7 @@ final class AuditCommand implements Callable<Integer> {
                 AuditReport report = audit.run(given);
                 write(report, audit.now());
                 if (!report.passed()) {
-                    streams.err().println("nextval: " + report.findings());
+                    streams.warn("nextval: " + report.findings());
                 }
                 return report.passed() ? 0 : StartupException.EXIT_FAILURE;
             }
@@ -280,7 +280,7 @@ final class AuditCommand implements Callable<Integer> {
                                         ? ReportFormat.HTML
                                         : ReportFormat.TEXT;
         if (chosen == ReportFormat.CSV) {
-            report.notes().forEach(streams.err()::println); // the table has no place for them
+            report.notes().forEach(streams::warn); // the table has no place for them
         }
         if (output != null) {
             PrivateFile.write(output, out -> report.write(chosen, now, out));

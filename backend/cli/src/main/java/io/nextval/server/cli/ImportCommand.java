@@ -319,7 +319,7 @@ final class ImportCommand implements Callable<Integer> {
                                                 estimate.calculation()));
                             }
                         });
-        warnings.stream().limit(WARNINGS_MAX).forEach(streams.err()::println);
+        warnings.stream().limit(WARNINGS_MAX).forEach(streams::warn);
         if (!warnings.isEmpty()) {
             streams.err()
                     .println(

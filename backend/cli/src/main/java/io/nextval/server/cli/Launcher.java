@@ -1,15 +1,21 @@
 package io.nextval.server.cli;
 
+import io.nextval.server.cli.connect.ShownUrl;
 import io.nextval.server.cli.console.SqlErrors;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.text.NearestName;
+import io.nextval.server.text.PlainText;
 import io.nextval.server.text.UnreadableTextException;
+
+import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,6 +30,9 @@ import java.util.function.Supplier;
  * --verbose}.
  */
 public final class Launcher {
+    /** These commands may pass on a node's own message, which can have several lines. */
+    private static final List<String> STARTING_NODES = List.of("server", "demo", "bench", "sql");
+
     private final Streams streams;
 
     public Launcher(Streams streams) {
@@ -80,20 +89,45 @@ public final class Launcher {
 
     private int failed(Exception e, String... args) {
         if (e instanceof StartupException startup) {
-            return report(e, "nextval: " + e.getMessage(), startup.exitCode(), args);
+            boolean verbatim =
+                    startup.hasLines() || (args.length > 0 && STARTING_NODES.contains(args[0]));
+            String text = verbatim ? "nextval: " + e.getMessage() : line(e.getMessage());
+            return report(e, text, startup.exitCode(), args);
         }
         if (e instanceof UnreadableTextException) {
-            return report(e, "nextval: " + e.getMessage(), StartupException.EXIT_USAGE, args);
+            return report(e, line(e.getMessage()), StartupException.EXIT_USAGE, args);
         }
-        String text = e instanceof SQLException sql ? SqlErrors.describe(sql) : "nextval: " + e;
+        String text = e instanceof SQLException sql ? SqlErrors.describe(sql) : line(e);
         return report(e, text, StartupException.EXIT_FAILURE, args);
     }
 
+    private static String line(@Nullable Object problem) {
+        return "nextval: " + PlainText.oneLine(String.valueOf(problem));
+    }
+
+    /** The parser quotes the arguments that it rejects, and a stack trace has drivers' messages. */
     private int report(Exception e, String text, int exitCode, String... args) {
-        streams.err().println(text);
+        StringWriter trace = new StringWriter();
         if (verbose(args)) {
-            e.printStackTrace(streams.err());
+            e.printStackTrace(new PrintWriter(trace));
         }
+        String message = text;
+        String details = trace.toString();
+        for (String arg : args) {
+            // The value of --from=URL, or of --documents=SEQUENCE=URL.
+            String value =
+                    arg.replaceFirst("^--[\\w-]+=", "").replaceFirst("^[^:=]*=(?=jdbc:)", "");
+            if (ShownUrl.mayHoldPassword(value)) {
+                message =
+                        e instanceof StartupException
+                                ? message
+                                : message.replace(value, ShownUrl.of(value));
+                details = ShownUrl.redact(details, value);
+            }
+        }
+        streams.err().println(message);
+        streams.err().print(details);
+        streams.err().flush();
         return exitCode;
     }
 

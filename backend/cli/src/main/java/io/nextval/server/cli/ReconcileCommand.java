@@ -103,9 +103,9 @@ final class ReconcileCommand implements Callable<Integer> {
                 CounterSettings settings = new LiveSequence(cluster, name, definition).read(merge);
                 MergeSummary summary =
                         merge.merge(sources.of(name), new PositionRule(definition, settings, 0));
-                summary.remarks().forEach(streams.err()::println);
+                summary.remarks().forEach(streams::warn);
                 load(merge, new ClusterWriter(cluster));
-                streams.out().println(summary.keys(name, dryRun));
+                streams.report(summary.keys(name, dryRun));
             }
             return 0;
         } catch (SQLException e) {

@@ -128,7 +128,7 @@ final class RestoreCommand implements Callable<Integer> {
             requireSuperuser(first);
             plan.write(new DumpScript(dump, null), statements);
             plan.requireReachable(first);
-            plan.report().forEach(streams.out()::println);
+            plan.report().forEach(streams::report);
             streams.out().println();
             ReadOptions everything =
                     new ReadOptions(
@@ -193,7 +193,7 @@ final class RestoreCommand implements Callable<Integer> {
         }
         if (!failed) {
             streams.out().println();
-            plan.verdict().lines().forEach(streams.out()::println);
+            plan.verdict().lines().forEach(streams::report);
         }
         if (dryRun) {
             streams.err().println("Dry run: nothing was written.");

@@ -159,4 +159,31 @@ final class LauncherTest {
                         "nextval: cannot connect to any node of the URL (127.0.0.1:1:"
                                 + " Connection refused");
     }
+
+    /** No driver accepts these URLs, so nothing is contacted. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "jdbc:p6spy:oracle:thin:u/Hidden@127.0.0.1/db",
+                "jdbc:oracle:thin:u/Hidden;a=b@127.0.0.1/db",
+                "jdbc:oracle:thin:u/a@Hidden=b@127.0.0.1/db",
+                "jdbc:oracle:thin:u/Hidden",
+                "jdbc:db2://127.0.0.1:50000/db:password=a@Hidden;",
+                "jdbc:x://u:Hidden?a=b@127.0.0.1/db",
+                "jdbc:x://u:a@Hidden/b@127.0.0.1/db",
+                "jdbc:x://u:Hidden/db",
+                "jdbc:x:127.0.0.1,u,Hidden",
+                "jdbc:nextval:x://u:Hidden@127.0.0.1/db;password=Hidden",
+                "postgres://u:Hidden@127.0.0.1/db",
+                "u/Hidden@127.0.0.1/db",
+                "host=127.0.0.1 password=Hidden"
+            })
+    void printsNoPasswordOfAUrl(String url) {
+        String cluster = "jdbc:nextval:mem:unused";
+        assertThat(run("import", "--from", url, "--to", cluster, "--verbose")).isNotZero();
+        assertThat(run("sql", url, "-c", "SELECT 1", "--verbose")).isNotZero();
+        assertThat(run("status", url, "--verbose")).isNotZero();
+        assertThat(run("version", url)).isNotZero();
+        assertThat(out.toString() + err).contains("nextval: ").doesNotContain("Hidden");
+    }
 }

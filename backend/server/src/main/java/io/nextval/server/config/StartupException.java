@@ -26,6 +26,7 @@ public final class StartupException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final int exitCode;
+    private boolean hasLines;
 
     public StartupException(int exitCode, String message) {
         super(message);
@@ -35,6 +36,18 @@ public final class StartupException extends RuntimeException {
     public StartupException(int exitCode, String message, Throwable cause) {
         super(message, cause);
         this.exitCode = exitCode;
+    }
+
+    /** Creates one whose message has several lines. The caller makes the names in it printable. */
+    public static StartupException ofLines(int exitCode, String message) {
+        StartupException exception = new StartupException(exitCode, message);
+        exception.hasLines = true;
+        return exception;
+    }
+
+    /** Whether it was made by {@link #ofLines}. */
+    public boolean hasLines() {
+        return hasLines;
     }
 
     /** The exit code of the process, one of the {@code EXIT_} constants. */

@@ -125,6 +125,38 @@ final class RestoreIT {
     }
 
     @Test
+    void aNameCannotAddALineToTheOutput() throws Exception {
+        try (LocalNode node = LocalNode.start(own.resolve("data"));
+                LocalNode target = LocalNode.start(own.resolve("target"))) {
+            String url = node.url();
+            String name = "\"a\nForged\u001b[2J\"";
+            Path odd = own.resolve("odd.sql");
+            StoredState.run(
+                    url,
+                    "CREATE SEQUENCE " + name + " INCREMENT 50",
+                    "CREATE SEQUENCE \"c\nForged\" MAXVALUE 5",
+                    "CREATE SEQUENCE \"b\nForged\" WITH ACCOUNTS",
+                    "SELECT nextval('" + name + "')");
+            Run dumped = Run.of("dump", url, "-o", odd.toString(), "--margin", "100").done();
+            StoredState.run(url, "DROP SEQUENCE \"c\nForged\"");
+            Run.of("dump", url, "-o", odd.toString()).done();
+            url = target.url();
+
+            for (Run run :
+                    List.of(
+                            dumped,
+                            Run.of("import", "--from", odd.toString(), "--to", url, "--dry-run")
+                                    .done(),
+                            restore(url, odd, documents("\"b\nForged\"", "number,key\n1,k\n1,l\n")),
+                            restore(url, odd).done())) {
+                assertThat(run.out() + run.err())
+                        .contains("Forged")
+                        .doesNotContain("\nForged", "\u001b");
+            }
+        }
+    }
+
+    @Test
     void aDocumentKeepsItsKeyAfterHibernateHasReplacedItsVoidNumber() throws Exception {
         try (LocalNode node = LocalNode.start(own.resolve("data"))) {
             String url = node.url();

@@ -2,6 +2,7 @@ package io.nextval.server.cli.backup;
 
 import io.nextval.server.command.PackedKeys;
 import io.nextval.server.state.value.Grid;
+import io.nextval.server.text.PlainText;
 import io.nextval.sql.Parser;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;
@@ -81,7 +82,7 @@ public final class ClusterDump {
             return count == 0
                     ? ""
                     : before
-                            + String.join(", ", first)
+                            + PlainText.oneLine(String.join(", ", first))
                             + (more > 0 ? " and " + more + " more" : "")
                             + after
                             + "\n";

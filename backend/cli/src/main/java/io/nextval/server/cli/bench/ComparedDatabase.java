@@ -1,6 +1,7 @@
 package io.nextval.server.cli.bench;
 
 import io.nextval.server.cli.connect.DriverJars;
+import io.nextval.server.cli.connect.ShownUrl;
 import io.nextval.sql.SqlState;
 
 import org.jspecify.annotations.Nullable;
@@ -19,19 +20,28 @@ public final class ComparedDatabase {
 
     public static Database of(String url, @Nullable Path driverJar, String query)
             throws IOException {
-        String name = url.replaceFirst("^jdbc:", "").replaceFirst("[:/].*", "");
+        String name = ShownUrl.of(url).replaceFirst("^jdbc:", "").replaceFirst("[:/].*", "");
         if (driverJar == null) {
-            return new Database(name, () -> DriverManager.getConnection(url), query);
+            return new Database(name, () -> connect(null, url), query);
         }
         Driver driver = DriverJars.first(driverJar);
         return new Database(name, () -> connect(driver, url), query);
     }
 
-    private static Connection connect(Driver driver, String url) throws SQLException {
-        Connection connection = driver.connect(url, new Properties());
+    private static Connection connect(@Nullable Driver driver, String url) throws SQLException {
+        Connection connection;
+        try {
+            connection =
+                    driver == null
+                            ? DriverManager.getConnection(url)
+                            : driver.connect(url, new Properties());
+        } catch (SQLException e) {
+            throw new SQLException(
+                    ShownUrl.redact(String.valueOf(e.getMessage()), url), e.getSQLState(), e);
+        }
         if (connection == null) {
             throw new SQLException(
-                    "the driver of --driver does not accept the URL " + url,
+                    "the driver of --driver does not accept the URL " + ShownUrl.of(url),
                     SqlState.UNABLE_TO_CONNECT);
         }
         return connection;

@@ -26,6 +26,11 @@ public final class ClusterUrl {
             throw bad(url, "it must begin with " + PREFIX);
         }
         String hosts = url.substring(PREFIX.length()).replaceFirst("[/?].*", "");
+        if (hosts.matches("(?s).*[@;&=].*")) {
+            throw bad(
+                    url,
+                    "its hosts are malformed; give a user and a password as properties, after a question mark");
+        }
         List<HostPort> addresses = new ArrayList<>();
         for (String host : hosts.split(",", -1)) {
             String withPort =
@@ -35,7 +40,7 @@ public final class ClusterUrl {
             try {
                 addresses.add(HostPort.parse(withPort));
             } catch (IllegalArgumentException e) {
-                throw bad(url, String.valueOf(e.getMessage()));
+                throw bad(url, ShownUrl.redact(String.valueOf(e.getMessage()), url));
             }
         }
         return addresses;
@@ -83,7 +88,7 @@ public final class ClusterUrl {
         return new StartupException(
                 StartupException.EXIT_USAGE,
                 "bad URL '"
-                        + url.replaceFirst("[?].*", "")
+                        + ShownUrl.of(url)
                         + "': "
                         + why
                         + "; allowed: "

@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import java.util.ServiceLoader;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -26,16 +25,6 @@ import java.util.regex.Pattern;
  */
 public record SourceDatabase(
         String url, @Nullable String user, @Nullable String password, List<Path> jars) {
-    /** A user and a password before the host. The password may contain any character. */
-    private static final Pattern LOGIN =
-            Pattern.compile(
-                    "(?s)(jdbc:oracle:\\w+:|[\\w:-]*//)(?![^@]*[?;&(][\\w.]*=)(?:[^@]*@)(?:[^@?;&=]*@)*");
-
-    private static final Pattern PASSWORD = Pattern.compile("(?i)(?:password|pwd)\\d?=([^&;,)]+)");
-
-    /** The characters of hosts, ports and database names. Any other may start properties. */
-    private static final Pattern PLAIN = Pattern.compile("[\\p{L}\\p{N}_.:/,~\\\\\\[\\] -]*");
-
     /** Matches a URL of the wrapping driver, which names two databases. */
     private static final Pattern WRAPPING =
             Pattern.compile("jdbc:nextval:(?!//|mem:|embedded:).*", Pattern.DOTALL);
@@ -60,8 +49,9 @@ public record SourceDatabase(
             // Read-only. Its driver cannot change that later, and would create a missing file.
             properties.setProperty("open_mode", "1");
         }
+        List<Driver> drivers = drivers();
         try {
-            for (Driver driver : drivers()) {
+            for (Driver driver : drivers) {
                 Connection connection =
                         driver.acceptsURL(url) ? driver.connect(url, properties) : null;
                 if (connection != null) {
@@ -72,6 +62,11 @@ public record SourceDatabase(
             throw new StartupException(
                     StartupException.EXIT_ADDRESS,
                     "cannot connect to " + shown() + ": " + words(e) + " (" + e.getSQLState() + ")",
+                    e);
+        } catch (RuntimeException e) {
+            throw new StartupException(
+                    StartupException.EXIT_FAILURE,
+                    "the driver failed for " + shown() + ": " + words(e),
                     e);
         }
         throw new StartupException(
@@ -89,33 +84,17 @@ public record SourceDatabase(
         return drivers;
     }
 
-    /** Returns the URL without the parts that may hold a password: parameters and user info. */
+    /** Returns the part of the URL that may be printed. */
     public String shown() {
-        Matcher login = LOGIN.matcher(url);
-        String rest = login.lookingAt() ? login.group(1) + url.substring(login.end()) : url;
-        Matcher plain = PLAIN.matcher(rest);
-        String shown = plain.lookingAt() ? plain.group() : "";
-        // Before an equals sign, the last word is the name of a property.
-        return rest.startsWith("=", shown.length()) ? shown.replaceFirst("[^:/,]*$", "") : shown;
+        return ShownUrl.of(url);
     }
 
     /** Returns the driver's error message, with the URL shortened and passwords masked. */
-    public String words(SQLException e) {
-        String message = String.valueOf(e.getMessage()).strip().replaceAll("\\s*\\R\\s*", " ");
-        message = message.replace(url, shown());
-        // A driver may quote a part of the URL.
-        Matcher inUrl = PASSWORD.matcher(url);
-        while (inUrl.find()) {
-            message = message.replace(inUrl.group(1), "***");
-        }
-        Matcher login = LOGIN.matcher(url);
-        if (login.lookingAt() && login.end() > login.end(1) + 1) {
-            message =
-                    message.replace(
-                            url.substring(login.end(1), login.end() - 1)
-                                    .replaceFirst("^[^:/]*[:/](?=.)", ""),
-                            "***");
-        }
+    public String words(Exception e) {
+        String message =
+                ShownUrl.redact(String.valueOf(e.getMessage()), url)
+                        .strip()
+                        .replaceAll("\\s*\\R\\s*", " ");
         return password == null || password.isEmpty() ? message : message.replace(password, "***");
     }
 

@@ -62,7 +62,7 @@ public record Target(String url, @Nullable String user, @Nullable String passwor
         throw new StartupException(
                 StartupException.EXIT_USAGE,
                 "bad URL '"
-                        + withoutQuery(text)
+                        + ShownUrl.of(text)
                         + "'; allowed: "
                         + PREFIX
                         + "//HOST:PORT,…/schema, or HOST:PORT alone");
@@ -102,9 +102,9 @@ public record Target(String url, @Nullable String user, @Nullable String passwor
                 : "";
     }
 
-    /** Returns the URL without its query string, which may contain a password. */
+    /** Returns the part of the URL that may be printed. */
     public String shownUrl() {
-        return withoutQuery(url);
+        return ShownUrl.of(url);
     }
 
     private static String withoutQuery(String text) {

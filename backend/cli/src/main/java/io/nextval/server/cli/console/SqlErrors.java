@@ -1,12 +1,14 @@
 package io.nextval.server.cli.console;
 
 import io.nextval.client.ClientException;
+import io.nextval.server.text.PlainText;
 import io.nextval.sql.Secrets;
 
 import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
 import java.sql.SQLWarning;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /** Formats JDBC errors and warnings as psql does. */
@@ -23,7 +25,7 @@ public final class SqlErrors {
 
     /** Formats an error that belongs to no statement. */
     public static String describe(SQLException e) {
-        return describe(e, null);
+        return describe(e, null, PlainText::oneLine);
     }
 
     /**
@@ -31,16 +33,21 @@ public final class SqlErrors {
      * the position, detail, hint, SQLSTATE.
      */
     static String describe(SQLException e, @Nullable String sql) {
+        return describe(e, sql, UnaryOperator.identity());
+    }
+
+    private static String describe(
+            SQLException e, @Nullable String sql, UnaryOperator<String> field) {
         String message = e.getMessage() == null ? e.toString() : e.getMessage();
         StringBuilder text = new StringBuilder("ERROR:  ");
-        text.append(ADDED.split(message, 2)[0]);
+        text.append(field.apply(ADDED.split(message, 2)[0]));
         ClientException client = clientException(e);
         if (client != null) {
             if (sql != null && client.position() > 0) {
                 appendPosition(text, Secrets.masked(sql), client.position());
             }
-            append(text, "DETAIL", client.detail());
-            append(text, "HINT", client.hint());
+            append(text, "DETAIL", field.apply(client.detail()));
+            append(text, "HINT", field.apply(client.hint()));
         }
         if (e.getSQLState() != null) {
             append(text, "SQLSTATE", e.getSQLState());

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.documents;
 
+import io.nextval.server.cli.connect.ShownUrl;
 import io.nextval.server.cli.connect.SourceDatabase;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.text.TextFile;
@@ -40,7 +41,7 @@ public interface DocumentSource {
                 throw new StartupException(
                         StartupException.EXIT_USAGE,
                         "cannot read the file "
-                                + path
+                                + ShownUrl.orPath(path.toString())
                                 + "; give a CSV file, or a JDBC URL and --query");
             }
             try (BufferedReader in = TextFile.open(path, encoding)) {

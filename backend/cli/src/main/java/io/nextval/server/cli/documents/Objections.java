@@ -1,6 +1,7 @@
 package io.nextval.server.cli.documents;
 
 import io.nextval.server.config.StartupException;
+import io.nextval.server.text.PlainText;
 import io.nextval.sql.QualifiedName;
 
 import org.jspecify.annotations.Nullable;
@@ -26,7 +27,7 @@ final class Objections {
 
         void add(String text) {
             if (count++ < LISTED_MAX) {
-                lines.append("\n  ").append(text);
+                lines.append("\n  ").append(PlainText.oneLine(text));
             }
         }
 
@@ -75,11 +76,11 @@ final class Objections {
                     }
                 });
         if (!text.isEmpty()) {
-            throw new StartupException(
+            throw StartupException.ofLines(
                     StartupException.EXIT_FAILURE,
                     (purpose == Purpose.RECONCILE ? "nothing was loaded" : "nothing was written")
                             + ": the documents do not agree with sequence "
-                            + sequence.toSql()
+                            + PlainText.oneLine(sequence.toSql())
                             + "."
                             + text);
         }
@@ -87,7 +88,7 @@ final class Objections {
 
     /** Quoted for a shell, if the name needs it. */
     private String argument(Doubt.Kind kind) {
-        String value = sequence.toSql() + "=" + kind.word();
+        String value = PlainText.oneLine(sequence.toSql()) + "=" + kind.word();
         return value.matches("[\\w.=]+") ? value : "'" + value.replace("'", "'\\''") + "'";
     }
 

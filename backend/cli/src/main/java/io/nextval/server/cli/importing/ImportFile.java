@@ -1,5 +1,6 @@
 package io.nextval.server.cli.importing;
 
+import io.nextval.server.cli.connect.ShownUrl;
 import io.nextval.server.cli.console.ProgressBar;
 import io.nextval.server.cli.importing.migrations.MigrationFolder;
 import io.nextval.server.cli.importing.script.Dialect;
@@ -47,7 +48,11 @@ public record ImportFile(Path path, @Nullable Charset encoding, @Nullable Dialec
         }
         if (!problem.isEmpty()) {
             throw new StartupException(
-                    StartupException.EXIT_USAGE, "the file " + path + " " + problem);
+                    StartupException.EXIT_USAGE,
+                    "the file "
+                            + (Files.exists(path) ? path : ShownUrl.orPath(from))
+                            + " "
+                            + problem);
         }
         return path;
     }
@@ -71,8 +76,8 @@ public record ImportFile(Path path, @Nullable Charset encoding, @Nullable Dialec
     public Dump readFolder(boolean columns, Streams streams) throws IOException {
         MigrationFolder folder = MigrationFolder.of(path, encoding);
         Dump dump = folder.read(encoding, dialect, columns);
-        streams.err().println(folder.summary());
-        folder.notices().forEach(streams.err()::println);
+        streams.warn(folder.summary());
+        folder.notices().forEach(streams::warn);
         return dump;
     }
 

@@ -1,6 +1,7 @@
 package io.nextval.server.cli.importing;
 
 import io.nextval.server.text.CsvText;
+import io.nextval.server.text.PlainText;
 
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +50,10 @@ public final class Report {
         List<List<String>> rows = outcomes.stream().map(Report::cells).toList();
         switch (format) {
             case TEXT -> {
-                printTable(rows);
+                printTable(
+                        rows.stream()
+                                .map(row -> row.stream().map(PlainText::oneLine).toList())
+                                .toList());
                 out.println(summary(outcomes));
             }
             case CSV, RAW_CSV -> {

@@ -1,5 +1,7 @@
 package io.nextval.server.cli.importing;
 
+import io.nextval.server.text.PlainText;
+
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,8 +22,9 @@ public final class Steps {
                             || outcome.kind() == Outcome.Kind.WOULD_CREATE;
             BigInteger step = outcome.step();
             if (made && step != null && step.compareTo(BigInteger.ONE) > 0) {
-                example = example.isEmpty() ? outcome.name() : example;
-                names.add(outcome.name() + " (" + step + ")");
+                String name = PlainText.oneLine(outcome.name());
+                example = example.isEmpty() ? name : example;
+                names.add(name + " (" + step + ")");
             }
         }
         if (names.isEmpty()) {

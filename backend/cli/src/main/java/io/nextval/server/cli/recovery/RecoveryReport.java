@@ -2,6 +2,7 @@ package io.nextval.server.cli.recovery;
 
 import io.nextval.server.consensus.raft.StoredGroup.Written;
 import io.nextval.server.state.view.SequenceInfo;
+import io.nextval.server.text.PlainText;
 
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -23,7 +24,7 @@ public final class RecoveryReport {
     /** Prints the age of the logs, sample sequences with their next numbers, and all warnings. */
     public void print(PrintWriter out) {
         Instant now = Instant.now();
-        recovery.groups().verdict().headline().forEach(out::println);
+        recovery.groups().verdict().headline().forEach(line -> line(out, line));
         recovery.lastWritten()
                 .forEach(
                         (group, time) ->
@@ -36,7 +37,7 @@ public final class RecoveryReport {
                                 out.printf("  %-19s from the log of node %s%n", name(group), node));
         RecoveredGroups groups = recovery.groups();
         List<RecoveryMargin> moves = groups.moves();
-        out.println("  sequences           " + (moves.size() + groups.counterMoves().size()));
+        line(out, "  sequences           " + (moves.size() + groups.counterMoves().size()));
         if (!moves.isEmpty()) {
             out.println();
             out.printf(ROW, "sequence", "last known number", "next number");
@@ -45,41 +46,47 @@ public final class RecoveryReport {
             SequenceInfo from = move.from();
             out.printf(
                     ROW,
-                    move.name(),
+                    PlainText.oneLine(String.valueOf(move.name())),
                     from.isCalled() ? from.lastValue() : "none",
                     move.to().ended() ? "none" : move.to().value());
         }
         if (moves.size() > EXAMPLES) {
-            out.println("  and " + (moves.size() - EXAMPLES) + " others");
+            line(out, "  and " + (moves.size() - EXAMPLES) + " others");
         }
         out.println();
         for (int group : recovery.onlySnapshots()) {
-            out.println(
+            line(
+                    out,
                     "  group "
                             + group
                             + " has a snapshot but no log: everything after the snapshot is lost");
         }
         for (RecoveryMargin move : moves) {
             if (!move.remark().isEmpty()) {
-                out.println("  " + move.name() + " " + move.remark());
+                line(out, "  " + move.name() + " " + move.remark());
             }
         }
         for (CounterMargin move : groups.counterMoves()) {
-            out.println("  " + move.name() + " " + move.remark());
+            line(out, "  " + move.name() + " " + move.remark());
         }
         for (String name : groups.dropped()) {
-            out.println(
+            line(
+                    out,
                     "  "
                             + name
                             + " was dropped by one of the last statements, and is not restored");
         }
         for (String schema : groups.schemas()) {
-            out.println("  the schema " + schema + " is recreated, because it contains sequences");
+            line(out, "  the schema " + schema + " is recreated, because it contains sequences");
         }
-        groups.notes().forEach(note -> out.println("  " + note));
-        groups.warnings().forEach(warning -> out.println("  warning: " + warning));
+        groups.notes().forEach(note -> line(out, "  " + note));
+        groups.warnings().forEach(warning -> line(out, "  warning: " + warning));
         out.println();
-        groups.verdict().lines().forEach(out::println);
+        groups.verdict().lines().forEach(line -> line(out, line));
+    }
+
+    private static void line(PrintWriter out, String line) {
+        out.println(PlainText.oneLine(line));
     }
 
     private static String name(int group) {

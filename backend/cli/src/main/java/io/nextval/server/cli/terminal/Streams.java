@@ -1,5 +1,6 @@
 package io.nextval.server.cli.terminal;
 
+import io.nextval.server.text.PlainText;
 import io.nextval.server.text.TextFile;
 
 import java.io.BufferedReader;
@@ -45,6 +46,16 @@ public record Streams(
     /** Whether both input and output are terminals, so that a prompt can be shown. */
     public boolean interactive() {
         return terminal && outTerminal;
+    }
+
+    /** Prints one line of a report, whatever names it contains; see {@link PlainText}. */
+    public void report(String line) {
+        out.println(PlainText.oneLine(line));
+    }
+
+    /** As {@link #report}, on standard error. */
+    public void warn(String line) {
+        err.println(PlainText.oneLine(line));
     }
 
     private static PrintWriter writer(FileDescriptor descriptor) {

@@ -1,13 +1,13 @@
 package io.nextval.server.monitoring.report;
 
 import io.nextval.server.text.CsvText;
+import io.nextval.server.text.PlainText;
 
 import java.io.IOException;
 import java.io.Writer;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Writes a report. In each format, the texts of users stay text. */
@@ -20,9 +20,6 @@ public enum ReportFormat {
 
     /** A longer cell does not widen the other rows. */
     private static final int WIDTH_MAX = 48;
-
-    private static final Pattern CONTROL =
-            Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}\\u202A-\\u202E\\u2066-\\u2069]");
 
     private static final String HEAD =
             """
@@ -57,9 +54,9 @@ public enum ReportFormat {
 
     private static void text(ReportText text, List<ReportTable> tables, Writer out)
             throws IOException {
-        out.write(oneLine(text.title()) + "\n" + text.verdict() + "\n\n");
+        out.write(PlainText.oneLine(text.title()) + "\n" + text.verdict() + "\n\n");
         for (String line : text.notes()) {
-            out.write(oneLine(line) + "\n");
+            out.write(PlainText.oneLine(line) + "\n");
         }
         for (ReportTable table : tables) {
             out.write("\n" + heading(table) + "\n");
@@ -69,7 +66,10 @@ public enum ReportFormat {
             }
             for (List<String> row : table.rows()) {
                 out.write(
-                        textRow(table, columns, column -> oneLine(ReportTable.cell(row, column))));
+                        textRow(
+                                table,
+                                columns,
+                                column -> PlainText.oneLine(ReportTable.cell(row, column))));
             }
             if (!table.total().isEmpty()) {
                 out.write(
@@ -92,10 +92,6 @@ public enum ReportFormat {
 
     private static String heading(ReportTable table) {
         return table.title() + (table.size() == 0 ? ": none" : "");
-    }
-
-    private static String oneLine(String text) {
-        return CONTROL.matcher(text).replaceAll("\uFFFD");
     }
 
     private static void csv(List<ReportTable> tables, Writer out) throws IOException {
@@ -185,6 +181,9 @@ public enum ReportFormat {
     }
 
     private static String escaped(String text) {
-        return oneLine(text).replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
+        return PlainText.oneLine(text)
+                .replace("&", "&amp;")
+                .replace("<", "&lt;")
+                .replace(">", "&gt;");
     }
 }
