@@ -215,6 +215,8 @@ public final class KeywordNames {
             return !CASTS.contains(level.before) && !after.equals("materialized");
         } else if (isLabel(i, word, level)) {
             return true;
+        } else if (word.equals("unnest") && level.clause == Clause.COLUMNS) {
+            return true; // the grammar has this function only after FROM
         } else if (i == 0 || !PostgresWords.isName(word)) {
             return false;
         } else if (after.equals(".") || (before.equals("for") && VALUE_FOR.contains(word(i - 2)))) {

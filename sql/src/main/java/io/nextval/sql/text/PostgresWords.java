@@ -58,7 +58,7 @@ public final class PostgresWords {
     }
 
     /** Returns whether a lower-case word may be the label of a column without AS before it. */
-    static boolean isBareLabel(String word) {
+    public static boolean isBareLabel(String word) {
         return !NO_BARE_LABELS.contains(word);
     }
 }

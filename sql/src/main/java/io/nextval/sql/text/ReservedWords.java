@@ -1,5 +1,6 @@
 package io.nextval.sql.text;
 
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -34,6 +35,11 @@ public final class ReservedWords {
                             .split("\\s+"));
 
     private ReservedWords() {}
+
+    /** Returns the words, in lower case and in alphabetical order. */
+    public static List<String> all() {
+        return WORDS.stream().sorted().toList();
+    }
 
     /** Returns whether a lower-case name must be quoted. */
     public static boolean contains(String name) {

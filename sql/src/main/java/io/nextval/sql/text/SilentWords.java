@@ -13,6 +13,7 @@ import java.util.Set;
  *
  * <pre>
  * OPERATOR(pg_catalog.~)      the operator itself
+ * OPERATOR(pg_catalog.~~)     LIKE
  * COLLATE "C"                 the order that texts have
  * LATERAL f(…)                what a function after FROM is
  * </pre>
@@ -24,6 +25,7 @@ final class SilentWords {
             Set.of("\"C\"", "\"POSIX\"", "\"default\"", "default", "\"ucs_basic\"", "ucs_basic");
 
     private static final String SYSTEM_SCHEMA = "pg_catalog";
+    private static final String LIKE = "LIKE";
 
     private final char[] clean;
     private final List<Piece> pieces = new ArrayList<>();
@@ -84,6 +86,10 @@ final class SilentWords {
         if (text(word + 1).equals("(") && close > first && text(close).equals(")")) {
             blank(word, first - 1);
             blank(close, close);
+            if (close == first + 2 && text(first).equals("~") && text(first + 1).equals("~")) {
+                blank(first, close);
+                LIKE.getChars(0, LIKE.length(), clean, pieces.get(word).start());
+            }
         }
     }
 

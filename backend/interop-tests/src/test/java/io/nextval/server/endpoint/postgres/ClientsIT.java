@@ -215,6 +215,15 @@ final class ClientsIT {
         }
     }
 
+    @Test
+    void pgcliReadsTheCatalogAtItsStart() throws Exception {
+        assumeThat(run(List.of("/usr/bin/python3", "-c", "import pgcli")).code)
+                .as("pgcli is installed")
+                .isZero();
+        Outcome outcome = run(List.of("/usr/bin/python3", resource("pgcli-start.py").toString()));
+        assertThat(outcome.code).as(outcome.text).isZero();
+    }
+
     /**
      * The queries that some clients send on their own. Not all of those clients are available here.
      */

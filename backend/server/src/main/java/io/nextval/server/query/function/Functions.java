@@ -58,6 +58,9 @@ public final class Functions implements SqlOperatorTable {
     /** {@code array[index]}; the name is internal. */
     public static final String ELEMENT = "[]";
 
+    /** {@code a & b}; the name is internal. */
+    public static final String BIT_AND = "&()";
+
     /** What to do without the type {@code time}. */
     public static final String TIME_OF_DAY_HINT = "to_char(x, 'HH24:MI:SS') gives the time of day";
 
@@ -92,6 +95,7 @@ public final class Functions implements SqlOperatorTable {
                         REMAINDER,
                         SqlStdOperatorTable.NULLIF,
                         SqlStdOperatorTable.POSITION,
+                        SqlStdOperatorTable.ROW_NUMBER,
                         SqlStdOperatorTable.SESSION_USER,
                         SqlStdOperatorTable.SINGLE_VALUE,
                         SqlStdOperatorTable.SUBSTRING,
@@ -107,6 +111,7 @@ public final class Functions implements SqlOperatorTable {
                         SqlLibraryOperators.STRING_AGG,
                         new RowFunction(
                                 RowFunction.SERIES, arguments(2, List.of("int8", "int8", "int8"))),
+                        new RowFunction(RowFunction.KEYWORDS, OperandTypes.NILADIC),
                         new RowFunction(RowFunction.UNNEST, anyArguments(1, 1)))
                 .forEach(this::add);
         ScalarFunctions.all().forEach(this::addScalar);
@@ -155,6 +160,12 @@ public final class Functions implements SqlOperatorTable {
                     function,
                     binding -> Types.nullable(binding.getTypeFactory(), Types.REGCLASS),
                     anyArguments(1, 1));
+        }
+        for (SetFunction function : SetFunction.values()) {
+            own(
+                    function.operatorName(),
+                    typeNamed(function.result()),
+                    anyArguments(function.arguments(), function.arguments()));
         }
         own(PgFunctions.LAST_VALUE, ReturnTypes.BIGINT_NULLABLE, anyArguments(1, 1));
         own(RegexFunctions.REPLACE, text, arguments(3, List.of("text", "text", "text", "text")));

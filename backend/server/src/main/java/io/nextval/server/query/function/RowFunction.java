@@ -26,6 +26,7 @@ import java.util.List;
 public final class RowFunction extends SqlFunction implements SqlTableFunction {
     public static final String SERIES = "generate_series";
     public static final String UNNEST = "unnest";
+    public static final String KEYWORDS = "pg_get_keywords";
 
     private static final long serialVersionUID = 1;
 
@@ -41,6 +42,9 @@ public final class RowFunction extends SqlFunction implements SqlTableFunction {
 
     @Override
     public SqlReturnTypeInference getRowTypeInference() {
+        if (getName().equals(KEYWORDS)) {
+            return call -> Keywords.rowType(call.getTypeFactory());
+        }
         String type = getName().equals(SERIES) ? "int8" : "text";
         return call ->
                 call.getTypeFactory()
@@ -61,6 +65,9 @@ public final class RowFunction extends SqlFunction implements SqlTableFunction {
             }
             if (name.equals(SERIES)) {
                 return series(run, values);
+            } else if (name.equals(KEYWORDS)) {
+                Iterator<@Nullable Object[]> rows = Keywords.rows();
+                return () -> rows.hasNext() ? rows.next() : null;
             }
             Iterator<@Nullable String> elements =
                     ArrayTexts.elements(String.valueOf(values[0])).iterator();

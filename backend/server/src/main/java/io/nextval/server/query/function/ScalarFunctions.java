@@ -46,13 +46,17 @@ public final class ScalarFunctions {
         add("array", "...", "text", ArrayTexts::of);
         add(Functions.ARRAY_OF_QUERY, "nullable", "text", a -> a[0] == null ? "{}" : a[0]);
         add(Functions.ELEMENT, "text int4", "text", ScalarFunctions::element);
+        add(Functions.BIT_AND, "any any", "int8", a -> integer(a, 0) & integer(a, 1));
         add("array_length array_upper", "text int4", "int4", ScalarFunctions::arrayLength);
         add("array_to_string", "any text text?", "text", ScalarFunctions::arrayText);
         add("string_to_array", "text text", "text", a -> arrayOf(text(a, 0), text(a, 1)));
 
-        // Sequences have no files, and all tablespaces, types and functions are built in.
+        // Sequences have no files or indexes, and all tablespaces, types and functions are built
+        // in.
         add("pg_relation_size pg_table_size pg_total_relation_size", "any any?", "int8", a -> 0L);
         add("pg_function_is_visible pg_type_is_visible", "any", "bool", a -> true);
+        add("pg_is_other_temp_schema", "any", "bool", a -> false);
+        add("pg_get_indexdef", "any any? any?", "text", a -> null);
         add("pg_get_function_arguments pg_get_function_result", "any any?", "text", a -> null);
         add("pg_tablespace_location shobj_description", "any any?", "text", a -> null);
     }
@@ -93,6 +97,11 @@ public final class ScalarFunctions {
             case "version" -> "Nextval " + ServerVersion.current();
             default -> null;
         };
+    }
+
+    /** The elements of arrays are texts, so a text may stand for an integer. */
+    private static long integer(@Nullable Object[] a, int index) {
+        return ValueCasts.integer(argument(a, index), "int8");
     }
 
     private static String literal(@Nullable Object[] a) {

@@ -71,7 +71,8 @@ record JoinOperator(
                     }
                 }
             }
-            lefts = left.open(run);
+            // The left input may be a large product, which is not needed then.
+            lefts = all.isEmpty() && !keepLeft ? () -> null : left.open(run);
         }
 
         @Override

@@ -125,7 +125,7 @@ final class NameConditions {
     /** The scan that a LIMIT is about, null if it is not about the names of one. */
     static @Nullable TableScan scanOf(Sort sort) {
         RelNode rel = sort.getInput();
-        while (rel instanceof Project project) {
+        while (rel instanceof Project project && Projection.isRowByRow(project)) {
             rel = project.getInput();
         }
         RelNode input = rel instanceof Filter filter ? filter.getInput() : rel;

@@ -106,8 +106,7 @@ public final class PlanBuilder {
                 return Operators.filter(input, condition);
             } else if (rel instanceof Project project) {
                 noteColumns(project.getInput(), project.getProjects(), ImmutableBitSet.of());
-                return Operators.project(
-                        build(project.getInput()), scalars.build(project.getProjects()));
+                return Projection.of(project, build(project.getInput()), scalars);
             } else if (rel instanceof Join join) {
                 return join(join);
             } else if (rel instanceof Aggregate aggregate) {

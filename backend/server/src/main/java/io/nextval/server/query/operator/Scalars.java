@@ -8,6 +8,7 @@ import io.nextval.jdbc.functions.value.ValueFunction;
 import io.nextval.server.query.function.ObjectNames;
 import io.nextval.server.query.function.PgFunctions;
 import io.nextval.server.query.function.ScalarFunctions;
+import io.nextval.server.query.function.SetFunction;
 import io.nextval.server.query.function.TimeFunction;
 import io.nextval.server.query.pattern.RegexFunctions;
 import io.nextval.server.query.pattern.TextPattern;
@@ -77,7 +78,7 @@ final class Scalars {
         } else if (expression instanceof RexSubQuery subquery) {
             return subqueries.scalar(subquery, build(subquery.getOperands()));
         } else if (expression instanceof RexOver) {
-            throw QueryException.notSupported("window functions");
+            throw QueryException.notSupported("a window function in this place");
         } else if (expression instanceof RexCall call) {
             boolean ofTime =
                     call.getOperator() instanceof TimeFunction
@@ -354,6 +355,8 @@ final class Scalars {
             return quantified(build(call.getOperands()));
         } else if (call.operands.isEmpty()) {
             return (run, row) -> ScalarFunctions.ofSession(name, run);
+        } else if (SetFunction.ofOperator(name) != null) {
+            throw QueryException.notSupported("a set-returning function in this place");
         } else if (PgFunctions.isOne(name)) {
             return ofCatalog(name, call);
         }

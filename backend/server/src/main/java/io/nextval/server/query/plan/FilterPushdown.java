@@ -56,7 +56,7 @@ public final class FilterPushdown {
         List<RexNode> moved = new ArrayList<>();
         List<RexNode> kept = new ArrayList<>();
         for (RexNode condition : conditions) {
-            if (isMovable(condition) && isSimple(condition, project)) {
+            if (isMovable(condition) && !project.containsOver() && isSimple(condition, project)) {
                 moved.add(RelOptUtil.pushPastProject(condition, project));
             } else {
                 kept.add(condition);

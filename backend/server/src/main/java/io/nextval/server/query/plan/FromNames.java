@@ -74,7 +74,10 @@ public final class FromNames extends SqlBasicVisitor<@Nullable Void> {
         String what =
                 switch (call.getKind()) {
                     case ROLLUP, CUBE, GROUPING_SETS -> "ROLLUP, CUBE or GROUPING SETS is";
-                    case OVER -> "a window function is";
+                    case OVER ->
+                            isRowNumber(call.operand(0))
+                                    ? null
+                                    : "a window function other than row_number is";
                     default -> null;
                 };
         if (what != null) {
@@ -85,6 +88,11 @@ public final class FromNames extends SqlBasicVisitor<@Nullable Void> {
                     call.getParserPosition().getLineNum(),
                     call.getParserPosition().getColumnNum());
         }
+    }
+
+    private static boolean isRowNumber(SqlNode function) {
+        return function instanceof SqlCall call
+                && call.getOperator().getName().equalsIgnoreCase("row_number");
     }
 
     private void from(SqlNode node) {

@@ -115,12 +115,19 @@ final class PgForms extends SqlBasicVisitor<@Nullable Void> {
                 && call.operand(1) instanceof SqlNodeList list
                 && list.size() == 1) {
             return quantified(call, quantifier, list.get(0));
+        } else if (call.getKind() == SqlKind.EQUALS
+                && call.operand(0) instanceof SqlIdentifier
+                && isElement(call.operand(1))) {
+            // An element is a text here; ANY casts it to the type of the column.
+            SqlNode array = Functions.call("array", position, List.of(call.operand(1)));
+            return compared("=", false, call.operand(0), array, position);
         } else if (call.getKind() == SqlKind.AS && call.operandCount() == 2) {
             return named(call);
         } else if (call.getKind() == SqlKind.UNNEST && call.operandCount() == 1) {
             return rows(RowFunction.UNNEST, call);
         } else if (call.getKind() == SqlKind.COLLECTION_TABLE
-                && isRowFunction(call.operand(0))
+                && (isRowFunction(call.operand(0))
+                        || isFunction(call.operand(0), RowFunction.KEYWORDS))
                 && !(((SqlCall) call.operand(0)).getOperator() instanceof RowFunction)) {
             SqlCall function = call.operand(0);
             return rows(function.getOperator().getName().toLowerCase(Locale.ROOT), function);
@@ -143,6 +150,8 @@ final class PgForms extends SqlBasicVisitor<@Nullable Void> {
         } else if (call.getOperator() instanceof SqlFloorFunction function) {
             return Functions.call(
                     function.getName().toLowerCase(Locale.ROOT), position, call.getOperandList());
+        } else if (call.getOperator().getName().equals("&")) {
+            return Functions.call(Functions.BIT_AND, position, call.getOperandList());
         } else if (call.getKind() == SqlKind.BITXOR) {
             return Functions.call("power", position, call.getOperandList());
         } else if (call.getKind() == SqlKind.ARRAY_VALUE_CONSTRUCTOR) {
@@ -206,6 +215,15 @@ final class PgForms extends SqlBasicVisitor<@Nullable Void> {
                         number.getValueAs(BigDecimal.class).toString(), position),
                 new SqlDataTypeSpec(
                         new SqlBasicTypeNameSpec(SqlTypeName.DECIMAL, position), position));
+    }
+
+    /** Whether this is {@code array[i]}, or the element {@code (record).x} of an expanded array. */
+    private static boolean isElement(SqlNode node) {
+        return node instanceof SqlCall call
+                && (call.getOperator().equals(SqlStdOperatorTable.ITEM)
+                        || (call.getKind() == SqlKind.DOT
+                                && call.operand(1) instanceof SqlIdentifier field
+                                && field.names.equals(List.of("x"))));
     }
 
     private static boolean isParameters(SqlNode node) {
@@ -306,13 +324,18 @@ final class PgForms extends SqlBasicVisitor<@Nullable Void> {
                     ? SqlLiteral.createBoolean(all, position)
                     : in.createCall(position, call.operand(0), elements);
         }
+        return compared(comparison.sql, all, call.operand(0), array, position);
+    }
+
+    private static SqlNode compared(
+            String operator, boolean all, SqlNode value, SqlNode array, SqlParserPos position) {
         return Functions.call(
                 "= any",
                 position,
                 List.of(
-                        SqlLiteral.createCharString(comparison.sql, position),
+                        SqlLiteral.createCharString(operator, position),
                         SqlLiteral.createCharString(all ? "ALL" : "ANY", position),
-                        call.operand(0),
+                        value,
                         array));
     }
 

@@ -50,6 +50,10 @@ public final class Planner {
                                             .withPruneInputOfAggregate(false)
                                             .withPushJoinCondition(false));
 
+    /** A merge of two projections may drop a column, and with a set-returning one its rows. */
+    private static final SqlToRelConverter.Config WITHOUT_MERGES =
+            CONFIG.addRelBuilderConfigTransform(builder -> builder.withBloat(-1));
+
     private Planner() {}
 
     /**
@@ -70,6 +74,7 @@ public final class Planner {
     private static LogicalPlan convert(SqlNode tree, String schema, PlanDeadline deadline) {
         tree.accept(new LabelRewriter());
         tree.accept(new PgForms());
+        boolean returnsSets = SetCalls.resolve(tree);
         RelDataTypeFactory factory = Types.newFactory(deadline);
         CatalogReader catalog = new CatalogReader(schema, factory);
         QueryValidator validator = new QueryValidator(catalog, factory, deadline);
@@ -89,7 +94,7 @@ public final class Planner {
                         catalog,
                         cluster,
                         Planner::convertlet,
-                        CONFIG);
+                        returnsSets ? WITHOUT_MERGES : CONFIG);
         RelRoot root = converter.convertQuery(valid, false, true);
         List<RelDataType> parameters = new ArrayList<>();
         for (RelDataTypeField field : validator.getParameterRowType(valid).getFieldList()) {

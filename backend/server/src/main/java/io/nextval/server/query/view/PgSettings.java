@@ -33,6 +33,11 @@ public final class PgSettings {
                             "integer",
                             "Maximum length of an identifier, in bytes."),
                     new Fixed(
+                            "max_index_keys",
+                            "32",
+                            "integer",
+                            "PostgreSQL's limit on the columns of an index; Nextval has no indexes."),
+                    new Fixed(
                             "password_encryption",
                             "scram-sha-256",
                             "enum",
@@ -49,10 +54,18 @@ public final class PgSettings {
                             "bool",
                             "Backslashes in '…' are ordinary characters."));
 
+    /** A session may change this one, so only its row has it. */
+    private static final Fixed ISOLATION =
+            new Fixed(
+                    "default_transaction_isolation",
+                    "read committed",
+                    "enum",
+                    "Isolation level that a new session reports.");
+
     private PgSettings() {}
 
     static Stream<@Nullable Object[]> rows() {
-        return FIXED.stream().map(PgSettings::row);
+        return Stream.concat(Stream.of(ISOLATION), FIXED.stream()).map(PgSettings::row);
     }
 
     /** Returns the value of a setting that never changes, or null if there is none. */

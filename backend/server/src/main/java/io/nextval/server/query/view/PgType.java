@@ -4,9 +4,13 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Locale;
 
-/** The types that columns have, with PostgreSQL's oids: the rows of {@code pg_type}. */
+/**
+ * The rows of {@code pg_type}, with PostgreSQL's oids: the types of columns, and {@code name},
+ * whose size tells clients how long a name may be.
+ */
 public enum PgType {
     BOOL(16, 1, "B", 'c'),
+    NAME(19, 64, "S", 'c'),
     INT8(20, 8, "N", 'd'),
     INT2(21, 2, "N", 's'),
     INT4(23, 4, "N", 'i'),
