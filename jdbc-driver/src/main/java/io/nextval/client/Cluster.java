@@ -145,8 +145,19 @@ final class Cluster {
     /** Opens a link before the deadline. Rejects a node of another cluster. */
     Link open(Endpoint endpoint, InetAddress address, ConnectAttempt attempt, long deadlineNanos)
             throws IOException, ClientException {
+        return open(endpoint, address, null, attempt, deadlineNanos);
+    }
+
+    /** Opens a link through the node at this address, if there is a target. */
+    Link open(
+            Endpoint endpoint,
+            InetAddress address,
+            Handshake.@Nullable Target target,
+            ConnectAttempt attempt,
+            long deadlineNanos)
+            throws IOException, ClientException {
         checkOpen();
-        Link link = Handshake.open(endpoint, address, settings, attempt, deadlineNanos);
+        Link link = Handshake.open(endpoint, address, target, settings, attempt, deadlineNanos);
         if (closed) {
             link.close(new IOException("the client was closed"));
         }
@@ -164,15 +175,16 @@ final class Cluster {
 
     /**
      * Starts opening a link to a node. Tries the node's own endpoints, then those of the URL that
-     * are not known to lead to a connected node.
+     * are not known to lead to a connected node, then {@code others}.
      */
-    Race race(Node node, Race.Way way, Consumer<Link> winner) {
+    Race race(Node node, List<Endpoint> others, Race.Way way, Consumer<Link> winner) {
         Set<Endpoint> places = new LinkedHashSet<>(node.endpoints());
         for (Endpoint endpoint : settings.endpoints()) {
             if (!isConnectedAt(endpoint)) {
                 places.add(endpoint);
             }
         }
+        places.addAll(others);
         return race(List.copyOf(places), way, winner, raceLimitNanos(places.size()));
     }
 
@@ -181,6 +193,47 @@ final class Cluster {
         Race race = Race.start(places, resolver, way, winner, connectingPatienceNanos, limitNanos);
         race.ifUnreachable(reasons -> unreachable = reasons);
         return race;
+    }
+
+    /** Starts a race whose failure does not show that the cluster is unreachable. */
+    Race raceQuietly(List<Endpoint> places, Race.Way way, Consumer<Link> winner) {
+        long limitNanos = raceLimitNanos(places.size());
+        return Race.start(places, resolver, way, winner, connectingPatienceNanos, limitNanos);
+    }
+
+    /**
+     * Returns the endpoints at which another node may forward a link to the target: those of the
+     * direct links, then the possible load balancers. A gateway has none, because its own node
+     * would find the target as unreachable as it does.
+     */
+    List<Endpoint> entriesTo(Node target) {
+        if (isGateway() || closed) {
+            return List.of();
+        }
+        Set<Endpoint> entries = new LinkedHashSet<>();
+        for (Node node : nodes.values()) {
+            Link link = node.openLink();
+            if (node != target && link != null && !link.isForwarded() && !node.isSilent()) {
+                entries.add(link.endpoint());
+            }
+        }
+        entries.addAll(balancers());
+        return List.copyOf(entries);
+    }
+
+    /**
+     * Returns the hosts of the URL that no node advertises. Each may be a load balancer, which can
+     * lead to a different node each time. A URL with as many hosts as nodes is assumed to have
+     * none.
+     */
+    List<Endpoint> balancers() {
+        List<Node> all = order;
+        if (settings.endpoints().size() >= all.size()) {
+            return List.of();
+        }
+        List<Endpoint> places = new ArrayList<>(settings.endpoints());
+        all.forEach(node -> places.remove(node.advertised()));
+        return places;
     }
 
     /**
@@ -290,9 +343,6 @@ final class Cluster {
             group.notLedBy(from);
         } else {
             group.leader(hinted);
-            if (hinted.isOutOfReach()) {
-                discovery.tryBalancers();
-            }
         }
     }
 

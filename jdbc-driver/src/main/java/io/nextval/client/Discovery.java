@@ -42,10 +42,8 @@ final class Discovery {
     private volatile long pollNanos = System.nanoTime() + POLL_NANOS;
     private final Set<Race> races = ConcurrentHashMap.newKeySet();
     private volatile @Nullable Race searching;
-    private @Nullable Race balancing;
     private volatile boolean closed;
     private long refreshedNanos = System.nanoTime() - REFRESH_NANOS_MIN;
-    private long balancedNanos = refreshedNanos;
     private @Nullable Exchange polled;
     private @Nullable Node lastAsked;
 
@@ -94,31 +92,6 @@ final class Discovery {
                     search(deadline);
                 }
                 refreshedNanos = System.nanoTime();
-            }
-        } finally {
-            refreshing.unlock();
-        }
-    }
-
-    /**
-     * Opens another connection through a possible load balancer, in the background. Called when a
-     * leader is unreachable at its advertised address, for example because the JVM has cached an
-     * old DNS entry. A host of the URL that no node advertises may be a load balancer, which can
-     * lead to a different node each time. A URL with as many hosts as nodes is assumed to have
-     * none.
-     */
-    void tryBalancers() {
-        if (settings.endpoints().size() >= cluster.order().size() || !refreshing.tryLock()) {
-            return;
-        }
-        try {
-            List<Endpoint> places = new ArrayList<>(settings.endpoints());
-            cluster.order().forEach(node -> places.remove(node.advertised()));
-            if (!places.isEmpty()
-                    && (balancing == null || balancing.isOver())
-                    && System.nanoTime() - balancedNanos >= REFRESH_NANOS_MIN) {
-                balancedNanos = System.nanoTime();
-                balancing = search(places, cluster.raceLimitNanos(places.size()));
             }
         } finally {
             refreshing.unlock();

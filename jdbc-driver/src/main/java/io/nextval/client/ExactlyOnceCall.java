@@ -13,6 +13,7 @@ import io.nextval.wire.Ticket;
 import org.jspecify.annotations.Nullable;
 
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Executes a {@link WriteRequest} exactly once, however often it is sent. The call takes a request
@@ -25,12 +26,22 @@ import java.util.Optional;
  * therefore not executed in that session. A new request id is safe after MOVED because the slot's
  * former owner has rejected the request permanently.
  *
+ * <p>A failure settles an earlier attempt with an unknown outcome only if it comes from the log,
+ * which stores the first answer to a request id. A node can also refuse a retry before the log, for
+ * example because the schema or the user was dropped in between. The outcome then stays unknown.
+ *
  * <p>The retry time is measured by a monotonic clock, which stops while the client's machine is
  * suspended. For commands, which would do harm if they were executed twice, the wall clock is
  * checked as well.
  */
 final class ExactlyOnceCall {
     private static final String ALREADY_SETTLED = "NV003";
+
+    /**
+     * The SQLSTATEs that say nothing about an earlier attempt even without a node's mark: an
+     * unknown user, an incomplete upgrade and an internal error. Nodes before 0.5.0 mark nothing.
+     */
+    private static final Set<String> INCONCLUSIVE = Set.of("28000", "NV007", "XX000");
 
     private final Cluster cluster;
     private final WriteRequest request;
@@ -109,10 +120,21 @@ final class ExactlyOnceCall {
                 if (current.outcomeUnknown() && begunMillis != Long.MAX_VALUE) {
                     throw request.unknown("a copy of this JVM has used the same client session");
                 }
+            } else if (reply instanceof Failure refusal && leavesDoubt(current, refusal)) {
+                ClientException cause = new ClientException(refusal);
+                ClientException unknown =
+                        request.unknown("a retry was refused: " + refusal.message());
+                unknown.initCause(cause);
+                throw unknown;
             } else if (!(reply instanceof Failure failure) || !request.shouldRetryAfter(failure)) {
                 return reply;
             }
         }
+    }
+
+    private static boolean leavesDoubt(RetryingCall call, Failure failure) {
+        return call.earlierAttemptUnknown()
+                && (call.wasRefusedBeforeTheLog() || INCONCLUSIVE.contains(failure.sqlState()));
     }
 
     /** This client has not settled the call, so another has: see {@link ClientSession}. */
@@ -161,7 +183,9 @@ final class ExactlyOnceCall {
         Frame late = current == null ? null : current.giveUp();
         answeredBy = current == null ? null : current.answeredBy();
         settle();
-        return late;
+        return current != null && late instanceof Failure failure && leavesDoubt(current, failure)
+                ? null
+                : late;
     }
 
     /** Returns the node whose response {@link #run} or {@link #giveUp} returned. */

@@ -16,12 +16,24 @@ import java.util.concurrent.locks.ReentrantLock;
 /**
  * A node and the client's single link to it, which is opened on first use and reopened after a
  * loss. Connecting continues in the background if the callers move on to another node. A node has
- * at most one {@link Race} at a time. Thread-safe.
+ * at most one {@link Race} for a direct link at a time. Thread-safe.
+ *
+ * <p>If the node is out of reach, a {@link Detour} opens the link through another node. While calls
+ * use that link, the direct path is tried again at intervals, and a direct link replaces it.
  */
 final class Node {
+    /** A direct attempt that takes this many times the connecting patience counts as failed. */
+    private static final int PATIENCES_BEFORE_DETOUR = 4;
+
+    /** The interval between attempts to replace a forwarded link doubles within these bounds. */
+    private static final long DIRECT_NANOS_MIN = 500_000_000L;
+
+    private static final long DIRECT_NANOS_MAX = 8_000_000_000L;
+
     private final Cluster cluster;
     private final String id;
     private final ReentrantLock lock = new ReentrantLock();
+    private final Detour detour;
     private volatile Endpoint advertised;
     private volatile @Nullable Endpoint reached;
     private volatile @Nullable Link link;
@@ -31,10 +43,20 @@ final class Node {
     private volatile @Nullable Peer lookedFor;
     private volatile boolean closed;
 
+    /** Whether a direct attempt has failed since the last direct link was opened. */
+    private volatile boolean directFailed;
+
+    private volatile long nextDirectNanos;
+    private long directIntervalNanos;
+
+    /** A forwarded link that was replaced, and closes when its requests have ended. */
+    private @Nullable Link replaced;
+
     Node(Cluster cluster, String id, Endpoint advertised) {
         this.cluster = cluster;
         this.id = id;
         this.advertised = advertised;
+        this.detour = new Detour(cluster, this);
     }
 
     String id() {
@@ -50,7 +72,8 @@ final class Node {
     }
 
     boolean isConnectedAt(Endpoint endpoint) {
-        return openLink() != null && endpoints().contains(endpoint);
+        Link current = openLink();
+        return current != null && !current.isForwarded() && endpoints().contains(endpoint);
     }
 
     /** Returns the endpoint at which the node was last reached, and its advertised endpoint. */
@@ -88,10 +111,51 @@ final class Node {
                         && now - connectingSinceNanos > cluster.connectingPatienceNanos());
     }
 
-    /** Returns whether the node has no link, and the last attempt to open one failed or is slow. */
-    boolean isOutOfReach() {
+    /**
+     * Starts opening a link through another node, if this one has none and is out of reach.
+     *
+     * @throws ClientException if such an attempt has found the client's credentials rejected
+     */
+    void detourIfOutOfReach() throws ClientException {
+        if (openLink() == null && !closed && isOutOfReach()) {
+            detour.start();
+        }
+    }
+
+    private boolean isOutOfReach() {
+        long now = System.nanoTime();
         Race race = connecting;
-        return openLink() == null && race != null && (race.hasFailed() || isSilent());
+        if (directFailed || silentUntilNanos - now > 0) {
+            return true;
+        }
+        long patience = PATIENCES_BEFORE_DETOUR * cluster.connectingPatienceNanos();
+        return race != null
+                && (race.hasFailed() || (!race.isOver() && now - connectingSinceNanos > patience));
+    }
+
+    /** Returns why no other node forwards a link to this one; empty if none has failed to. */
+    String detourProblem() {
+        return openLink() == null ? detour.problem() : "";
+    }
+
+    /**
+     * Tries the direct path in the background, if that is due. Called for each request on a
+     * forwarded link. The first attempts include the load balancers, which may lead to this node.
+     */
+    void retryDirectPath(long nowNanos) {
+        if (nowNanos - nextDirectNanos < 0 || !lock.tryLock()) {
+            return;
+        }
+        try {
+            if (!closed && !isConnecting()) {
+                boolean early = directIntervalNanos < DIRECT_NANOS_MAX;
+                directIntervalNanos = Math.min(2 * directIntervalNanos, DIRECT_NANOS_MAX);
+                nextDirectNanos = nowNanos + directIntervalNanos;
+                Race unused = startRace(early ? cluster.balancers() : List.of());
+            }
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Returns whether an attempt to open a link is in progress. */
@@ -120,19 +184,37 @@ final class Node {
         }
     }
 
-    /** Adopts a link that leads to this node, or closes it if it is not needed. */
+    /**
+     * Adopts a link that leads to this node, or closes it if it is not needed. A direct link
+     * replaces a forwarded one.
+     */
     void attach(Link found) {
         boolean taken;
+        Link current;
         lock.lock();
         try {
-            reached = found.endpoint();
-            taken = openLink() == null && !closed;
+            long now = System.nanoTime();
+            current = openLink();
+            taken = !closed && (current == null || (current.isForwarded() && !found.isForwarded()));
+            if (!found.isForwarded()) {
+                reached = found.endpoint();
+                directFailed = false;
+            } else if (taken) {
+                directFailed = true;
+                directIntervalNanos = DIRECT_NANOS_MIN;
+                nextDirectNanos = now + DIRECT_NANOS_MIN;
+            }
             if (taken) {
                 link = found;
-                silentUntilNanos = System.nanoTime();
+                silentUntilNanos = now;
+                replaced = current != null ? current : replaced;
             }
         } finally {
             lock.unlock();
+        }
+        detour.stop();
+        if (taken && current != null) {
+            boolean unused = current.retire();
         }
         if (!taken && link != found) {
             found.close(new IOException("node " + id + " is already connected"));
@@ -150,20 +232,24 @@ final class Node {
             return current;
         }
         Link opened = race().await(System.nanoTime() + cluster.connectingPatienceNanos(), deadline);
-        if (opened == null) {
+        Link attached = openLink();
+        if (attached != null) {
+            return attached;
+        } else if (opened == null) {
             throw new IOException("has not accepted a connection yet");
         }
-        Link attached = openLink();
-        return attached == null ? opened : attached;
+        return opened;
     }
 
     /** Closes the node permanently, because it has left the cluster or the client is closed. */
     void close(IOException cause) {
         Race race;
         Link current;
+        Link earlier;
         lock.lock();
         try {
             closed = true;
+            earlier = replaced;
             race = connecting;
             current = link;
         } finally {
@@ -175,6 +261,10 @@ final class Node {
         if (current != null) {
             current.close(cause);
         }
+        if (earlier != null) {
+            earlier.close(cause);
+        }
+        detour.stop();
     }
 
     @Override
@@ -194,13 +284,19 @@ final class Node {
             if (running != null && !running.isOver()) {
                 return running;
             }
-            connectingSinceNanos = System.nanoTime();
-            Race fresh = cluster.race(this, this::open, this::attach);
-            connecting = fresh;
-            return fresh;
+            return startRace(List.of());
         } finally {
             lock.unlock();
         }
+    }
+
+    /** Starts opening a direct link. Requires the lock. */
+    private Race startRace(List<Endpoint> others) {
+        connectingSinceNanos = System.nanoTime();
+        Race fresh = cluster.race(this, others, this::open, this::attach);
+        fresh.ifUnreachable(reasons -> directFailed = true);
+        connecting = fresh;
+        return fresh;
     }
 
     private Link open(Endpoint endpoint, InetAddress address, ConnectAttempt attempt)

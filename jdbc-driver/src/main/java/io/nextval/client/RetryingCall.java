@@ -37,6 +37,9 @@ import java.io.IOException;
  * timeout doubles with each move, so that a slow query can complete. If a node redirects such a
  * request to a group's leader, the call follows that group from then on.
  *
+ * <p>If the call cannot connect to its group's leader, or to any of its voters, it asks for a
+ * {@link Detour} and keeps retrying until the node has a link.
+ *
  * <p>While a {@link CircuitBreaker} of the call is open, the call withdraws its attempt and throws.
  * As after any exception, a caller whose request changes state must check {@link #outcomeUnknown}.
  */
@@ -99,12 +102,14 @@ final class RetryingCall {
     private @Nullable Exchange exchange;
     private @Nullable Node node;
     private @Nullable Node unreachable;
+    private @Nullable Node needed;
     private @Nullable Failure refusal;
     private @Nullable Peer answeredBy;
     private int attempts;
     private int hops;
     private int abandoned;
     private boolean uncertain;
+    private boolean refusedBeforeTheLog;
     private String reason = "";
 
     /** What the last reply said about a missing leader. Attempts on dead nodes must not hide it. */
@@ -144,6 +149,10 @@ final class RetryingCall {
                         : request;
         Exchange attempt = new Exchange(link, frame, Thread.currentThread());
         cluster.discovery().poll(link, attempt.sentNanos);
+        Node target = link.isForwarded() ? cluster.node(link.welcome().nodeId()) : null;
+        if (target != null) {
+            target.retryDirectPath(attempt.sentNanos);
+        }
         return attempt;
     }
 
@@ -234,6 +243,7 @@ final class RetryingCall {
                 } else if (isDefinite(reply)) {
                     cluster.answered(sent.link, reply);
                     answeredBy = sent.link.peer();
+                    refusedBeforeTheLog = sent.wasRefusedBeforeTheLog();
                     return reply;
                 } else if (refused(reply, deadline)) {
                     continue;
@@ -279,6 +289,7 @@ final class RetryingCall {
         }
         Frame late = sent.reply();
         answeredBy = sent.link.peer();
+        refusedBeforeTheLog = sent.wasRefusedBeforeTheLog();
         return late != null && !(late instanceof Redirect) && isDefinite(late) ? late : null;
     }
 
@@ -297,6 +308,11 @@ final class RetryingCall {
         return uncertain;
     }
 
+    /** Returns whether the node has marked its definite response as a refusal before the log. */
+    boolean wasRefusedBeforeTheLog() {
+        return refusedBeforeTheLog;
+    }
+
     /** Returns why there is no response yet. */
     String reason() {
         String unreachable = cluster.unreachable();
@@ -304,7 +320,14 @@ final class RetryingCall {
             return unreachable;
         }
         boolean waiting = reason.isEmpty() || (exchange != null && isOverdue(exchange));
-        return (waiting && node != null ? node + " has not replied" : reason) + noLeader;
+        return (waiting && node != null ? node + " has not replied" : reason)
+                + noLeader
+                + noDetour();
+    }
+
+    private String noDetour() {
+        String problem = needed == null ? "" : needed.detourProblem();
+        return problem.isEmpty() ? "" : "; no node forwards to " + needed + ": " + problem;
     }
 
     private boolean isOverdue(Exchange sent) {
@@ -342,8 +365,8 @@ final class RetryingCall {
 
     /** Returns the breaker of the group that the call needs, or else that of the cluster. */
     private CircuitBreaker breaker() {
-        GroupRoute needed = group != null ? group : read;
-        return needed != null ? needed.breaker() : cluster.breaker();
+        GroupRoute route = group != null ? group : read;
+        return route != null ? route.breaker() : cluster.breaker();
     }
 
     private @Nullable String outage() {
@@ -404,9 +427,19 @@ final class RetryingCall {
             }
             return attempt;
         } catch (IOException e) {
+            boolean leads = group != null && group.leader() == to;
             unreachable(to, e);
+            if (leads || (group != null && !cluster.isConnected(group.members(), null))) {
+                need(to);
+            }
             return null;
         }
+    }
+
+    /** Notes that the call cannot succeed without a link to this node. */
+    private void need(Node target) throws ClientException {
+        needed = target;
+        target.detourIfOutOfReach();
     }
 
     /**
@@ -447,7 +480,7 @@ final class RetryingCall {
      * either the reply names another leader (at most {@link #HOPS_MAX} times), or the node has just
      * stepped down and will be the first to know the new leader (once).
      */
-    private boolean refused(Frame reply, Deadline deadline) {
+    private boolean refused(Frame reply, Deadline deadline) throws ClientException {
         boolean steppedDown = false;
         noLeader = "";
         if (reply instanceof Failure failure) {
@@ -482,6 +515,9 @@ final class RetryingCall {
                     cluster.discovery().refresh(at, deadline);
                 }
                 Node leader = group.leader();
+                if (leader != null) {
+                    need(leader);
+                }
                 return leader != null && leader != at && hops++ < HOPS_MAX;
             }
         }

@@ -35,6 +35,8 @@ public sealed interface Frame
                 SaslContinue,
                 SaslFinal,
                 Reserved,
+                Forwarding,
+                Refused,
                 Goodbye {
     /** The frame's type byte, one of {@link FrameType}. */
     int type();

@@ -35,5 +35,8 @@ public final class FrameType {
     /** A {@link Granted} that has notices. */
     public static final int WARNED = 0x90;
 
+    public static final int FORWARDING = 0x91;
+    public static final int REFUSED = 0x92;
+
     private FrameType() {}
 }

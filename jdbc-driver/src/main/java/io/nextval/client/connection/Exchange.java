@@ -4,6 +4,7 @@ import io.nextval.wire.Frame;
 import io.nextval.wire.Granted;
 import io.nextval.wire.Next;
 import io.nextval.wire.NextByName;
+import io.nextval.wire.Refused;
 import io.nextval.wire.Reserved;
 import io.nextval.wire.WireException;
 
@@ -36,6 +37,7 @@ public final class Exchange {
     private final @Nullable Consumer<Frame> listener;
     private volatile @Nullable Frame reply;
     private volatile @Nullable IOException lost;
+    private volatile boolean refused;
 
     public Exchange(Link link, Frame request, Thread waiter) {
         this.link = link;
@@ -64,12 +66,22 @@ public final class Exchange {
         return reply;
     }
 
+    /** Returns whether the reply is a failure that the node has marked as {@link Refused}. */
+    public boolean wasRefusedBeforeTheLog() {
+        return refused;
+    }
+
     public @Nullable IOException lost() {
         return lost;
     }
 
     /** Called by the link's reader, which wakes the threads in {@code wakes} afterwards. */
-    void replied(Frame frame, WakeList wakes) {
+    void replied(Frame received, WakeList wakes) {
+        Frame frame = received;
+        if (received instanceof Refused marked) {
+            refused = true;
+            frame = marked.failure();
+        }
         long asked =
                 request instanceof Next next
                         ? next.count()

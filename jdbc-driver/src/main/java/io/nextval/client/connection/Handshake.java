@@ -7,10 +7,13 @@ import io.nextval.client.settings.Endpoint;
 import io.nextval.client.tls.OpeningSocket;
 import io.nextval.client.tls.Tls;
 import io.nextval.wire.Authenticate;
+import io.nextval.wire.Forwarding;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Hello;
 import io.nextval.wire.Welcome;
 import io.nextval.wire.WireLimits;
+
+import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -36,6 +39,13 @@ public final class Handshake {
         }
     }
 
+    /**
+     * The node to which the node at an endpoint is asked to forward the connection.
+     *
+     * @param name the endpoint whose host the target's certificate must name
+     */
+    public record Target(String nodeId, Endpoint name) {}
+
     private Handshake() {}
 
     /**
@@ -53,16 +63,48 @@ public final class Handshake {
             ConnectAttempt attempt,
             long deadline)
             throws IOException, ClientException {
+        return open(endpoint, address, null, settings, attempt, deadline);
+    }
+
+    /**
+     * Opens a link to the target, through the node at this address. The link leads to that node
+     * itself if the target is null, if the node is the target, or if it is too old to forward.
+     */
+    public static Link open(
+            Endpoint endpoint,
+            InetAddress address,
+            @Nullable Target target,
+            ClientSettings settings,
+            ConnectAttempt attempt,
+            long deadline)
+            throws IOException, ClientException {
         OpeningSocket socket = attempt.newSocket();
         boolean opened = false;
         try {
             connect(socket, new InetSocketAddress(address, endpoint.port()), settings, deadline);
             Socket secured = Tls.secure(socket, endpoint, settings.tls(), deadline);
             Conversation talk = new Conversation(secured, deadline);
-            Welcome welcome = introduced(settings, secured, talk);
+            Frame answer = logIn(settings, target, secured, talk);
+            boolean forwarded = false;
+            if (target != null && answer instanceof Forwarding) {
+                forwarded = true;
+                secured = Tls.secure(secured, target.name(), settings.tls(), deadline);
+                talk = new Conversation(secured, deadline);
+                answer = logIn(settings, null, secured, talk);
+                requireTarget(target, checked(answer));
+            }
+            Welcome welcome = checked(answer);
             socket.opened();
             int tickMillis = Math.max(5, Math.min(100, settings.answerTimeoutMillis() / 8));
-            Link link = new Link(endpoint, welcome, secured, socket, talk.input(), tickMillis);
+            Link link =
+                    new Link(
+                            endpoint,
+                            welcome,
+                            forwarded,
+                            secured,
+                            socket,
+                            talk.input(),
+                            tickMillis);
             opened = true;
             return link;
         } finally {
@@ -85,27 +127,45 @@ public final class Handshake {
         }
     }
 
-    private static Welcome introduced(ClientSettings settings, Socket secured, Conversation talk)
+    /** Sends Hello on a connected and secured socket, and logs in if the server requires it. */
+    static Welcome introduce(ClientSettings settings, Socket secured, Conversation talk)
+            throws IOException, ClientException {
+        return checked(logIn(settings, null, secured, talk));
+    }
+
+    /** Returns the frame with which the server ends the login. */
+    private static Frame logIn(
+            ClientSettings settings, @Nullable Target target, Socket secured, Conversation talk)
             throws IOException, ClientException {
         try {
-            return introduce(settings, secured, talk);
+            Login login = new Login(settings, secured, talk);
+            talk.send(hello(settings, target));
+            Frame answer = talk.receive();
+            if (answer instanceof Authenticate offer) {
+                login.run(offer);
+                return talk.receive();
+            } else if (answer instanceof Welcome || answer instanceof Forwarding) {
+                login.none();
+            }
+            return answer;
         } catch (SSLException e) {
             throw Tls.explained(e, settings.tls());
         }
     }
 
-    /** Sends Hello on a connected and secured socket, and logs in if the server requires it. */
-    static Welcome introduce(ClientSettings settings, Socket secured, Conversation talk)
-            throws IOException, ClientException {
-        Login login = new Login(settings, secured, talk);
-        talk.send(hello(settings));
-        Frame answer = talk.receive();
-        if (answer instanceof Authenticate offer) {
-            login.run(offer);
-            answer = talk.receive();
-        } else if (answer instanceof Welcome) {
-            login.none();
+    private static void requireTarget(Target target, Welcome welcome) throws IOException {
+        if (!welcome.nodeId().equals(target.nodeId())) {
+            throw new IOException(
+                    "reaches node "
+                            + welcome.nodeId()
+                            + " at the address that "
+                            + target.nodeId()
+                            + " advertises; check the setting advertise of "
+                            + target.nodeId());
         }
+    }
+
+    private static Welcome checked(Frame answer) throws Mismatch {
         if (!(answer instanceof Welcome welcome)) {
             throw new Mismatch("is not a Nextval server: it answered Hello with " + answer);
         }
@@ -121,7 +181,7 @@ public final class Handshake {
         return welcome;
     }
 
-    private static Hello hello(ClientSettings settings) {
+    private static Hello hello(ClientSettings settings, @Nullable Target target) {
         Map<String, String> properties = new HashMap<>();
         if (!settings.user().isEmpty()) {
             properties.put("user", settings.user());
@@ -132,6 +192,10 @@ public final class Handshake {
         if (settings.gateway()) {
             properties.put("gateway", "true");
         }
+        if (target != null) {
+            properties.put(Hello.FORWARD_TO, target.nodeId());
+        }
+        properties.put(Hello.MARK_REFUSALS, "true");
         return new Hello(
                 VERSION_MIN,
                 WireLimits.VERSION_MAX,

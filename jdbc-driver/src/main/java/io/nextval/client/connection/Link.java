@@ -58,6 +58,7 @@ public final class Link {
 
     private final Endpoint endpoint;
     private final Welcome welcome;
+    private final boolean forwarded;
     private final Peer peer;
     private final Socket socket;
     private final Socket secured;
@@ -88,6 +89,7 @@ public final class Link {
     Link(
             Endpoint endpoint,
             Welcome welcome,
+            boolean forwarded,
             Socket secured,
             Socket socket,
             FrameInput input,
@@ -95,6 +97,7 @@ public final class Link {
             throws IOException {
         this.endpoint = endpoint;
         this.welcome = welcome;
+        this.forwarded = forwarded;
         this.peer = Peer.of(welcome, secured);
         this.socket = socket;
         this.secured = secured;
@@ -114,6 +117,11 @@ public final class Link {
 
     public Welcome welcome() {
         return welcome;
+    }
+
+    /** Returns whether the endpoint is that of another node, which forwards the link's bytes. */
+    public boolean isForwarded() {
+        return forwarded;
     }
 
     /** Returns the server at the other end. */
@@ -382,7 +390,8 @@ public final class Link {
 
     private void closeIfUnused() {
         if (retired.get() && inFlight.get() <= 0) {
-            close(new NotSent("the connection is no longer in use"));
+            // Not NotSent: another thread may have claimed a slot and written its request just now.
+            close(new IOException("the connection is no longer in use"));
         }
     }
 }

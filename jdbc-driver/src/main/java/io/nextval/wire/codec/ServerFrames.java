@@ -2,6 +2,7 @@ package io.nextval.wire.codec;
 
 import io.nextval.wire.Authenticate;
 import io.nextval.wire.Failure;
+import io.nextval.wire.Forwarding;
 import io.nextval.wire.Frame;
 import io.nextval.wire.FrameType;
 import io.nextval.wire.Goodbye;
@@ -11,6 +12,7 @@ import io.nextval.wire.Pong;
 import io.nextval.wire.Program;
 import io.nextval.wire.Redirect;
 import io.nextval.wire.RedirectReason;
+import io.nextval.wire.Refused;
 import io.nextval.wire.Registered;
 import io.nextval.wire.Reserved;
 import io.nextval.wire.Result;
@@ -48,7 +50,7 @@ final class ServerFrames {
             case FrameType.REGISTERED -> out.unsigned(((Registered) frame).registration());
             case FrameType.RESULT -> result((Result) frame, out);
             case FrameType.TOPOLOGY -> TopologyFields.write((Topology) frame, out);
-            case FrameType.PONG -> {}
+            case FrameType.PONG, FrameType.FORWARDING -> {}
             case FrameType.REDIRECT -> {
                 Redirect redirect = (Redirect) frame;
                 out.choice(redirect.reason());
@@ -56,6 +58,7 @@ final class ServerFrames {
                 out.string(redirect.leaderNodeId());
             }
             case FrameType.FAILURE -> failure((Failure) frame, out);
+            case FrameType.REFUSED -> failure(((Refused) frame).failure(), out);
             case FrameType.RESERVED -> reserved((Reserved) frame, out);
             case FrameType.AUTHENTICATE ->
                     out.list(((Authenticate) frame).mechanisms(), WireWriter::string);
@@ -94,14 +97,9 @@ final class ServerFrames {
             case FrameType.PONG -> new Pong();
             case FrameType.REDIRECT ->
                     new Redirect(in.choice(REASONS), in.unsignedInt(), in.string());
-            case FrameType.FAILURE ->
-                    new Failure(
-                            in.string(),
-                            in.choice(RETRIES),
-                            in.string(),
-                            in.string(),
-                            in.string(),
-                            in.unsignedInt());
+            case FrameType.FAILURE -> failure(in);
+            case FrameType.REFUSED -> new Refused(failure(in));
+            case FrameType.FORWARDING -> new Forwarding();
             case FrameType.RESERVED -> reserved(in);
             case FrameType.AUTHENTICATE -> new Authenticate(in.list(WireReader::string));
             case FrameType.SASL_CONTINUE -> new SaslContinue(in.string());
@@ -192,6 +190,16 @@ final class ServerFrames {
         out.list(result.rows(), WireLimits.ROWS_MAX, (w, row) -> w.list(row, WireWriter::value));
         out.signed(result.updateCount());
         out.list(result.notices(), PlanFields::notice);
+    }
+
+    private static Failure failure(WireReader in) {
+        return new Failure(
+                in.string(),
+                in.choice(RETRIES),
+                in.string(),
+                in.string(),
+                in.string(),
+                in.unsignedInt());
     }
 
     private static void failure(Failure failure, WireWriter out) {

@@ -85,6 +85,11 @@ public record HeapPlan(long heapBytes) {
         return (int) Math.min(heapBytes / BYTES_PER_CONNECTION, ServerLimits.CONNECTIONS.value());
     }
 
+    /** The limit on the connections that the client port forwards: a quarter of all. */
+    public int forwardedConnections() {
+        return (int) Math.min(connections() / 4, ServerLimits.FORWARDED_CONNECTIONS.value());
+    }
+
     private static long within(long least, long bytes, ServerLimits most) {
         return Math.min(Math.max(least, bytes), most.value());
     }

@@ -34,6 +34,19 @@ public enum ServerLimits {
     /** Closing a connection silently costs less than sending an error. */
     REFUSALS(256, "connections over the three limits above that are being sent an error", "closed"),
 
+    /** Each has a second socket, and buffers for both directions. */
+    FORWARDED_CONNECTIONS(2_500, "connections that are forwarded to other nodes", "Goodbye 08001"),
+
+    FORWARD_CONNECT_MILLIS(
+            2_000,
+            "milliseconds to connect to one address of the node that a client is forwarded to",
+            "Goodbye 08001"),
+
+    FORWARDED_STALL_MILLIS(
+            30_000,
+            "milliseconds for which one end of a forwarded connection does not read",
+            "closed"),
+
     /** Handshakes of nodes do not wait for those of clients. */
     TLS_HANDSHAKES_WAITING(
             2_000, "queued TLS handshakes of clients, and separately of nodes", "closed"),

@@ -16,6 +16,9 @@ public final class ClientActivity {
     /** The protocol of the connections through which a node serves PostgreSQL and HTTP clients. */
     public static final String GATEWAY = "gateway";
 
+    /** The protocol of a JDBC connection whose bytes a node passes on to another node. */
+    public static final String FORWARDED = "forwarded";
+
     /** Further clients are not listed. */
     private static final int CLIENTS_MAX = 2_000;
 
@@ -36,7 +39,8 @@ public final class ClientActivity {
     /**
      * The clients that are counted together.
      *
-     * @param protocol {@code jdbc}, {@code postgres}, {@code http} or {@link #GATEWAY}
+     * @param protocol {@code jdbc}, {@code postgres}, {@code http}, {@link #GATEWAY} or {@link
+     *     #FORWARDED}
      * @param application the unverified application name from the client
      */
     public record Client(String protocol, String user, String application, String host) {}

@@ -8,6 +8,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.nextval.wire.Authenticate;
 import io.nextval.wire.Envelope;
+import io.nextval.wire.Forwarding;
 import io.nextval.wire.Frame;
 import io.nextval.wire.GetTopology;
 import io.nextval.wire.Goodbye;
@@ -73,7 +74,8 @@ class GoldenRepliesTest {
         EmbeddedChannel channel = channel(TestConnections.IDENTITY, frame);
         if (frame instanceof Authenticate
                 || frame instanceof SaslContinue
-                || frame instanceof SaslFinal) {
+                || frame instanceof SaslFinal
+                || frame instanceof Forwarding) {
             channel.pipeline().get(ClientConnection.class).send(requestId, frame);
             return output(channel);
         }

@@ -16,6 +16,7 @@ import io.nextval.server.security.auth.Authenticator;
 import io.nextval.server.security.auth.LoginUser;
 import io.nextval.server.security.auth.LoginUsers;
 import io.nextval.server.security.auth.Scram;
+import io.nextval.server.security.tls.ServerTls;
 
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -70,6 +71,7 @@ final class TestConnections {
                 new UnreadReplies(),
                 new RefusedLogins(),
                 new Meters(),
+                new Forwarder(ServerTls.OFF),
                 false);
     }
 

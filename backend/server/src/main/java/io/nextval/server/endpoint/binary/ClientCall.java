@@ -15,8 +15,10 @@ import io.nextval.wire.NextByName;
 import io.nextval.wire.NumberFor;
 import io.nextval.wire.Prepare;
 import io.nextval.wire.Redirect;
+import io.nextval.wire.Refused;
 import io.nextval.wire.Register;
 import io.nextval.wire.Reserve;
+import io.nextval.wire.Retry;
 import io.nextval.wire.SetValue;
 
 import org.jspecify.annotations.Nullable;
@@ -82,7 +84,24 @@ final class ClientCall implements Replies {
                                 && (kind == CallKind.NEXT || kind == CallKind.RESERVE)
                         ? times.applied()
                         : System.nanoTime();
-        outbox.reply(this, requestId, frame);
+        outbox.reply(this, requestId, times == null ? marked(frame) : frame);
+    }
+
+    /** Marks the final failure of a request with a ticket, which has not been in a log entry. */
+    private Frame marked(Frame frame) {
+        return frame instanceof Failure failure
+                        && failure.retry() == Retry.NEVER
+                        && outbox.marksRefusals()
+                        && hasTicket()
+                ? new Refused(failure)
+                : frame;
+    }
+
+    private boolean hasTicket() {
+        return kind == CallKind.NEXT
+                || kind == CallKind.RESERVE
+                || kind == CallKind.SETVAL
+                || (request instanceof Execute execute && execute.ticket() != null);
     }
 
     @Override

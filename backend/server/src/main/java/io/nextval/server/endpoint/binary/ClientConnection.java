@@ -1,6 +1,7 @@
 package io.nextval.server.endpoint.binary;
 
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.SocketChannel;
@@ -12,6 +13,7 @@ import io.nextval.server.threads.DeferredWakeUps;
 import io.nextval.sql.SqlState;
 import io.nextval.wire.Envelope;
 import io.nextval.wire.Failure;
+import io.nextval.wire.Forwarding;
 import io.nextval.wire.Frame;
 import io.nextval.wire.FrameType;
 import io.nextval.wire.Goodbye;
@@ -38,8 +40,9 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One client's connection: the handshake, then requests to the {@link RequestHandler}. A protocol
- * violation closes only this connection, with an error. Confined to its event loop.
+ * One client's connection: the handshake, then requests to the {@link RequestHandler}, or bytes to
+ * the node that the client has asked for. A protocol violation closes only this connection, with an
+ * error. Confined to its event loop.
  */
 final class ClientConnection extends SimpleChannelInboundHandler<Envelope>
         implements Handshake.Exit {
@@ -216,17 +219,15 @@ final class ClientConnection extends SimpleChannelInboundHandler<Envelope>
                     "this node does not belong to a cluster yet; see its log");
             return;
         }
-        cancelHandshakeDeadline();
         place.loggedIn();
-        activity =
-                shared.meters()
-                        .clients()
-                        .connect(
-                                handshake.isGateway() ? ClientActivity.GATEWAY : "jdbc",
-                                client.user(),
-                                client.applicationName(),
-                                client.address());
-        outbox = new Outbox(context().channel(), client, shared);
+        String wanted = handshake.wantedNode();
+        if (wanted != null && !wanted.equals(identity.nodeId())) {
+            forward(requestId, client, wanted);
+            return;
+        }
+        cancelHandshakeDeadline();
+        activity = counted(handshake.isGateway() ? ClientActivity.GATEWAY : "jdbc", client);
+        outbox = new Outbox(context().channel(), client, handshake.wantsRefusalsMarked(), shared);
         send(
                 requestId,
                 new Welcome(
@@ -237,6 +238,43 @@ final class ClientConnection extends SimpleChannelInboundHandler<Envelope>
                         WireLimits.FRAME_BYTES_MAX,
                         identity.incarnation()));
         decoder.handshakeDone();
+    }
+
+    /** The handshake's deadline also limits the time to connect. */
+    private void forward(int requestId, ClientInfo client, String nodeId) {
+        var opening = shared.forwarder().connect(context().channel(), nodeId);
+        var unused =
+                opening.addListener(
+                        done -> {
+                            if (done.isSuccess()) {
+                                relay(requestId, client, opening.getNow());
+                            } else if (!closing && context().channel().isActive()) {
+                                goodbye(
+                                        SqlState.UNABLE_TO_CONNECT,
+                                        "cannot forward: " + done.cause().getMessage());
+                            }
+                        });
+    }
+
+    /** This handler stays in the pipeline, but sees only the end of the connection. */
+    private void relay(int requestId, ClientInfo client, Channel target) {
+        Channel own = context().channel();
+        if (closing || !own.isActive()) {
+            var unused = target.close();
+            return;
+        }
+        cancelHandshakeDeadline();
+        activity = counted(ClientActivity.FORWARDED, client);
+        send(requestId, new Forwarding());
+        decoder.discard();
+        own.pipeline().addBefore(own.pipeline().context(decoder).name(), null, new Relay(target));
+        target.pipeline().addLast(new Relay(own));
+    }
+
+    private ClientActivity.Counts counted(String protocol, ClientInfo client) {
+        return shared.meters()
+                .clients()
+                .connect(protocol, client.user(), client.applicationName(), client.address());
     }
 
     /**

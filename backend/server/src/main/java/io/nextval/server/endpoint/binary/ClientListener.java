@@ -14,6 +14,10 @@ import io.nextval.server.instruments.RefusedLogins;
 import io.nextval.server.security.auth.Authenticator;
 import io.nextval.server.security.tls.ServerTls;
 import io.nextval.server.sockets.WrongProtocolHint;
+import io.nextval.wire.NodeInfo;
+
+import java.util.List;
+import java.util.function.Supplier;
 
 /** A node's client port. TLS handshakes are expensive, so they do not run on its event loops. */
 public final class ClientListener extends ListeningPort {
@@ -24,6 +28,8 @@ public final class ClientListener extends ListeningPort {
                     "client-io",
                     Math.max(1, Math.min(4, Runtime.getRuntime().availableProcessors() / 2)),
                     new WriteBufferWaterMark(256 << 10, 1 << 20));
+
+    private final Forwarder forwarder;
 
     /**
      * Binds the port and starts to serve.
@@ -50,6 +56,7 @@ public final class ClientListener extends ListeningPort {
                         new UnreadReplies(),
                         new RefusedLogins(),
                         meters,
+                        new Forwarder(tls),
                         tls != ServerTls.OFF));
     }
 
@@ -72,5 +79,11 @@ public final class ClientListener extends ListeningPort {
                                     new ClientConnection(
                                             identity, handler, shared, decoder, place));
                 });
+        forwarder = shared.forwarder();
+    }
+
+    /** Lets clients be forwarded to these nodes. The source is called on event loops. */
+    public void forwardTo(Supplier<List<NodeInfo>> nodes) {
+        forwarder.nodes(nodes);
     }
 }

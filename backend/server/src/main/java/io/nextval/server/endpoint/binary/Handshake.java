@@ -19,6 +19,7 @@ import io.nextval.wire.WireLimits;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.Map;
 
 /**
  * Takes a connection from Hello to Welcome: negotiates the protocol version, then translates
@@ -34,7 +35,7 @@ final class Handshake {
     /** Null until the Hello has been accepted. */
     private @Nullable LoginFlow login;
 
-    private boolean gateway;
+    private Map<String, String> properties = Map.of();
 
     /** The connection's side of a handshake. */
     interface Exit {
@@ -89,7 +90,7 @@ final class Handshake {
                             + "; use a driver of a matching version");
             return;
         }
-        gateway = hello.properties().containsKey("gateway");
+        properties = hello.properties();
         int version = Math.min(hello.versionMax(), WireLimits.VERSION_MAX);
         LoginFlow.Client client =
                 new LoginFlow.Client(
@@ -175,6 +176,16 @@ final class Handshake {
 
     /** Whether the client says that it is the gateway of a node. */
     boolean isGateway() {
-        return gateway;
+        return properties.containsKey("gateway");
+    }
+
+    /** Returns the id of the node that the client asks for, or null if any node will do. */
+    @Nullable String wantedNode() {
+        return properties.get(Hello.FORWARD_TO);
+    }
+
+    /** Whether the client understands {@link io.nextval.wire.Refused}. */
+    boolean wantsRefusalsMarked() {
+        return properties.containsKey(Hello.MARK_REFUSALS);
     }
 }

@@ -23,4 +23,5 @@ record ListenerContext(
         UnreadReplies unread,
         RefusedLogins refused,
         Meters meters,
+        Forwarder forwarder,
         boolean tls) {}

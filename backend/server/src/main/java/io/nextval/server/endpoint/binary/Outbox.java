@@ -39,15 +39,17 @@ final class Outbox {
     private final AtomicInteger unanswered = new AtomicInteger();
     private final Channel channel;
     private final ClientInfo client;
+    private final boolean marksRefusals;
     private final LargeFrames large;
     private final MemoryPool statements;
     private final Meters meters;
     private final UnreadReplies unread;
     private final UnreadReplies.Reader reader;
 
-    Outbox(Channel channel, ClientInfo client, ListenerContext shared) {
+    Outbox(Channel channel, ClientInfo client, boolean marksRefusals, ListenerContext shared) {
         this.channel = channel;
         this.client = client;
+        this.marksRefusals = marksRefusals;
         this.large = shared.large();
         this.statements = shared.statements();
         this.meters = shared.meters();
@@ -66,6 +68,11 @@ final class Outbox {
 
     ClientInfo client() {
         return client;
+    }
+
+    /** Whether the client has asked to be told which failures do not come from the log. */
+    boolean marksRefusals() {
+        return marksRefusals;
     }
 
     /** Sends the answer to a call that was begun. Thread-safe. */

@@ -159,6 +159,17 @@ public final class ServerTls implements AutoCloseable {
                 () -> watched.current().toCluster());
     }
 
+    /**
+     * The first handler of a connection that forwards an unencrypted client to another node's
+     * client port; null if the client ports have no TLS.
+     */
+    public @Nullable SslHandler forForwarding(ByteBufAllocator buffers, String host, int port) {
+        CertificateReloader watched = files;
+        return watched == null || mode == TlsConfig.Mode.OFF
+                ? null
+                : watched.current().forwarding().newHandler(buffers, host, port, clientHandshakes);
+    }
+
     /** The first handler of a client's connection. */
     public ChannelHandler clientHandler() {
         CertificateReloader watched = files;

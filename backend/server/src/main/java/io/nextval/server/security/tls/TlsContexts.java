@@ -32,13 +32,16 @@ import javax.net.ssl.X509ExtendedTrustManager;
  * @param peerClient for outbound connections to nodes; null without {@code tls_ca}
  * @param certificate this node's certificate
  * @param toCluster for the node's internal client
+ * @param forwarding for connections that carry a client's bytes to another node; it presents no
+ *     certificate, because a node's certificate may act for any user
  */
 record TlsContexts(
         SslContext clients,
         @Nullable SslContext peerServer,
         @Nullable SslContext peerClient,
         X509Certificate certificate,
-        SSLContext toCluster) {
+        SSLContext toCluster,
+        SslContext forwarding) {
     private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
 
     /** The PEM files, and the hosts that certificates must name. */
@@ -59,14 +62,15 @@ record TlsContexts(
                 ca == null ? null : Trust.in(PemFile.certificates("tls_ca", ca));
         try {
             if (signed == null) {
+                PeerTrustManager jvm =
+                        new PeerTrustManager(Trust.inJvm(), certificate, files.hosts);
                 return new TlsContexts(
                         server(own).clientAuth(ClientAuth.NONE).build(),
                         null,
                         null,
                         certificate,
-                        toCluster(
-                                null,
-                                new PeerTrustManager(Trust.inJvm(), certificate, files.hosts)));
+                        toCluster(null, jvm),
+                        client(jvm).build());
             }
             PeerTrustManager peers = new PeerTrustManager(signed, certificate, files.hosts);
             return new TlsContexts(
@@ -75,9 +79,10 @@ record TlsContexts(
                             .clientAuth(ClientAuth.OPTIONAL)
                             .build(),
                     server(own).trustManager(peers).clientAuth(ClientAuth.REQUIRE).build(),
-                    client(own).trustManager(peers).build(),
+                    client(peers).keyManager(own.keyManager()).build(),
                     certificate,
-                    toCluster(own, peers));
+                    toCluster(own, peers),
+                    client(peers).build());
         } catch (SSLException | IllegalArgumentException e) {
             throw new TlsException(
                     "tls_cert " + files.cert + " cannot be used: " + e.getMessage(), e);
@@ -141,11 +146,11 @@ record TlsContexts(
      * Disables the "HTTPS" host name check, because {@link PeerTrustManager} applies a stricter
      * one.
      */
-    private static SslContextBuilder client(Credentials own) {
+    private static SslContextBuilder client(PeerTrustManager check) {
         return SslContextBuilder.forClient()
                 .sslProvider(SslProvider.JDK)
                 .protocols(PROTOCOLS)
                 .endpointIdentificationAlgorithm(null)
-                .keyManager(own.keyManager());
+                .trustManager(check);
     }
 }
