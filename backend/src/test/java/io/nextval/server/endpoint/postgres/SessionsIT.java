@@ -12,6 +12,7 @@ import io.nextval.testkit.golden.PostgresRules;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -25,13 +26,18 @@ import java.sql.BatchUpdateException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 
 /** Current values and pipelined statements of sessions on the PostgreSQL port. */
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class SessionsIT {
     private static final int DRAWS = 50;
+    private static final int FLOODS = 60;
     private static final String SYNC = RawClient.message('S', "");
     private static final String TERMINATE = RawClient.message('X', "");
 
@@ -111,6 +117,46 @@ final class SessionsIT {
             client.endOutput();
             long received = client.reply().chars().filter(type -> type == 'D').count();
             assertThat(Sql.next(node.nativeUrl(), "half_closed")).isEqualTo(1 + 1 + received);
+        }
+    }
+
+    @Test
+    @Tag("nightly")
+    void acceptsLoginsWhileSixtyClientsSendWithoutReading() throws Exception {
+        List<RawClient> clients = new ArrayList<>();
+        ExecutorService senders = Executors.newCachedThreadPool();
+        try {
+            for (int i = 0; i < FLOODS; i++) {
+                RawClient client = new RawClient(node.port());
+                clients.add(client);
+                assertThat(client.logIn()).matches("RS+KZ");
+            }
+            CountDownLatch begun = new CountDownLatch(FLOODS);
+            clients.forEach(client -> senders.execute(() -> flood(client, begun)));
+            begun.await();
+            for (int i = 0; i < 3; i++) {
+                try (Connection connection = node.connect("anna", "", "?loginTimeout=10")) {
+                    assertThat(connection.isValid(10)).isTrue();
+                }
+            }
+        } finally {
+            for (RawClient client : clients) {
+                client.close();
+            }
+            senders.shutdown();
+        }
+    }
+
+    private static void flood(RawClient client, CountDownLatch begun) {
+        String syncs = SYNC.repeat(20_000);
+        try {
+            client.write(syncs);
+            begun.countDown();
+            for (int i = 0; i < 50; i++) {
+                client.write(syncs);
+            }
+        } catch (IOException e) {
+            // The test has closed the socket, or the node has ended a client that does not read.
         }
     }
 

@@ -140,6 +140,7 @@ final class Conversation {
         output.flush();
     }
 
+    /** Queues a message, until {@link #proceed} answers all those of one read together. */
     void receive(FrontendMessage message) {
         if (ended || whenAnswered != null) {
             return;
@@ -147,14 +148,13 @@ final class Conversation {
             throw new MalformedException(SessionMemory.SQL_STATE, SessionMemory.NO_ROOM);
         }
         waiting.add(message);
-        proceed();
         if (waiting.size() > WAITING_MAX) {
             channel.config().setAutoRead(false);
         }
     }
 
     /** Handles queued messages while no work is running and the channel is writable. */
-    private void proceed() {
+    void proceed() {
         while (!busy && !ended && channel.isWritable() && !(idle && whenIdle != null)) {
             if (output.isLarge()) {
                 output.flush(); // so that the answers to many short messages do not pile up

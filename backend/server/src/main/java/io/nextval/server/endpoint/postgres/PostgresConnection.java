@@ -106,6 +106,16 @@ final class PostgresConnection extends SimpleChannelInboundHandler<FrontendMessa
         }
     }
 
+    /** One flush for all messages of a read; a flush for each would occupy the event loop. */
+    @Override
+    public void channelReadComplete(ChannelHandlerContext reading) {
+        Conversation talk = conversation;
+        if (talk != null) {
+            talk.proceed();
+        }
+        reading.fireChannelReadComplete();
+    }
+
     @Override
     public void enter(
             GatewayUser gatewayUser,

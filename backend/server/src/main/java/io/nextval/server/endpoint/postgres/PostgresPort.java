@@ -1,5 +1,6 @@
 package io.nextval.server.endpoint.postgres;
 
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.WriteBufferWaterMark;
 import io.nextval.server.config.HeapPlan;
 import io.nextval.server.config.HostPort;
@@ -79,6 +80,11 @@ public final class PostgresPort extends ListeningPort {
                 KIND,
                 shared.admission(),
                 (pipeline, place) -> {
+                    // One read for each turn, so that a long pipeline does not delay other clients.
+                    pipeline.channel()
+                            .config()
+                            .setRecvByteBufAllocator(
+                                    new AdaptiveRecvByteBufAllocator().maxMessagesPerRead(1));
                     FrontendDecoder decoder = new FrontendDecoder(shared.large());
                     pipeline.addLast(new WrongProtocolHint(WrongProtocolHint.Port.POSTGRES))
                             .addLast(shared.tls().postgresHandler())
