@@ -44,8 +44,8 @@ public final class ClientLimits {
     /** How long a waiting call may take to notice that it was cancelled. */
     static final int CANCEL_MILLIS = 100;
 
-    /** Addresses of one host that are tried. */
-    public static final int ADDRESSES_MAX = 16;
+    /** Addresses of one host that are tried, and asked for their cluster. */
+    public static final int ADDRESSES_MAX = 256;
 
     /** Fewest SCRAM iterations that a server may request; fewer make a password easy to guess. */
     public static final int SCRAM_ITERATIONS_MIN = 4_096;

@@ -4,6 +4,7 @@ import io.nextval.client.connection.Handshake;
 import io.nextval.client.connection.Link;
 import io.nextval.client.connection.Race;
 import io.nextval.client.connection.Resolver;
+import io.nextval.client.connection.Threads;
 import io.nextval.client.settings.ClientSettings;
 import io.nextval.client.settings.Endpoint;
 import io.nextval.wire.Retry;
@@ -11,16 +12,20 @@ import io.nextval.wire.Retry;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 
 /**
- * Asks the hosts of a URL which cluster they belong to, when a client starts. If they disagree,
- * each client would use whichever answers first, and two clusters would issue the same numbers. A
- * host that is down, slow or refuses the login does not count, and delays the start only briefly.
+ * Asks every address of every host of a URL for its cluster, when a client starts. If they
+ * disagree, each client would use whichever answers first, and two clusters would issue the same
+ * numbers. An address that is down, slow or refuses the login does not count, and delays the start
+ * only briefly.
  */
 final class HostSurvey {
     private static final long WAIT_NANOS = 500_000_000;
@@ -44,15 +49,14 @@ final class HostSurvey {
             return;
         }
         long end = System.nanoTime() + Math.min(WAIT_NANOS, deadlineNanos - System.nanoTime());
-        List<Race> races =
+        List<CompletableFuture<List<Race>>> asked =
                 settings.endpoints().stream()
                         .distinct()
-                        .filter(host -> !host.equals(first.endpoint()))
-                        .map(host -> ask(host, end))
+                        .map(host -> askAll(host, first, end))
                         .toList();
         Map<UUID, StringJoiner> clusters = new LinkedHashMap<>();
         note(first, clusters);
-        for (Race race : races) {
+        for (Race race : asked.stream().flatMap(host -> host.join().stream()).toList()) {
             try {
                 note(race.await(end), clusters);
             } catch (IOException | ClientException e) {
@@ -67,14 +71,43 @@ final class HostSurvey {
                     Retry.NEVER,
                     "the hosts of the URL belong to different clusters, which could issue the same numbers: "
                             + all
-                            + ". Stop the node that does not belong, remove its host from the URL, or set clusterId");
+                            + ". Stop the node that does not belong, remove its host from the URL or its address from the name, or set clusterId");
         }
     }
 
-    private Race ask(Endpoint host, long endNanos) {
+    /** Starts a race for each address. Returns none if the lookup fails or takes too long. */
+    private CompletableFuture<List<Race>> askAll(Endpoint host, Link first, long endNanos) {
+        InetAddress known = host.equals(first.endpoint()) ? first.address() : null;
+        if (known != null && host.isLiteral(known)) {
+            return CompletableFuture.completedFuture(List.of());
+        }
+        CompletableFuture<List<Race>> races = new CompletableFuture<>();
+        Future<?> timer =
+                Threads.later(
+                        (endNanos - System.nanoTime()) / 1_000_000,
+                        () -> races.complete(List.of()));
+        Threads.execute(
+                "nextval-lookup",
+                () -> {
+                    try {
+                        races.complete(
+                                resolver.addresses(host.host(), endNanos).stream()
+                                        .distinct()
+                                        .filter(address -> !address.equals(known))
+                                        .map(address -> ask(host, address, endNanos))
+                                        .toList());
+                    } catch (IOException e) {
+                        races.complete(List.of());
+                    }
+                    timer.cancel(false);
+                });
+        return races;
+    }
+
+    private Race ask(Endpoint host, InetAddress only, long endNanos) {
         return Race.start(
                 List.of(host),
-                resolver,
+                (name, deadline) -> List.of(only),
                 (endpoint, address, attempt) ->
                         Handshake.open(endpoint, address, settings, attempt, endNanos),
                 link -> link.close(new IOException("only its cluster id was needed")),
@@ -85,7 +118,7 @@ final class HostSurvey {
     private static void note(@Nullable Link link, Map<UUID, StringJoiner> clusters) {
         if (link != null && !link.welcome().clusterId().equals(Cluster.UNKNOWN)) {
             clusters.computeIfAbsent(link.welcome().clusterId(), id -> new StringJoiner(", "))
-                    .add(link.endpoint().toString());
+                    .add(link.endpoint().describe(link.address()));
         }
     }
 }

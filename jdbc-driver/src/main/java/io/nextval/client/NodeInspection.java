@@ -28,13 +28,13 @@ public record NodeInspection(Welcome welcome, Topology topology) {
     /**
      * Connects to one node, logs in, and requests the topology.
      *
+     * @param address one of the addresses of the endpoint's host
      * @param settings the credentials, TLS settings and timeouts; their endpoints are not used
      * @throws IOException if the node does not answer in time
      * @throws ClientException 28xxx if it refuses the credentials
      */
-    public static NodeInspection of(Endpoint endpoint, ClientSettings settings)
+    public static NodeInspection of(Endpoint endpoint, InetAddress address, ClientSettings settings)
             throws IOException, ClientException {
-        InetAddress address = InetAddress.getByName(endpoint.host());
         long deadline =
                 System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(settings.loginTimeoutMillis());
         Link link = open(endpoint, address, settings, deadline);

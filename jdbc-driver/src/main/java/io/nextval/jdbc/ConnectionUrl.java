@@ -66,6 +66,11 @@ record ConnectionUrl(
         if (question >= 0) {
             parameters(url.substring(question + 1), values);
         }
+        if (!DriverProperty.PASSWORD.text(values).isEmpty()
+                && !DriverProperty.PASSWORD_FILE.text(values).isEmpty()) {
+            throw Errors.badProperty(
+                    "the connection properties password and passwordFile are both set; remove one of them");
+        }
         if (head.startsWith(MEMORY)) {
             return embedded(head, "mem", head.substring(MEMORY.length()), values);
         }
@@ -116,7 +121,7 @@ record ConnectionUrl(
                 endpoints,
                 embedded,
                 DriverProperty.USER.text(values),
-                Password.of(DriverProperty.PASSWORD.text(values)),
+                password(),
                 DriverProperty.APPLICATION_NAME.text(values),
                 tls(),
                 channelBinding(),
@@ -129,11 +134,17 @@ record ConnectionUrl(
                 false);
     }
 
-    /** Returns a copy for another user, overriding the URL's credentials. */
+    /**
+     * Returns a copy for another user, overriding the URL's credentials. A password file applies if
+     * the password is empty.
+     */
     ConnectionUrl as(String user, String password) throws SQLException {
         Map<DriverProperty, String> changed = new EnumMap<>(values);
         put(changed, DriverProperty.USER.key(), user);
         put(changed, DriverProperty.PASSWORD.key(), password);
+        if (!password.isEmpty()) {
+            changed.remove(DriverProperty.PASSWORD_FILE);
+        }
         return new ConnectionUrl(text, endpoints, embedded, changed);
     }
 
@@ -179,6 +190,13 @@ record ConnectionUrl(
                 DriverProperty.APPLICATION_NAME.text(values),
                 DriverProperty.SOCKET_TIMEOUT.number(values),
                 TimeUnit.MILLISECONDS.toNanos(DriverProperty.RETRY_TIMEOUT.number(values)));
+    }
+
+    private Password password() {
+        String file = path(DriverProperty.PASSWORD_FILE);
+        return file == null
+                ? Password.of(DriverProperty.PASSWORD.text(values))
+                : Password.inFile(file);
     }
 
     private TlsSettings tls() {

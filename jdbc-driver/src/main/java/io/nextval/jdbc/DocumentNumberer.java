@@ -243,7 +243,10 @@ public final class DocumentNumberer implements AutoCloseable {
             return this;
         }
 
-        /** The credentials for the cluster, if the URL has none. */
+        /**
+         * The credentials for the cluster, if the URL has none. For a password that changes, set
+         * {@code user} and {@code passwordFile} in the URL instead.
+         */
         public Builder login(String user, String password) {
             login.setProperty("user", user);
             login.setProperty("password", password);

@@ -34,6 +34,16 @@ public enum DriverProperty {
             "The user's password, if the server requires authentication. The driver"
                     + " uses SCRAM, so it never sends the password itself, and it never displays"
                     + " it."),
+    /** The file from which each login reads the password. */
+    PASSWORD_FILE(
+            "passwordFile",
+            "",
+            Kind.TEXT,
+            0,
+            4_096,
+            "Path of a UTF-8 file with the password on its first line, in place of password. The"
+                    + " driver reads it at each login. During a rotation, a second line has the"
+                    + " new password."),
     /** The schema, or comma-separated schemas, for unqualified names. */
     CURRENT_SCHEMA(
             "currentSchema",

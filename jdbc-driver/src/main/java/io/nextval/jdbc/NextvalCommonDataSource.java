@@ -89,6 +89,15 @@ abstract class NextvalCommonDataSource implements CommonDataSource, Serializable
         put(DriverProperty.PASSWORD, value);
     }
 
+    /** See {@link DriverProperty#PASSWORD_FILE}. */
+    public String getPasswordFile() {
+        return text(DriverProperty.PASSWORD_FILE);
+    }
+
+    public void setPasswordFile(@Nullable String value) {
+        put(DriverProperty.PASSWORD_FILE, value);
+    }
+
     /** See {@link DriverProperty#CURRENT_SCHEMA}. */
     public String getCurrentSchema() {
         return text(DriverProperty.CURRENT_SCHEMA);

@@ -1,5 +1,7 @@
 package io.nextval.numbering;
 
+import io.nextval.client.connection.Checkpoints;
+
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -15,6 +17,7 @@ final class Threads implements Scheduler {
     private static final int WORKING_MAX = 4;
     private static final int THREADS_MAX = 256;
     private static final long STUCK_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long POSTPONED_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final ScheduledThreadPoolExecutor pool;
     private final Queue<SerialTask> tasks = new ConcurrentLinkedQueue<>();
@@ -42,7 +45,7 @@ final class Threads implements Scheduler {
 
     @Override
     public Task task(LongSupplier step) {
-        SerialTask task = new SerialTask(pool, step);
+        SerialTask task = new SerialTask(pool, () -> outsideCheckpoints(step));
         tasks.add(task);
         if (pool.getCorePoolSize() < WORKING_MAX) {
             resize();
@@ -51,9 +54,37 @@ final class Threads implements Scheduler {
     }
 
     void execute(Runnable once) {
+        execute(once, 0);
+    }
+
+    private void execute(Runnable once, long delayNanos) {
+        Runnable attempt =
+                () -> {
+                    if (!Checkpoints.tryBeginWork()) {
+                        execute(once, POSTPONED_NANOS);
+                        return;
+                    }
+                    try {
+                        once.run();
+                    } finally {
+                        Checkpoints.endWork();
+                    }
+                };
         try {
-            pool.execute(once);
+            var unused = pool.schedule(attempt, delayNanos, TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException closed) { // the work was optional
+        }
+    }
+
+    /** Runs a step, or postpones it while the JVM must have no open connection. */
+    private static long outsideCheckpoints(LongSupplier step) {
+        if (!Checkpoints.tryBeginWork()) {
+            return POSTPONED_NANOS;
+        }
+        try {
+            return step.getAsLong();
+        } finally {
+            Checkpoints.endWork();
         }
     }
 

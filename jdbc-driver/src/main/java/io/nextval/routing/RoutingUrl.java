@@ -68,6 +68,11 @@ public record RoutingUrl(
                     "jdbc:nextval: must be followed by //, mem:, embedded: or a"
                             + " database's URL");
         }
+        if (realUrl.startsWith("jdbc:jdbc:")) {
+            throw RoutingErrors.badUrl(
+                    "jdbc: appears twice; write "
+                            + shown(PREFIX + realUrl.substring("jdbc:jdbc:".length())));
+        }
         if (realUrl.startsWith(PREFIX)) {
             throw RoutingErrors.badUrl("the wrapped URL must not be a Nextval URL");
         }

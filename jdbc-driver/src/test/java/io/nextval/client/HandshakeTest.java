@@ -46,7 +46,13 @@ class HandshakeTest {
     @Test
     void refusesAServerThatIsNotANextvalServer() {
         cluster.node(0).script(hello -> new Raw("48 54 54 50 2f 31 2e 31 20 34 30 30 0d 0a"));
-        assertRefused("08P01", "is not a Nextval server: frame length 1213486160", "client port");
+        assertRefused("08P01", "speaks HTTP", "client port");
+        cluster.node(0).script(hello -> new Raw("45 00 00 00 20 53 46 41 54 41 4c 00"));
+        assertRefused("08P01", "speaks the PostgreSQL protocol", "client port");
+        cluster.node(0).script(hello -> new Raw("15 03 03 00 02 02 0a"));
+        assertRefused("08P01", "expects TLS", "tls=verify-full");
+        cluster.node(0).script(hello -> new Raw("53 53 48 2d 32 2e 30"));
+        assertRefused("08P01", "is not the client port of a Nextval node");
     }
 
     @Test

@@ -132,6 +132,12 @@ public final class ScriptedNode implements Closeable {
         start();
     }
 
+    /** Restarts on another local address and port. */
+    void moveTo(InetAddress other, int otherPort) {
+        port = otherPort;
+        moveTo(other);
+    }
+
     /** Restarts with TLS. */
     void secure(SSLContext context) {
         close();

@@ -85,6 +85,7 @@ class RoutingUrlTest {
             value = {
                 "jdbc:nextval:x | jdbc:nextval: must be followed by",
                 "jdbc:nextval:nextval://h?nextval.cluster=h | must not be a Nextval URL",
+                "jdbc:nextval:jdbc:postgresql://u:secret@h/db | write jdbc:nextval:postgresql:…",
                 "jdbc:nextval:h2:mem:x;nextval.sequences=* | nextval.cluster is missing",
                 "jdbc:nextval:h2:mem:x;nextval.cluster=h | nextval.sequences is missing",
                 "jdbc:nextval:h2:mem:x;nextval.cluster=h%;nextval.sequences=* | invalid percent-encoding"

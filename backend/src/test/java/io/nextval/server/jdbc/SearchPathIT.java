@@ -72,6 +72,26 @@ class SearchPathIT {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "depot   | SELECT nextval('pallets') | Search path: depot, from the connection's URL",
+                "nowhere | SELECT * FROM pallets     | Search path: nowhere, from the connection's URL",
+                "pubilc  | SELECT nextval('pallets') | did you mean public.pallets?",
+            })
+    void aWrongSchemaInTheUrlIsNamed(String schema, String sql, String advice) throws SQLException {
+        try (Connection connection =
+                DriverManager.getConnection(NODE + "?currentSchema=" + schema)) {
+            SQLException failure =
+                    catchThrowableOfType(SQLException.class, () -> text(connection, sql));
+
+            assertThat(failure.getSQLState()).isEqualTo("42P01");
+            assertThat(failure.getMessage()).contains(advice);
+        }
+    }
+
     @Test
     void aPreparedStatementUsesANewSequenceThatShadowsAnother() throws SQLException {
         try (Connection connection =

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.nextval.server.cli.connect.Target;
+import io.nextval.server.cli.status.StatusPoller;
 import io.nextval.server.config.Auth;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;
@@ -175,6 +177,25 @@ final class LoginIT {
             node.awaitStopped();
             assertThat(node.exitCode()).isEqualTo(2);
             assertThat(node.failure()).contains(why);
+        }
+    }
+
+    @Test
+    @Tag("nightly")
+    void aPasswordFileWorksAtEachStepOfARotation() throws Exception {
+        Node node = start(passwordFile("secret"));
+        Path file = Files.writeString(directory.resolve("rotated"), "secret\nrenewed\n");
+        String url = "jdbc:nextval://" + node.clientAddress() + "?user=boss&passwordFile=" + file;
+        try (Connection open = DriverManager.getConnection(url)) {
+            execute(open, "ALTER USER boss PASSWORD 'renewed'");
+            execute(open, "CREATE SEQUENCE orders");
+
+            // Other settings get a client of their own, which logs in.
+            DriverManager.getConnection(url + "&connectTimeout=20000").close();
+            Files.writeString(file, "renewed\n");
+            try (StatusPoller status = new StatusPoller(Target.of(url, null, null))) {
+                assertThat(status.poll(false).toString()).contains("n1");
+            }
         }
     }
 

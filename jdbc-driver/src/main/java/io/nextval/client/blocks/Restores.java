@@ -2,15 +2,11 @@ package io.nextval.client.blocks;
 
 import static java.util.Objects.requireNonNull;
 
-import org.jspecify.annotations.Nullable;
+import io.nextval.client.connection.Checkpoints;
 
 import java.io.IOException;
-import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
@@ -33,18 +29,10 @@ public final class Restores {
     public static final Restores OF_THE_JVM =
             new Restores(System::nanoTime, System::currentTimeMillis, Restores::process);
 
-    static {
-        OF_THE_JVM.listenTo("org.crac.");
-        OF_THE_JVM.listenTo("jdk.crac.");
-    }
-
     private final LongSupplier nanos;
     private final LongSupplier millis;
     private final Supplier<String> processes;
     private final AtomicLong count = new AtomicLong();
-
-    /** CRaC holds its listeners weakly. */
-    private final List<Object> listeners = new CopyOnWriteArrayList<>();
 
     private final AtomicReference<Observation> last;
 
@@ -69,7 +57,7 @@ public final class Restores {
                 || Math.abs(nowMillis - before.millis) > STEP_MILLIS_MIN) {
             check(before);
         }
-        return count.get();
+        return count.get() + Checkpoints.announcements();
     }
 
     private void check(Observation before) {
@@ -92,39 +80,5 @@ public final class Restores {
         } catch (IOException | SecurityException e) {
             return "";
         }
-    }
-
-    /**
-     * Registers with the CRaC API whose class names have this prefix, and returns whether it is
-     * present.
-     */
-    boolean listenTo(String api) {
-        try {
-            Class<?> resource = Class.forName(api + "Resource");
-            Object listener =
-                    Proxy.newProxyInstance(
-                            resource.getClassLoader(), new Class<?>[] {resource}, this::notified);
-            Object context = Class.forName(api + "Core").getMethod("getGlobalContext").invoke(null);
-            Class.forName(api + "Context")
-                    .getMethod("register", resource)
-                    .invoke(context, listener);
-            return listeners.add(listener);
-        } catch (ReflectiveOperationException | LinkageError | RuntimeException e) {
-            return false;
-        }
-    }
-
-    /** Both the checkpoint and the restore count, because threads may draw between the two. */
-    private @Nullable Object notified(
-            Object listener, Method method, Object @Nullable [] arguments) {
-        return switch (method.getName()) {
-            case "equals" -> listener == requireNonNull(arguments)[0];
-            case "hashCode" -> System.identityHashCode(listener);
-            case "toString" -> "the cached numbers of Nextval";
-            default -> {
-                count.incrementAndGet();
-                yield null;
-            }
-        };
     }
 }

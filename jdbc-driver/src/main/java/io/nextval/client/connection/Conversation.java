@@ -8,6 +8,7 @@ import io.nextval.wire.Retry;
 import io.nextval.wire.WireException;
 import io.nextval.wire.codec.FrameCodec;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
@@ -22,6 +23,7 @@ final class Conversation {
     private final FrameInput input;
     private final OutputStream out;
     private final long deadlineNanos;
+    private boolean answered;
 
     Conversation(Socket socket, long deadlineNanos) throws IOException {
         this.socket = socket;
@@ -52,14 +54,21 @@ final class Conversation {
             if (envelope.frame() instanceof Goodbye goodbye) {
                 throw refused(goodbye);
             }
+            answered = true;
             return envelope.frame();
         } catch (SocketTimeoutException e) {
             throw new IOException("accepted the connection, but did not answer in time", e);
         } catch (WireException e) {
             throw new Handshake.Mismatch(
-                    "is not a Nextval server: "
-                            + e.getMessage()
-                            + ". Use the client port, 7650 by default, and not that of HTTP, PostgreSQL or Raft");
+                    Refusals.wrongPort(input.unread(), String.valueOf(e.getMessage())));
+        } catch (EOFException e) {
+            throw answered
+                    ? e
+                    : new IOException(
+                            e.getMessage()
+                                    + " without an answer; check that the node runs, and "
+                                    + Refusals.CLIENT_PORT,
+                            e);
         }
     }
 
@@ -73,9 +82,7 @@ final class Conversation {
         if (goodbye.sqlState().matches("28[0-9A-Z]{3}")) {
             throw new ClientException(goodbye.sqlState(), Retry.NEVER, goodbye.reason());
         }
-        return goodbye.sqlState().equals(WireException.PROTOCOL_VIOLATION)
-                ? new Handshake.Mismatch("refused the connection: " + goodbye.reason())
-                : new IOException("refused the connection: " + goodbye.reason());
+        return Refusals.of(goodbye);
     }
 
     static int millisLeft(long deadlineNanos) throws SocketTimeoutException {

@@ -62,6 +62,11 @@ final class FrameInput {
         end += count;
     }
 
+    /** Returns the bytes that were read, but not returned as a frame. */
+    byte[] unread() {
+        return Arrays.copyOfRange(view.array(), start, end);
+    }
+
     /** The next whole frame that was read, or null. */
     @Nullable Envelope next() {
         if (end - start < WireLimits.LENGTH_BYTES) {

@@ -4,6 +4,7 @@ import io.nextval.client.ClientException;
 import io.nextval.client.DriverVersion;
 import io.nextval.client.settings.ClientSettings;
 import io.nextval.client.settings.Endpoint;
+import io.nextval.client.settings.Password;
 import io.nextval.client.tls.OpeningSocket;
 import io.nextval.client.tls.Tls;
 import io.nextval.wire.Authenticate;
@@ -21,6 +22,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.Map;
 
 import javax.net.ssl.SSLException;
@@ -29,6 +31,8 @@ import javax.net.ssl.SSLException;
 public final class Handshake {
     /** The oldest version of the protocol that this client speaks. */
     private static final int VERSION_MIN = 4;
+
+    private static final String WRONG_PASSWORD = "28P01";
 
     /** The peer answered, but is not the expected Nextval server. */
     static final class Mismatch extends IOException {
@@ -46,10 +50,22 @@ public final class Handshake {
      */
     public record Target(String nodeId, Endpoint name) {}
 
+    /**
+     * The TLS handshake or the server's limit for a login has timed out; worth a second attempt.
+     */
+    static final class TooSlow extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        TooSlow(String message) {
+            super(message);
+        }
+    }
+
     private Handshake() {}
 
     /**
-     * Opens a link to this address of the endpoint's host.
+     * Opens a link to this address of the endpoint's host. If the server rejects one password of a
+     * password file, a new connection tries the other.
      *
      * @param deadline when the whole handshake must be complete, as {@link System#nanoTime()}
      * @throws IOException with a message that can follow the endpoint's name in a sentence
@@ -78,11 +94,41 @@ public final class Handshake {
             ConnectAttempt attempt,
             long deadline)
             throws IOException, ClientException {
+        Iterator<Password> candidates = settings.password().candidates().iterator();
+        while (true) {
+            Password candidate = candidates.next();
+            try {
+                Link link =
+                        openOnce(
+                                endpoint,
+                                address,
+                                target,
+                                settings.withPassword(candidate),
+                                attempt,
+                                deadline);
+                settings.password().accepted(candidate);
+                return link;
+            } catch (ClientException e) {
+                if (!e.sqlState().equals(WRONG_PASSWORD) || !candidates.hasNext()) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private static Link openOnce(
+            Endpoint endpoint,
+            InetAddress address,
+            @Nullable Target target,
+            ClientSettings settings,
+            ConnectAttempt attempt,
+            long deadline)
+            throws IOException, ClientException {
         OpeningSocket socket = attempt.newSocket();
         boolean opened = false;
         try {
             connect(socket, new InetSocketAddress(address, endpoint.port()), settings, deadline);
-            Socket secured = Tls.secure(socket, endpoint, settings.tls(), deadline);
+            Socket secured = secure(socket, endpoint, settings, deadline);
             Conversation talk = new Conversation(secured, deadline);
             Frame answer = logIn(settings, target, secured, talk);
             boolean forwarded = false;
@@ -105,6 +151,7 @@ public final class Handshake {
                             socket,
                             talk.input(),
                             tickMillis);
+            Checkpoints.LINKS.add(link);
             opened = true;
             return link;
         } finally {
@@ -124,6 +171,19 @@ public final class Handshake {
             socket.connect(to, Math.min(most, Conversation.millisLeft(deadline)));
         } catch (SocketTimeoutException e) {
             throw new IOException("did not accept a connection within " + most + " ms", e);
+        }
+    }
+
+    private static Socket secure(
+            OpeningSocket socket, Endpoint endpoint, ClientSettings settings, long deadline)
+            throws IOException {
+        try {
+            return Tls.secure(socket, endpoint, settings.tls(), deadline);
+        } catch (SocketTimeoutException e) {
+            throw new TooSlow(String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            byte[] plain = socket.plainAnswer();
+            throw plain.length == 0 ? e : Refusals.ofTls(plain);
         }
     }
 

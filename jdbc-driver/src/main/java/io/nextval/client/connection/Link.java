@@ -264,6 +264,7 @@ public final class Link {
         } catch (IOException e) {
             cause.addSuppressed(e);
         }
+        Checkpoints.LINKS.remove(this);
         for (int i = 0; i < ClientLimits.EXCHANGES_MAX; i++) {
             Exchange exchange = table.get(i);
             if (exchange != null && release(i, exchange)) {

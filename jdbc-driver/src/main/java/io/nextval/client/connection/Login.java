@@ -65,7 +65,7 @@ final class Login {
                     Retry.NEVER,
                     "the server requires a password for user \""
                             + settings.user()
-                            + "\"; set the property password");
+                            + "\"; set the property password or passwordFile");
         }
         char[] password = settings.password().chars();
         try {

@@ -28,7 +28,8 @@ import java.util.function.Consumer;
  * on its own short-lived thread, so that no caller's interrupt or deadline ends it. Any thread may
  * wait for the outcome.
  *
- * <p>If a server rejects the credentials, the race ends, because every node would reject them.
+ * <p>If a server rejects the credentials, the race ends, because every node would reject them. An
+ * attempt that was {@linkplain Handshake.TooSlow too slow} is repeated once.
  */
 public final class Race {
     /** Opens a usable link to one address. If the link is unusable, it throws instead. */
@@ -38,7 +39,7 @@ public final class Race {
     }
 
     /** An endpoint to try. If the address is null, the host is resolved first. */
-    private record Target(Endpoint endpoint, @Nullable InetAddress address) {}
+    private record Target(Endpoint endpoint, @Nullable InetAddress address, boolean repeated) {}
 
     private final Resolver resolver;
     private final Way way;
@@ -78,8 +79,10 @@ public final class Race {
             long limitNanos) {
         Race race = new Race(resolver, way, winner, staggerNanos, limitNanos);
         for (Endpoint endpoint : endpoints) {
-            race.waiting.add(new Target(endpoint, null));
+            race.waiting.add(new Target(endpoint, null, false));
         }
+        Checkpoints.RACES.add(race);
+        var unused = race.outcome.whenComplete((link, cause) -> Checkpoints.RACES.remove(race));
         race.startNext();
         race.later(
                 limitNanos - System.nanoTime(), () -> race.end("has not answered in time", null));
@@ -201,8 +204,8 @@ public final class Race {
 
     private void run(Target target, ConnectAttempt attempt) {
         Endpoint endpoint = target.endpoint();
+        InetAddress address = target.address();
         try {
-            InetAddress address = target.address();
             if (address == null) {
                 List<InetAddress> all = resolver.addresses(endpoint.host(), limitNanos);
                 address = all.get(0);
@@ -210,6 +213,9 @@ public final class Race {
             }
             opened(attempt, way.open(endpoint, address, attempt));
         } catch (IOException e) {
+            if (e instanceof Handshake.TooSlow && !target.repeated()) {
+                repeat(new Target(endpoint, address, true));
+            }
             failed(attempt, endpoint, e);
         } catch (ClientException e) {
             end("", e);
@@ -225,8 +231,17 @@ public final class Race {
     private void add(Endpoint endpoint, List<InetAddress> others) {
         lock.lock();
         try {
-            others.forEach(address -> waiting.add(new Target(endpoint, address)));
+            others.forEach(address -> waiting.add(new Target(endpoint, address, false)));
             startNextLater();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void repeat(Target target) {
+        lock.lock();
+        try {
+            waiting.add(target);
         } finally {
             lock.unlock();
         }

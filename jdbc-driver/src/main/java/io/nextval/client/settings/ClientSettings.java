@@ -97,20 +97,24 @@ public record ClientSettings(
     }
 
     public ClientSettings withEndpoints(List<Endpoint> others) {
-        return with(others, applicationName);
+        return with(others, password, applicationName);
+    }
+
+    public ClientSettings withPassword(Password other) {
+        return with(endpoints, other, applicationName);
     }
 
     /** Returns these settings without the endpoints and the application name. */
     public ClientSettings anonymous() {
-        return with(List.of(), "");
+        return with(List.of(), password, "");
     }
 
-    private ClientSettings with(List<Endpoint> others, String application) {
+    private ClientSettings with(List<Endpoint> others, Password secret, String application) {
         return new ClientSettings(
                 others,
                 embedded,
                 user,
-                password,
+                secret,
                 application,
                 tls,
                 channelBinding,

@@ -2,20 +2,22 @@ package io.nextval.client.settings;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
+import java.util.List;
 
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * A password, or the SCRAM keys derived from one. It is never printed. Two instances are equal if
- * their texts or keys are. They are compared by an HMAC with a random key per JVM, so that neither
- * {@code equals} nor {@code hashCode} leaks the text.
+ * A password, the SCRAM keys derived from one, or a file that contains one. It is never printed.
+ * Two instances are equal if their texts, keys or paths are. They are compared by an HMAC with a
+ * random key per JVM, so that neither {@code equals} nor {@code hashCode} leaks the text.
  */
 public final class Password {
     /** No password. */
@@ -25,6 +27,7 @@ public final class Password {
 
     private final char[] text;
     private final @Nullable Keys keys;
+    private final @Nullable PasswordFile file;
     private final byte[] hash;
 
     /**
@@ -42,13 +45,22 @@ public final class Password {
     private Password(String text) {
         this.text = text.toCharArray();
         this.keys = null;
+        this.file = null;
         this.hash = hash(StandardCharsets.UTF_16BE.encode(CharBuffer.wrap(this.text)));
     }
 
     private Password(Keys keys) {
         this.text = new char[0];
         this.keys = keys;
+        this.file = null;
         this.hash = hash(ByteBuffer.wrap(keys.client));
+    }
+
+    private Password(PasswordFile file, String path) {
+        this.text = new char[0];
+        this.keys = null;
+        this.file = file;
+        this.hash = hash(StandardCharsets.UTF_16BE.encode(path));
     }
 
     /** Returns the password with this text, or {@link #NONE} if the text is empty. */
@@ -61,8 +73,29 @@ public final class Password {
         return new Password(keys);
     }
 
+    /** Returns a password that {@link #candidates} reads from this file. */
+    public static Password inFile(String path) {
+        return new Password(new PasswordFile(path), path);
+    }
+
+    /**
+     * Returns what a login tries now, in this order: this password, or those in its file.
+     *
+     * @throws IOException if the file is unusable, with a message that can follow a server's name
+     */
+    public List<Password> candidates() throws IOException {
+        return file == null ? List.of(this) : file.read();
+    }
+
+    /** Notes the candidate that a server has accepted, so that the next login tries it first. */
+    public void accepted(Password candidate) {
+        if (file != null) {
+            file.accepted(candidate);
+        }
+    }
+
     public boolean isEmpty() {
-        return text.length == 0 && keys == null;
+        return text.length == 0 && keys == null && file == null;
     }
 
     /** Null if the text is known. */
@@ -77,7 +110,9 @@ public final class Password {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof Password password && MessageDigest.isEqual(hash, password.hash);
+        return other instanceof Password password
+                && (file == null) == (password.file == null)
+                && MessageDigest.isEqual(hash, password.hash);
     }
 
     @Override

@@ -11,6 +11,7 @@ import java.net.SocketTimeoutException;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.security.Security;
 import java.security.cert.X509Certificate;
 import java.util.HexFormat;
 
@@ -59,6 +60,9 @@ public final class Tls {
         if (mode == TlsSettings.Mode.DISABLE) {
             return connected;
         }
+        if (connected instanceof OpeningSocket opening) {
+            opening.awaitTls();
+        }
         try {
             SSLSocket secured =
                     socket(connected, endpoint, settings, mode == TlsSettings.Mode.VERIFY_FULL);
@@ -68,8 +72,20 @@ public final class Tls {
         } catch (SocketTimeoutException e) {
             throw timedOut(e);
         } catch (IOException e) {
-            throw explained(e, settings);
+            throw withMissingModule(explained(e, settings));
         }
+    }
+
+    /** Up to Java 21, elliptic curves are in a module that jlink leaves out unless it is named. */
+    private static IOException withMissingModule(IOException failure) {
+        return failure instanceof TlsException
+                        && Security.getProviders("KeyPairGenerator.EC") == null
+                ? new TlsException(
+                        failure.getMessage()
+                                + ". This Java runtime has no elliptic curves, which TLS needs; add"
+                                + " the module jdk.crypto.ec to the --add-modules of jlink",
+                        failure)
+                : failure;
     }
 
     /**
@@ -229,17 +245,12 @@ public final class Tls {
         }
         String message = String.valueOf(failure.getMessage());
         if (message.startsWith(NOT_TLS)) {
-            return new TlsException(
-                    "does not support TLS; give the server a certificate (tls_cert and"
-                            + " tls_key), or set tls=disable in the URL to send everything"
-                            + " unencrypted",
-                    failure);
+            return new TlsException("answered without TLS", failure);
         }
         if (ended) {
             return new TlsException(
-                    "closed the connection during the TLS handshake; if the server"
-                            + " does not support TLS, set tls=disable in the URL to send"
-                            + " everything unencrypted",
+                    "closed the connection during the TLS handshake; it may have waited too long"
+                            + " for this client, or the port is not a node's client port",
                     failure);
         }
         int alert = message.indexOf(ALERT);

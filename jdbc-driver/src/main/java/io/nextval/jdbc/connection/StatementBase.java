@@ -344,9 +344,10 @@ abstract class StatementBase extends StatementSettings {
                 return Errors.timeout(e);
             }
         }
+        List<String> ofUrl = connection.settings().path();
         return e.sqlState().equals(ClientException.NO_ANSWER) && !connection.isConnected()
                 ? Errors.lost(e)
-                : Errors.of(e);
+                : Errors.of(e, connection.session().path().equals(ofUrl) ? ofUrl : List.of());
     }
 
     /**

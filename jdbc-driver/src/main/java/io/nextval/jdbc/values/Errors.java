@@ -20,6 +20,7 @@ import java.sql.SQLTimeoutException;
 import java.sql.SQLTransactionRollbackException;
 import java.sql.SQLTransientConnectionException;
 import java.sql.SQLTransientException;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -43,10 +44,26 @@ public final class Errors {
 
     /** What the client reports, with detail, hint and position in the message. */
     public static SQLException of(ClientException e) {
+        return of(e, List.of());
+    }
+
+    /**
+     * The same, for a session whose search path is that of its URL. If a relation is missing, the
+     * message names a path other than the default, because the statement does not show it.
+     */
+    public static SQLException of(ClientException e, List<String> pathOfUrl) {
         StringBuilder text = new StringBuilder(String.valueOf(e.getMessage()));
         line(text, "Detail", e.detail());
         line(text, "Hint", e.hint());
         line(text, "Position", e.position() == 0 ? "" : Integer.toString(e.position()));
+        if (e.sqlState().equals(UNDEFINED)
+                && !pathOfUrl.isEmpty()
+                && !pathOfUrl.equals(List.of("public"))) {
+            line(
+                    text,
+                    "Search path",
+                    String.join(", ", pathOfUrl) + ", from the connection's URL or currentSchema");
+        }
         SQLException translated = of(text.toString(), e.sqlState(), e.retry() == Retry.SAFE);
         translated.initCause(e);
         return translated;

@@ -5,9 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-import java.util.ArrayList;
-import java.util.List;
-
 /** The signs by which a JVM notices that it was restored from an image. */
 @Timeout(30)
 class RestoresTest {
@@ -15,29 +12,6 @@ class RestoresTest {
     private long millis = 1_000_000;
     private String process = "7";
     private final Restores restores = new Restores(() -> nanos, () -> millis, () -> process);
-
-    /** The three types of CRaC's API, with the members that the driver uses. */
-    public interface Resource {
-        void afterRestore(Context context);
-    }
-
-    /** See {@link Resource}. */
-    public static final class Context {
-        static final List<Resource> REGISTERED = new ArrayList<>();
-
-        public void register(Resource resource) {
-            REGISTERED.add(resource);
-        }
-    }
-
-    /** See {@link Resource}. */
-    public static final class Core {
-        private Core() {}
-
-        public static Context getGlobalContext() {
-            return new Context();
-        }
-    }
 
     @Test
     void timeThatPassesOnBothClocksIsNoRestore() {
@@ -62,16 +36,6 @@ class RestoresTest {
         nanos += 20_000_000;
         millis += 20;
         process = "8";
-
-        assertThat(restores.count()).isOne();
-    }
-
-    @Test
-    void aRestoreThatCracAnnouncesCounts() {
-        assertThat(restores.listenTo("absent.crac.")).isFalse();
-        assertThat(restores.listenTo(RestoresTest.class.getName() + "$")).isTrue();
-
-        Context.REGISTERED.forEach(resource -> resource.afterRestore(new Context()));
 
         assertThat(restores.count()).isOne();
     }

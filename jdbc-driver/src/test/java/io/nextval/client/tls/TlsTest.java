@@ -197,7 +197,7 @@ final class TlsTest {
                     socket.getOutputStream().write(zeros);
                 };
         try (TestServer at = new TestServer(goodbye)) {
-            assertRefuses(at, "localhost", verify(), "does not support TLS", "tls=disable");
+            assertRefuses(at, "localhost", verify(), "answered without TLS");
         }
         try (TestServer at = new TestServer(socket -> {})) {
             assertThatThrownBy(() -> at.connect("localhost", verify()))

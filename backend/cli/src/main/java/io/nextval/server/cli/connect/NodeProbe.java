@@ -9,6 +9,9 @@ import io.nextval.wire.Topology;
 import io.nextval.wire.Welcome;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * One node's identity and its view of the cluster, read over the wire protocol with the driver's
@@ -20,14 +23,32 @@ import java.io.IOException;
 public record NodeProbe(Welcome welcome, Topology topology) {
 
     /**
-     * Connects to a node, logs in and reads its topology.
+     * Probes the first address of a host that answers.
+     *
+     * @throws IOException the failure of the first address, if all fail
+     */
+    public static NodeProbe of(HostPort host, ClientSettings settings) throws IOException {
+        List<IOException> failures = new ArrayList<>();
+        for (InetAddress address : InetAddress.getAllByName(host.host())) {
+            try {
+                return of(host, address, settings);
+            } catch (IOException e) {
+                failures.add(e);
+            }
+        }
+        throw failures.get(0);
+    }
+
+    /**
+     * Connects to one address of a host, logs in and reads the node's topology.
      *
      * @throws IOException if the node does not respond in time, or rejects the login
      */
-    public static NodeProbe of(HostPort address, ClientSettings settings) throws IOException {
+    public static NodeProbe of(HostPort host, InetAddress address, ClientSettings settings)
+            throws IOException {
         try {
             NodeInspection seen =
-                    NodeInspection.of(new Endpoint(address.host(), address.port()), settings);
+                    NodeInspection.of(new Endpoint(host.host(), host.port()), address, settings);
             return new NodeProbe(seen.welcome(), seen.topology());
         } catch (ClientException e) {
             throw new IOException(e.getMessage() + " (" + e.sqlState() + ")", e);

@@ -12,12 +12,15 @@ import io.nextval.server.config.StartupException;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 
 /** Derives the settings for a connection to a single node from the cluster's {@link Target}. */
 public final class ProbeSettings {
     private static final int TIMEOUT_MILLIS = 3_000;
+    private static final String NOT_JOINED = new UUID(0, 0).toString();
 
     private ProbeSettings() {}
 
@@ -30,11 +33,14 @@ public final class ProbeSettings {
         Map<String, String> given = ClusterUrl.properties(cluster.url());
         given.keySet().forEach(ProbeSettings::checkKnown);
         String password = given.getOrDefault("password", cluster.password());
+        String file = given.getOrDefault("passwordFile", "");
         return new ClientSettings(
                 List.of(),
                 null,
                 given.getOrDefault("user", Objects.requireNonNullElse(cluster.user(), "")),
-                password == null ? Password.NONE : Password.of(password),
+                file.isEmpty()
+                        ? Password.of(Objects.requireNonNullElse(password, ""))
+                        : Password.inFile(file),
                 "nextval-cli/" + ServerVersion.current(),
                 new TlsSettings(
                         mode(given.getOrDefault("tls", "")),
@@ -48,9 +54,22 @@ public final class ProbeSettings {
                 true);
     }
 
-    /** Returns a target like {@code cluster} whose URL names only this node. */
-    public static Target target(HostPort node, Target cluster) {
-        String query = ClusterUrl.query(ClusterUrl.properties(cluster.url()));
+    /** Returns the cluster that the target's URL pins, or else the one that a node has reported. */
+    public static String clusterId(Target cluster, UUID reported) {
+        String pinned = ClusterUrl.properties(cluster.url()).getOrDefault("clusterId", "");
+        return pinned.isEmpty() ? reported.toString() : pinned.toLowerCase(Locale.ROOT);
+    }
+
+    /**
+     * Returns a target like {@code cluster} whose URL names only this node. It pins the cluster,
+     * because the driver would otherwise refuse a name that also leads to another one.
+     */
+    public static Target target(HostPort node, String clusterId, Target cluster) {
+        Map<String, String> properties = ClusterUrl.properties(cluster.url());
+        if (!clusterId.equals(NOT_JOINED)) {
+            properties.put("clusterId", clusterId);
+        }
+        String query = ClusterUrl.query(properties);
         return new Target(ClusterUrl.PREFIX + node + query, cluster.user(), cluster.password());
     }
 

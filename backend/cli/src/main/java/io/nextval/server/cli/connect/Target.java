@@ -49,6 +49,7 @@ public record Target(String url, @Nullable String user, @Nullable String passwor
         }
         properties.remove("user");
         properties.remove("password");
+        properties.remove("passwordFile");
         return withoutQuery(url) + ClusterUrl.query(properties);
     }
 
@@ -97,7 +98,9 @@ public record Target(String url, @Nullable String user, @Nullable String passwor
         if (user == null && !properties.containsKey("user")) {
             return "; name the user with -U";
         }
-        return password == null && !properties.containsKey("password")
+        return password == null
+                        && !properties.containsKey("password")
+                        && !properties.containsKey("passwordFile")
                 ? "; give the password with -W, --password-file or NEXTVAL_PASSWORD"
                 : "";
     }

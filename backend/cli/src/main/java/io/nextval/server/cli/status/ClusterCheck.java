@@ -1,6 +1,7 @@
 package io.nextval.server.cli.status;
 
 import io.nextval.client.settings.ClientSettings;
+import io.nextval.client.settings.Endpoint;
 import io.nextval.server.cli.connect.NodeProbe;
 import io.nextval.server.cli.status.ClusterStatus.Activity;
 import io.nextval.server.cli.status.ClusterStatus.Group;
@@ -16,6 +17,7 @@ import io.nextval.wire.Welcome;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
@@ -38,16 +41,19 @@ final class ClusterCheck {
     private final List<Problem> rivals = new ArrayList<>();
 
     /** The result of probing an address: the response, or the reason why there was none. */
-    private record Heard(@Nullable NodeProbe answer, String silence) {}
+    private record Heard(String address, @Nullable NodeProbe answer, String silence) {}
 
     private ClusterCheck() {}
 
-    /** Probes the status's nodes and the URL's hosts in parallel, and adds the results. */
+    /**
+     * Probes every address of the status's nodes and of the URL's hosts in parallel, and adds the
+     * results.
+     */
     static ClusterStatus complete(
             ClusterStatus status, List<HostPort> hosts, ClientSettings settings) {
         ExecutorService threads = Executors.newCachedThreadPool(DaemonThreads.named("status"));
         try {
-            Map<String, CompletableFuture<Heard>> asked = new LinkedHashMap<>();
+            Map<String, CompletableFuture<List<Heard>>> asked = new LinkedHashMap<>();
             Stream.concat(
                             status.nodes().stream().map(Node::address),
                             hosts.stream().map(HostPort::toString))
@@ -57,7 +63,8 @@ final class ClusterCheck {
                                     asked.put(
                                             address,
                                             CompletableFuture.supplyAsync(
-                                                    () -> ask(address, settings), threads)));
+                                                    () -> askAll(address, settings, threads),
+                                                    threads)));
             ClusterCheck check = new ClusterCheck();
             status.nodes()
                     .forEach(
@@ -67,40 +74,59 @@ final class ClusterCheck {
                                             Objects.requireNonNull(asked.get(node.address()))
                                                     .join(),
                                             status.cluster()));
-            asked.forEach(
-                    (address, heard) -> check.noteRival(address, heard.join().answer, status));
+            asked.values().stream()
+                    .flatMap(host -> host.join().stream())
+                    .forEach(heard -> check.noteRival(heard.address, heard.answer, status));
             return check.onto(status);
         } finally {
             threads.shutdownNow();
         }
     }
 
-    private static Heard ask(String address, ClientSettings settings) {
+    /** Returns the result for each address of a host; at least one. */
+    private static List<Heard> askAll(String text, ClientSettings settings, Executor threads) {
         try {
-            return new Heard(NodeProbe.of(HostPort.parse(address), settings), "");
+            HostPort host = HostPort.parse(text);
+            List<CompletableFuture<Heard>> asked = new ArrayList<>();
+            for (InetAddress address : InetAddress.getAllByName(host.host())) {
+                asked.add(
+                        CompletableFuture.supplyAsync(() -> ask(host, address, settings), threads));
+            }
+            return asked.stream().map(CompletableFuture::join).toList();
         } catch (IOException | IllegalArgumentException e) {
-            return new Heard(null, String.valueOf(e.getMessage()));
+            return List.of(new Heard(text, null, String.valueOf(e.getMessage())));
         }
     }
 
-    /** A node is down if another one answers at its address. */
-    private void note(Node node, Heard heard, String cluster) {
-        if (heard.answer == null) {
-            silences.put(node.id(), heard.silence);
-            return;
+    private static Heard ask(HostPort host, InetAddress address, ClientSettings settings) {
+        String described = new Endpoint(host.host(), host.port()).describe(address);
+        try {
+            return new Heard(described, NodeProbe.of(host, address, settings), "");
+        } catch (IOException | IllegalArgumentException e) {
+            return new Heard(described, null, String.valueOf(e.getMessage()));
         }
-        Welcome other = heard.answer.welcome();
-        boolean sameCluster = cluster.isEmpty() || cluster.equals(other.clusterId().toString());
-        if (sameCluster && other.nodeId().equals(node.id())) {
-            answers.put(node.id(), heard.answer);
-        } else {
-            silences.put(
-                    node.id(),
+    }
+
+    /** A node is down unless it answers itself, at one of the addresses of its host. */
+    private void note(Node node, List<Heard> addresses, String cluster) {
+        String silence = addresses.get(0).silence;
+        for (Heard heard : addresses) {
+            if (heard.answer == null) {
+                continue;
+            }
+            Welcome other = heard.answer.welcome();
+            boolean sameCluster = cluster.isEmpty() || cluster.equals(other.clusterId().toString());
+            if (sameCluster && other.nodeId().equals(node.id())) {
+                answers.put(node.id(), heard.answer);
+                return;
+            }
+            silence =
                     "node "
                             + other.nodeId()
                             + (sameCluster ? "" : " of another cluster")
-                            + " runs at its address");
+                            + " runs at its address";
         }
+        silences.put(node.id(), silence);
     }
 
     /**

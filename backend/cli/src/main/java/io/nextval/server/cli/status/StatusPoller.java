@@ -120,8 +120,10 @@ public final class StatusPoller implements AutoCloseable {
         Connection open = connection;
         if (open == null) {
             // The driver retries for a long time; the probe fails fast.
-            cluster = NodeProbe.of(address, settings).welcome().clusterId().toString();
-            open = ProbeSettings.target(address, target).connect();
+            cluster =
+                    ProbeSettings.clusterId(
+                            target, NodeProbe.of(address, settings).welcome().clusterId());
+            open = ProbeSettings.target(address, cluster, target).connect();
             connection = open;
         }
         return open;

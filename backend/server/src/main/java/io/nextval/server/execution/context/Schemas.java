@@ -145,8 +145,15 @@ public final class Schemas {
                                 : "The schema \"" + schema + "\" does not exist.",
                 schema.isEmpty()
                         ? NO_PATH
-                        : nearest(schema).map(n -> Hints.didYouMean(n, name.name())).orElse(""),
+                        : nearest(schema).map(n -> didYouMean(n, name)).orElse(""),
                 0);
+    }
+
+    /** Names even the schema public, because the name without it is what has just failed. */
+    private static String didYouMean(String schema, QualifiedName name) {
+        return name.schema() == null
+                ? "did you mean " + new QualifiedName(schema, name.name()).toSql() + "?"
+                : Hints.didYouMean(schema, name.name());
     }
 
     private Optional<String> nearest(String schema) {
