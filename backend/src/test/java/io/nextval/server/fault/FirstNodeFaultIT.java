@@ -77,6 +77,30 @@ class FirstNodeFaultIT {
         assertThat(Sql.next(cluster.url(List.of(n1)), "orders")).isEqualTo(3);
     }
 
+    /** The manual recommends another name for the node into which a backup is restored. */
+    @Test
+    @Tag("nightly")
+    void aRemainingNodeOfALostClusterStopsANewNodeOnlyUnderAnOldName() throws Exception {
+        TestCluster lost = clusters.start(3, Clusters.SHIPPED_TIMING);
+        NodeAddress old = lost.node("n1").address();
+        lost.node("n1").kill();
+        lost.node("n3").kill();
+
+        NodeAddress same = old.withData(clusters.newDirectory().resolve("n1"));
+        NodeProcess stopped = clusters.launch(same, same.arguments(), Clusters.SHIPPED_TIMING);
+        assertThat(stopped.awaitExit(LIMIT)).isEqualTo(BAD_DATA);
+        assertThat(stopped.errors()).contains("If that cluster is abandoned, stop its nodes");
+
+        NodeAddress other =
+                NodeAddress.create("restored", clusters.newDirectory())
+                        .withRaftPort(old.raftPort());
+        NodeProcess restored = clusters.launch(other, other.arguments(), Clusters.SHIPPED_TIMING);
+        lost.awaitAnswering(restored);
+        String url = "jdbc:nextval://" + other.client();
+        Sql.execute(url, "CREATE SEQUENCE orders");
+        assertThat(Sql.next(url, "orders")).isEqualTo(1);
+    }
+
     private void replace(Path data, Path by) throws IOException {
         Files.move(data, clusters.newDirectory().resolve("discarded"));
         Files.move(by, data);

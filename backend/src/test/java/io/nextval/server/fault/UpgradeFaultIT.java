@@ -157,6 +157,33 @@ class UpgradeFaultIT {
         assertThat(Sql.rows(url, "SELECT id FROM nextval.nodes")).containsExactly("n1");
     }
 
+    /** No other voter can confirm the exports of the upgraded coordinator. */
+    @Test
+    @Tag("nightly")
+    void renamesWhileOnlyTheLeaderOfTheCatalogIsUpgraded() throws SQLException {
+        Optional<Distribution> release = Distribution.released();
+        assumeTrue(release.isPresent(), "no released version in -Dnextval.released");
+        TestCluster cluster = clusters.prepare(3);
+        cluster.nodes().forEach(node -> cluster.install(release.get(), node));
+        cluster.restartAll();
+        cluster.awaitLeadersWhereTheyBelong();
+        String url = cluster.url();
+        Sql.execute(url, "CREATE SEQUENCE s0");
+        NodeProcess coordinator = cluster.leaderOf(0);
+        assertThat(coordinator.terminate()).isZero();
+        cluster.install(Distribution.find(), coordinator);
+        cluster.restart(coordinator);
+        await().atMost(LIMIT).until(() -> cluster.findLeader(0).equals(Optional.of(coordinator)));
+
+        for (int n = 1; n <= 6; n++) {
+            Sql.execute(url, "ALTER SEQUENCE s" + (n - 1) + " RENAME TO s" + n);
+            assertThat(Sql.next(url, "s" + n)).isEqualTo(n);
+        }
+
+        assertThat(IntStream.rangeClosed(0, 6).map(n -> cluster.groupOf("s" + n)).distinct())
+                .hasSizeGreaterThan(1);
+    }
+
     /** The names cover all groups. Where the older node leads, it reports a syntax error. */
     private static void assertSeriesAreRefused(String url) {
         await().atMost(LIMIT)

@@ -207,6 +207,27 @@ final class RecoverIT {
     }
 
     @Test
+    void refusesAReplicaThatIsMarkedAsDifferingUntilTheOperatorRemovesTheMark() throws Exception {
+        Path data = left();
+        Path mark;
+        try (Stream<Path> files = Files.walk(data)) {
+            mark =
+                    files.filter(file -> file.endsWith("current"))
+                            .findAny()
+                            .orElseThrow()
+                            .resolve("differs");
+        }
+        Files.createFile(mark);
+
+        RecoverRun run = RecoverRun.of(data, "--yes");
+
+        assertThat(run.exitCode()).isEqualTo(3);
+        assertThat(run.err()).contains("differs from", mark.toString());
+        Files.delete(mark);
+        RecoverRun.of(data, "--yes").done();
+    }
+
+    @Test
     void printsThePlanAndChangesNothingWithoutATerminal() throws Exception {
         Path data = left();
 

@@ -29,6 +29,7 @@ import io.nextval.wire.Ticket;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -253,7 +254,20 @@ final class TransferWorld implements TransferProtocol.Groups<TransferWorld.Lost>
 
     @Override
     public @Nullable TransferExport export(int group, long task) {
+        assertThat(exported(GroupState.restore(groups[group].snapshot()), task))
+                .as("replicas compare their exports, also after a restart")
+                .isEqualTo(exported(groups[group], task));
         return groups[group].export(task);
+    }
+
+    private static byte[] exported(GroupState state, long task) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (TransferExport export = state.export(task)) {
+            if (export != null) {
+                export.writeTo(CHUNK_BYTES, (chunk, last) -> bytes.writeBytes(chunk));
+            }
+        }
+        return bytes.toByteArray();
     }
 
     /** Every group starts again from its snapshot. */

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 
@@ -133,6 +134,13 @@ public final class Recovery {
     /** Null if the node has not created the group. It may have begun to create one more. */
     private @Nullable Copy read(StoppedNode from, int group) {
         StoredGroup stored = new StoredGroup(from.raft(), from.clusterId(), group);
+        Optional<Path> mark = stored.divergenceMark();
+        if (mark.isPresent()) {
+            throw new StartupException(
+                    StartupException.EXIT_DATA,
+                    "group %s of node %s differs from a majority of its voters, so its positions may be wrong; recover without this node. If no other node or backup is left, delete %s, repeat the command, and check every sequence against your databases"
+                            .formatted(group, from.id(), mark.get()));
+        }
         try {
             if (group > from.groups() || (group == from.groups() && !stored.whole())) {
                 return null;

@@ -19,6 +19,8 @@ import java.nio.file.Path;
 final class DivergenceMark {
     private static final Logger LOG = LoggerFactory.getLogger(DivergenceMark.class);
 
+    static final String FILE = "differs";
+
     private @Nullable Path file;
     private volatile boolean set;
     private boolean stored;
@@ -27,7 +29,7 @@ final class DivergenceMark {
      * @param current the group's subdirectory {@code current}
      */
     synchronized void open(Path current) {
-        file = current.resolve("differs");
+        file = current.resolve(FILE);
         stored = Files.exists(file);
         set = stored;
     }

@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -87,6 +88,12 @@ public final class StoredGroup {
      */
     public boolean whole() throws IOException {
         return new GroupDirectory(directory).whole();
+    }
+
+    /** The file that marks this replica as differing from the others; empty if it is not marked. */
+    public Optional<Path> divergenceMark() {
+        return Optional.of(directory.resolve("current").resolve(DivergenceMark.FILE))
+                .filter(Files::exists);
     }
 
     /** Whether the group has log segments. A node that has received a snapshot may have none. */
