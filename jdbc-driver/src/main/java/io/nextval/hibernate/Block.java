@@ -38,6 +38,7 @@ final class Block {
     private int given;
     private int size;
     private long restores;
+    private boolean claimed;
 
     /** Makes the block of the definition's sequence, or of a tenant's own. */
     Block(NextvalCluster cluster, Definition definition, SequenceName sequence) {
@@ -94,6 +95,10 @@ final class Block {
     private long[] draw() throws HibernateException {
         while (true) {
             try {
+                if (!claimed) {
+                    cluster.claim(sequence);
+                    claimed = true;
+                }
                 long[] drawn = cluster.draw(definition, sequence, size);
                 size = (int) Math.min(definition.allocationSize(), size * 2L);
                 Advice.stepOf(drawn)

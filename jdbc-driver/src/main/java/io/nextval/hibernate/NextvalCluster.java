@@ -9,6 +9,7 @@ import io.nextval.numbering.KeyedDraws;
 import io.nextval.numbering.Log;
 import io.nextval.numbering.SequenceName;
 import io.nextval.numbering.UrlConnector;
+import io.nextval.wire.optimizers.IdOptimizer;
 
 import org.hibernate.SessionFactory;
 import org.hibernate.boot.model.relational.Database;
@@ -59,6 +60,7 @@ final class NextvalCluster implements Service, Stoppable {
     private final transient List<MappedAttribute> attributes = new ArrayList<>();
 
     private transient volatile @Nullable ClusterSettings settings;
+    private transient volatile @Nullable OptimizerClaim claim;
     private transient volatile @Nullable UrlConnector byUrl;
 
     static NextvalCluster of(ServiceRegistry registry) {
@@ -83,6 +85,7 @@ final class NextvalCluster implements Service, Stoppable {
                 Properties login = new Properties();
                 read.putLogin(login);
                 settings = read;
+                claim = new OptimizerClaim(IdOptimizer.NONE, OptimizerClaim.stopped(properties));
                 byUrl = new UrlConnector(new NextvalDriver(), read.url(), login);
             }
         } finally {
@@ -151,6 +154,13 @@ final class NextvalCluster implements Service, Stoppable {
 
     SchemaAction schemaAction() {
         return settings().schemaAction();
+    }
+
+    /** Tells the cluster that this application uses each value of the sequence as one id. */
+    void claim(SequenceName sequence) throws SQLException {
+        try (Connection connection = open()) {
+            requireNonNull(claim).send(connection, sequence, 0);
+        }
     }
 
     /** The next {@code count} values, all or none, in one request. */

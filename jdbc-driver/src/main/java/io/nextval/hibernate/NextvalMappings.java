@@ -18,8 +18,8 @@ import java.util.Set;
 
 /**
  * Validates the uses of {@link NextvalSequence} when a session factory is built, and creates or
- * validates their sequences according to the schema management settings. Hibernate finds this class
- * through the service loader.
+ * validates their sequences according to the schema management settings. Also has the optimizers of
+ * Hibernate's own generators checked. Hibernate finds this class through the service loader.
  */
 public final class NextvalMappings implements Integrator {
     /** Creates an instance; called by the service loader. */
@@ -28,6 +28,7 @@ public final class NextvalMappings implements Integrator {
     @Override
     public void integrate(
             Metadata metadata, BootstrapContext bootstrap, SessionFactoryImplementor factory) {
+        factory.addObserver(new OptimizerChecks());
         Set<AnnotatedMember> members = AnnotatedMember.of(metadata.getEntityBindings());
         if (!members.isEmpty()) {
             NextvalCluster.of(factory.getServiceRegistry())

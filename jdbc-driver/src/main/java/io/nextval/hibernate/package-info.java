@@ -14,6 +14,9 @@
  * numbering} does the work in plain SQL: {@code MappedTable} gives it the mapping, {@code
  * CommitListeners} the commits, and {@code EntityOwner} keeps the caches right.
  *
+ * <p>Hibernate's own generators reach a cluster through the wrapping driver or a direct connection.
+ * {@code OptimizerChecks} has the cluster refuse one whose optimizer would repeat ids.
+ *
  * <p>The implementation observes three constraints:
  *
  * <ul>
@@ -23,7 +26,8 @@
  *   <li>An id is drawn while the entity's connection is held, so drawing never waits for a pool
  *       that other threads can exhaust.
  *   <li>Hibernate loads the services of this package in every application that has the driver on
- *       its class path. They do nothing unless an entity uses the annotation.
+ *       its class path. They change nothing unless an entity uses the annotation, or a sequence
+ *       generator may draw from a cluster.
  * </ul>
  */
 @NullMarked

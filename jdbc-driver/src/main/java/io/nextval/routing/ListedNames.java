@@ -143,6 +143,22 @@ public final class ListedNames {
         return row[0];
     }
 
+    /** Returns the entries that match none of the cluster's sequences, except for {@code *}. */
+    public List<String> unmatched(List<GlobalName> sequences) {
+        return patterns.stream()
+                .filter(pattern -> pattern.schema != null || !pattern.name.equals("*"))
+                .filter(pattern -> sequences.stream().noneMatch(each -> selects(pattern, each)))
+                .map(pattern -> (pattern.schema == null ? "" : pattern.schema + '.') + pattern.name)
+                .toList();
+    }
+
+    private boolean selects(Pattern pattern, GlobalName sequence) {
+        return matches(pattern.name, sequence.name())
+                && (pattern.schema == null
+                        ? clusterSchema.equals(sequence.schema())
+                        : matches(pattern.schema, sequence.schema()));
+    }
+
     /** Returns whether a statement can refer to this sequence of the cluster. */
     public boolean contains(GlobalName sequence) {
         return sequence.equals(find(sequence.schema(), sequence.name()));

@@ -1,7 +1,6 @@
 package io.nextval.routing;
 
 import io.nextval.routing.database.DatabaseLabel;
-import io.nextval.routing.database.LocalSequences;
 import io.nextval.routing.handler.ClusterSession;
 import io.nextval.routing.handler.ConnectionHandler;
 import io.nextval.routing.text.Router;
@@ -13,7 +12,6 @@ import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.DriverPropertyInfo;
 import java.sql.SQLException;
-import java.sql.SQLWarning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +38,7 @@ public final class Routing {
     }
 
     /**
-     * Connects to the database. The cluster connection opens on first use.
+     * Connects to the database. Its session with the cluster opens on first use.
      *
      * @param nextval opens connections to the cluster
      * @throws SQLException 08001 or 22023 for an invalid URL, or the database's error
@@ -50,10 +48,11 @@ public final class Routing {
         RoutingUrl parsed = parse(nextval, url, info);
         Router router = router(parsed);
         Connection real = RealDrivers.connect(parsed);
-        SQLWarning warning = LocalSequences.warning(real, router, parsed);
         String database = DatabaseLabel.of(parsed, router.vendor(), real);
+        ListCheck check = new ListCheck(nextval, parsed, router, real, database);
+        check.connected();
         ClusterSession cluster = new ClusterSession(nextval, parsed, database);
-        return new ConnectionHandler(real, router, cluster, warning).proxy();
+        return new ConnectionHandler(real, router, cluster, check).proxy();
     }
 
     /** Returns the properties of both drivers, without the values of passwords. */

@@ -48,6 +48,10 @@ public final class SqlState {
     public static final String INVALID_OFFSET = "2201X";
     public static final String INVALID_CHARACTER = "22021";
     public static final String INVALID_PARAMETER_VALUE = "22023";
+
+    /** An optimizer would take the same ids from a sequence as another. */
+    public static final String EXCLUSION_VIOLATION = "23P01";
+
     public static final String INVALID_ESCAPE = "22025";
     public static final String INVALID_TEXT = "22P02";
     public static final String INVALID_BINARY = "22P03";

@@ -4,6 +4,7 @@ import io.nextval.sql.statement.AccountCall;
 import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AddHost;
 import io.nextval.sql.statement.AddKeys;
+import io.nextval.sql.statement.AddOptimizer;
 import io.nextval.sql.statement.AdvanceCounters;
 import io.nextval.sql.statement.AlterCounters;
 import io.nextval.sql.statement.AlterSequence;
@@ -89,6 +90,14 @@ public final class StatementText {
                     + comment.name().toSql()
                     + " IS "
                     + (text == null ? "NULL" : ExpressionText.string(text));
+        } else if (statement instanceof AddOptimizer add) {
+            return "ALTER SEQUENCE "
+                    + add.name().toSql()
+                    + " ADD OPTIMIZER "
+                    + ExpressionText.string(add.optimizer())
+                    + (add.replaced().isEmpty()
+                            ? ""
+                            : " INSTEAD OF " + ExpressionText.string(add.replaced()));
         } else if (statement instanceof AddKeys add) {
             return "ALTER SEQUENCE "
                     + add.name().toSql()

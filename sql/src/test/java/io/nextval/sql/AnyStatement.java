@@ -1,6 +1,7 @@
 package io.nextval.sql;
 
 import io.nextval.sql.statement.AddHost;
+import io.nextval.sql.statement.AddOptimizer;
 import io.nextval.sql.statement.AlterSequence;
 import io.nextval.sql.statement.AlterSequenceOwner;
 import io.nextval.sql.statement.AlterUser;
@@ -93,7 +94,8 @@ final class AnyStatement {
                 Combinators.combine(sequences, FLAGS).as(DropSequence::new),
                 Combinators.combine(NAMES, FLAGS).as(CreateSchema::new),
                 Combinators.combine(schemas, FLAGS, FLAGS).as(DropSchema::new),
-                Combinators.combine(QUALIFIED, TEXTS.injectNull(0.2)).as(CommentOnSequence::new));
+                Combinators.combine(QUALIFIED, TEXTS.injectNull(0.2)).as(CommentOnSequence::new),
+                Combinators.combine(QUALIFIED, TEXTS, TEXTS).as(AddOptimizer::new));
     }
 
     private static Arbitrary<Statement> ofDatabases() {

@@ -1,7 +1,7 @@
 /**
  * Queries that the wrapping driver runs on the application's database: the database's identity, the
- * sequence that belongs to a column, the set-returning functions, and the local sequences whose
- * names match a global one. They run on the connection of the database's driver, not on the
+ * sequence that belongs to a column, the set-returning functions, and the columns that the database
+ * fills from a listed sequence. They run on the connection of the database's driver, not on the
  * application's proxy.
  *
  * <p>In PostgreSQL a failed query aborts the transaction. So a query that runs in the middle of the

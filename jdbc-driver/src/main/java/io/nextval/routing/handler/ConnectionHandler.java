@@ -1,10 +1,14 @@
 package io.nextval.routing.handler;
 
+import io.nextval.routing.GlobalName;
+import io.nextval.routing.GlobalSequences;
+import io.nextval.routing.ListCheck;
 import io.nextval.routing.ListedNames;
 import io.nextval.routing.RoutingErrors;
 import io.nextval.routing.database.PostgresTables;
 import io.nextval.routing.database.RowFunctions;
 import io.nextval.routing.text.Hints;
+import io.nextval.routing.text.Names;
 import io.nextval.routing.text.Route;
 import io.nextval.routing.text.Router;
 import io.nextval.routing.text.Tables;
@@ -27,18 +31,18 @@ import java.util.concurrent.Executor;
  * The application's connection: a database connection plus a cluster session. {@code isClosed} and
  * {@code isValid} consult only the database.
  */
-public final class ConnectionHandler extends Handler {
+public final class ConnectionHandler extends Handler implements GlobalSequences {
     private final Connection real;
     private final Router router;
     private final ClusterSession cluster;
     private final RowFunctions functions;
     private final Tables tables;
     private final Connection proxy;
-    private volatile @Nullable SQLWarning warning;
+    private final ListCheck check;
 
     public ConnectionHandler(
-            Connection real, Router router, ClusterSession cluster, @Nullable SQLWarning warning) {
-        this.warning = warning;
+            Connection real, Router router, ClusterSession cluster, ListCheck check) {
+        this.check = check;
         this.real = real;
         this.router = router;
         this.cluster = cluster;
@@ -62,6 +66,20 @@ public final class ConnectionHandler extends Handler {
 
     ClusterSession cluster() {
         return cluster;
+    }
+
+    ListCheck check() {
+        return check;
+    }
+
+    @Override
+    public @Nullable GlobalName find(String name) throws SQLException {
+        return Names.of(name, router.vendor(), listed()).sequence();
+    }
+
+    @Override
+    public Connection clusterConnection() throws SQLException {
+        return cluster.open();
     }
 
     /** Routes a statement. Fetches the current schema only if the route depends on it. */
@@ -116,15 +134,10 @@ public final class ConnectionHandler extends Handler {
                         .proxy();
             }
             case "getWarnings" -> {
-                Object theirs = call(real, method, args);
-                SQLWarning own = warning;
-                if (own != null && own.getNextWarning() == null && theirs instanceof SQLWarning w) {
-                    own.setNextWarning(w);
-                }
-                return own == null ? theirs : own;
+                return check.before((SQLWarning) call(real, method, args));
             }
             case "clearWarnings" -> {
-                warning = null;
+                check.clearWarnings();
                 return call(real, method, args);
             }
             case "close" -> {

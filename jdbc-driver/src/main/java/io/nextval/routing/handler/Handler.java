@@ -1,5 +1,6 @@
 package io.nextval.routing.handler;
 
+import io.nextval.routing.GlobalSequences;
 import io.nextval.routing.RoutingErrors;
 
 import org.jspecify.annotations.Nullable;
@@ -69,6 +70,9 @@ abstract class Handler implements InvocationHandler {
         if (type.isInstance(proxy)) {
             return proxy;
         }
+        if (type == GlobalSequences.class && type.isInstance(this)) {
+            return this;
+        }
         Object real = real();
         return type.isInstance(real) ? real : ((Wrapper) real).unwrap(type);
     }
@@ -78,6 +82,7 @@ abstract class Handler implements InvocationHandler {
             return false;
         }
         return type.isInstance(proxy)
+                || (type == GlobalSequences.class && type.isInstance(this))
                 || type.isInstance(real())
                 || ((Wrapper) real()).isWrapperFor(type);
     }

@@ -27,6 +27,7 @@ class StatementHandler extends Handler implements Interruptible {
     private long changedRows = -1;
     private @Nullable ResultSet returned;
     private boolean keysGuessed;
+    private boolean batchDefinesColumns;
 
     StatementHandler(
             ConnectionHandler connection, Statement real, Class<? extends Statement> type) {
@@ -84,7 +85,12 @@ class StatementHandler extends Handler implements Interruptible {
             }
             case "executeBatch", "executeLargeBatch" -> {
                 warnings.publish();
-                return call(real, method, args);
+                Object counts = call(real, method, args);
+                if (batchDefinesColumns) {
+                    batchDefinesColumns = false;
+                    connection.check().checkColumns();
+                }
+                return counts;
             }
             case "getWarnings" -> {
                 return warnings.before((SQLWarning) call(current(), method, args));
@@ -147,6 +153,7 @@ class StatementHandler extends Handler implements Interruptible {
         }
         Route route = connection.route(sql);
         if (route instanceof Route.Local) {
+            batchDefinesColumns |= connection.check().isAffectedBy(sql);
             return args;
         }
         if (route instanceof Route.WithNumbers numbered && !numbered.text().oneRow()) {
@@ -195,6 +202,10 @@ class StatementHandler extends Handler implements Interruptible {
     final void ranLocally(Route.Local local, String sql) throws SQLException {
         if (local.draws()) {
             connection.cluster().drewLast(false);
+            connection.check().drewLocally();
+        }
+        if (connection.check().isAffectedBy(sql)) {
+            connection.check().checkColumns();
         }
         char first = sql.isEmpty() ? 0 : sql.charAt(0);
         if ((first == 'd' || first == 'D' || first <= ' ')

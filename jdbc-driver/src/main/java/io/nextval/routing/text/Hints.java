@@ -1,11 +1,30 @@
 package io.nextval.routing.text;
 
+import java.util.regex.Pattern;
+
 /**
  * A fast filter that spares most statements from being tokenized. It may report false positives,
  * but never misses a use of a sequence.
  */
 public final class Hints {
+    private static final Pattern DEFINITION =
+            Pattern.compile("(?i)\\b(?:create|alter)\\s+(?:unlogged\\s+)?(?:table|sequence)\\b");
+    private static final Pattern GENERATED =
+            Pattern.compile("(?i)serial|identity|including|rename");
+
     private Hints() {}
+
+    /** Returns whether PostgreSQL may give a column a sequence, or that sequence a new name. */
+    public static boolean mayGiveColumnsASequence(String sql) {
+        int start = 0;
+        while (start < sql.length() && sql.charAt(start) <= ' ') {
+            start++;
+        }
+        boolean mayDefine =
+                start < sql.length()
+                        && ("aAcC-/".indexOf(sql.charAt(start)) >= 0 || sql.indexOf(';') >= 0);
+        return mayDefine && DEFINITION.matcher(sql).find() && GENERATED.matcher(sql).find();
+    }
 
     public static boolean mayUseSequences(String sql) {
         boolean hasNamedArgument = false;

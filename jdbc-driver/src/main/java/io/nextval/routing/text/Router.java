@@ -67,6 +67,22 @@ public final class Router {
         return route;
     }
 
+    /** Returns the global sequences that an expression draws from, such as a column's default. */
+    public List<GlobalName> drawnBy(@Nullable String expression, Tables tables)
+            throws SQLException {
+        List<GlobalName> drawn = new ArrayList<>();
+        if (expression != null && Hints.mayUseSequences(expression)) {
+            SqlText sql = new SqlText("SELECT " + expression, vendor);
+            for (SequenceCall call : CallFinder.find(sql, new Names(vendor, listed, tables))) {
+                GlobalName sequence = call.sequence();
+                if (sequence != null && call.kind() == SequenceCall.Kind.NEXT) {
+                    drawn.add(sequence);
+                }
+            }
+        }
+        return drawn;
+    }
+
     private Route find(SqlText sql, Names names) throws SQLException {
         Route route = plain(sql, names);
         boolean toCluster = !(route instanceof Route.Local || route instanceof Route.Merged);

@@ -10,6 +10,7 @@ import io.nextval.sql.SqlLimits;
 import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AddKeys;
+import io.nextval.sql.statement.AddOptimizer;
 import io.nextval.sql.statement.AlterSequence;
 import io.nextval.sql.statement.AlterSequenceOwner;
 import io.nextval.sql.statement.AlterSequenceQuota;
@@ -138,6 +139,15 @@ final class DefinitionReader {
             String packed = tokens.string();
             tokens.expectEnd();
             return new AddAccounts(name, packed);
+        }
+        if (tokens.accept("ADD", "OPTIMIZER")) {
+            if (ifExists) {
+                throw Errors.notSupported("IF EXISTS with ADD OPTIMIZER", position);
+            }
+            String optimizer = tokens.string();
+            String replaced = tokens.accept("INSTEAD", "OF") ? tokens.string() : "";
+            tokens.expectEnd();
+            return new AddOptimizer(name, optimizer, replaced);
         }
         Statement counters = new CountersReader(tokens).read(name, ifExists);
         if (counters != null) {

@@ -13,6 +13,7 @@ public sealed interface Statement
                 AddAccounts,
                 AddHost,
                 AddKeys,
+                AddOptimizer,
                 AdvanceCounters,
                 AlterCounters,
                 AlterSequence,

@@ -138,7 +138,7 @@ final class ListedNamesIT {
     }
 
     @Test
-    void reportsOnceWhichSequencesTheDatabaseStillHas() throws SQLException {
+    void reportsOnceWhichColumnsTheDatabaseStillFills() throws SQLException {
         POSTGRES.execute(
                 "CREATE TABLE parcels (id serial PRIMARY KEY)", "CREATE SEQUENCE \"Orders\"");
         String url = POSTGRES.wrappedUrl(CLUSTER, "orders,parcels_id_seq");
@@ -148,8 +148,8 @@ final class ListedNamesIT {
         try (Connection first = DriverManager.getConnection(url);
                 Connection second = DriverManager.getConnection(url)) {
             assertThat(first.getWarnings().getMessage())
-                    .contains("public.parcels_id_seq", "public.Orders", "rename or drop")
-                    .doesNotContain("public.local");
+                    .contains("public.parcels.id (parcels_id_seq)", "remove the default")
+                    .doesNotContain("local", "Orders");
             assertThat(logged).containsExactly(first.getWarnings().getMessage());
             first.clearWarnings();
             assertThat((Object) first.getWarnings()).isNull();

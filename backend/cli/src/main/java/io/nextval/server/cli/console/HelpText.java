@@ -147,6 +147,7 @@ final class HelpText {
                 ALTER SEQUENCE name CLOSE BEFORE 'date'
                 ALTER SEQUENCE name ADVANCE COUNTERS (series, date, last_value [, is_called]), …
                 ALTER SEQUENCE name NEW COUNTERS SKIP n
+                ALTER SEQUENCE name ADD OPTIMIZER 'pooled 50' [INSTEAD OF 'optimizer, …']
                 ALTER SEQUENCE [IF EXISTS] name OWNER TO user
                 ALTER SEQUENCE [IF EXISTS] name RENAME TO new_name
                 ALTER SEQUENCE [IF EXISTS] name SET SCHEMA new_schema

@@ -10,6 +10,7 @@ import io.nextval.sql.SqlException;
 import io.nextval.sql.statement.AccountCall;
 import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AddKeys;
+import io.nextval.sql.statement.AddOptimizer;
 import io.nextval.sql.statement.AdvanceCounters;
 import io.nextval.sql.statement.AlterCounters;
 import io.nextval.sql.statement.AlterSequence;
@@ -113,6 +114,9 @@ final class ProgramPlanner {
             return rename(rename, true, sessionSchema, schemas);
         } else if (statement instanceof CommentOnSequence comment) {
             return alter("COMMENT", comment.name(), false, sessionSchema, schemas);
+        } else if (statement instanceof AddOptimizer add) {
+            // With the tag ALTER SEQUENCE, the wrapping driver would add FOR DATABASE.
+            return alter("ADD OPTIMIZER", add.name(), false, sessionSchema, schemas);
         } else if (statement instanceof AddKeys add) {
             return alter("ALTER SEQUENCE", add.name(), true, sessionSchema, schemas);
         } else if (statement instanceof AddAccounts add) {

@@ -10,6 +10,7 @@ import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceOptions;
 import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AddKeys;
+import io.nextval.sql.statement.AddOptimizer;
 import io.nextval.sql.statement.AdvanceCounters;
 import io.nextval.sql.statement.AlterCounters;
 import io.nextval.sql.statement.AlterSequence;
@@ -119,6 +120,8 @@ record StatementAudit(
             return "DROP SEQUENCE " + names(drop.names(), schema);
         } else if (statement instanceof CommentOnSequence comment) {
             return "COMMENT ON SEQUENCE " + name(comment.name(), schema);
+        } else if (statement instanceof AddOptimizer add) {
+            return "ALTER SEQUENCE " + name(add.name(), schema) + " ADD OPTIMIZER";
         } else if (statement instanceof AddKeys add) {
             return "ALTER SEQUENCE " + name(add.name(), schema) + " ADD KEYS";
         } else if (statement instanceof AddAccounts add) {

@@ -25,6 +25,7 @@ import io.nextval.sql.Reading;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.AccountCall;
+import io.nextval.sql.statement.AddOptimizer;
 import io.nextval.sql.statement.CounterCall;
 import io.nextval.sql.statement.Explain;
 import io.nextval.sql.statement.Expression;
@@ -86,6 +87,7 @@ public final class StatementRouter implements AutoCloseable {
     private final NumberForStatement keys;
     private final CounterStatements counters;
     private final ForwardSetvalStatement forward;
+    private final OptimizerStatement optimizers;
     private final KeyParts parts;
     private final CounterParts counterParts;
     private final DropWarnings drops;
@@ -112,6 +114,7 @@ public final class StatementRouter implements AutoCloseable {
         this.keys = new NumberForStatement(view);
         this.counters = new CounterStatements(view);
         this.forward = new ForwardSetvalStatement(view);
+        this.optimizers = new OptimizerStatement(view);
         this.parts = new KeyParts(view);
         this.counterParts = new CounterParts(view, parsers);
         this.drops = new DropWarnings(view, parsers);
@@ -323,6 +326,11 @@ public final class StatementRouter implements AutoCloseable {
                 return attempt(
                         client.sessionUser(),
                         context -> forward.outcome(set, request, arguments, context));
+            } else if (statement instanceof AddOptimizer add) {
+                StatementAudit audit = StatementAudit.of(add, request.schema(), client);
+                return attempt(
+                        client.sessionUser(),
+                        context -> optimizers.outcome(add, request, context, audit));
             } else if (statement instanceof AccountCall call) {
                 return attempt(
                         client.sessionUser(), context -> accounts.outcome(call, request, context));

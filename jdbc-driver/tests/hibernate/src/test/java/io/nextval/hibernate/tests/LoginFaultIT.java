@@ -6,7 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.NodeAddress;
+import io.nextval.testkit.Sql;
 
+import org.hibernate.MappingException;
 import org.hibernate.SessionFactory;
 import org.hibernate.exception.JDBCConnectionException;
 import org.junit.jupiter.api.Tag;
@@ -19,6 +21,7 @@ import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -72,6 +75,29 @@ final class LoginFaultIT {
                     .withMessageNotContaining("guessed")
                     .satisfies(e -> assertThat(e.getSQLState()).isEqualTo("28P01"));
         }
+    }
+
+    @Test
+    void recordsAndReplacesAnOptimizerWithThePrivilegeUsageAlone() throws Exception {
+        String url = startWithLogins();
+        String root = url + "?user=root&password=right";
+        Sql.execute(root, "CREATE SEQUENCE local_seq INCREMENT BY 50");
+        Sql.execute(root, "CREATE USER app PASSWORD 'secret'");
+        String app = url + "?user=app&password=secret";
+        assertThat(Sql.failure(app, "ALTER SEQUENCE local_seq ADD OPTIMIZER 'none'").getSQLState())
+                .isEqualTo("42501");
+        Sql.execute(root, "GRANT USAGE ON SEQUENCE local_seq TO app");
+
+        Map<String, Object> settings = new HashMap<>(Map.of("hibernate.connection.url", app));
+        Orm.build(settings, LocalRow.class).close();
+        settings.put("hibernate.id.optimizer.pooled.preferred", "pooled-lo");
+        assertThatExceptionOfType(MappingException.class)
+                .isThrownBy(() -> Orm.build(settings, LocalRow.class))
+                .withMessageContaining("would repeat ids");
+        settings.put("nextval.replaceOptimizer", "pooled 50");
+        Orm.build(settings, LocalRow.class).close();
+        assertThat(Sql.rows(root, "SELECT comment FROM nextval.sequences"))
+                .containsExactly("[optimizers: pooled-lo 50]");
     }
 
     private String startWithLogins() throws Exception {

@@ -125,7 +125,7 @@ final class RoundTripsIT {
                 });
         long trips = cluster.take();
         // During a slow run of single draws, the driver also sends a periodic request or two.
-        trips = trips > ROWS && trips <= ROWS + 4 ? ROWS + 1 : trips;
+        trips = trips > ROWS + 2 && trips <= ROWS + 6 ? ROWS + 3 : trips;
         return "| %s | %,d | %,d |".formatted(generator, entities.take(), trips);
     }
 }
