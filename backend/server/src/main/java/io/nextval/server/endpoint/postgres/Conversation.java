@@ -28,6 +28,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Answers the messages of a logged-in client in order, on its event loop. {@link QueryFlow}
@@ -44,6 +45,9 @@ final class Conversation {
 
     /** Reading from the client pauses when more messages than this are queued. */
     private static final int WAITING_MAX = 256;
+
+    /** After this many messages in a row, the other connections of the event loop are served. */
+    private static final int STEPS_MAX = 512;
 
     /** A continuation on the event loop. An exception becomes the current message's error. */
     interface Step {
@@ -155,6 +159,7 @@ final class Conversation {
 
     /** Handles queued messages while no work is running and the channel is writable. */
     void proceed() {
+        int steps = 0;
         while (!busy && !ended && channel.isWritable() && !(idle && whenIdle != null)) {
             if (output.isLarge()) {
                 output.flush(); // so that the answers to many short messages do not pile up
@@ -162,6 +167,10 @@ final class Conversation {
             }
             if (abandoned && !(waiting.peek() instanceof FrontendMessage.Sync)) {
                 waiting.clear();
+            }
+            if (++steps > STEPS_MAX) {
+                proceedLater();
+                break;
             }
             FrontendMessage next = waiting.poll();
             memory.messages().give(answeredBytes);
@@ -183,6 +192,11 @@ final class Conversation {
         } else if (whenAnswered != null && !busy && waiting.isEmpty() && !ended) {
             finish(whenAnswered);
         }
+    }
+
+    /** Unlike a plain task, a scheduled one waits until the event loop has polled its sockets. */
+    private void proceedLater() {
+        var unused = channel.eventLoop().schedule(this::proceed, 0, TimeUnit.NANOSECONDS);
     }
 
     /** Sends the replies so far, and executes nothing more. No other thread may be writing. */
