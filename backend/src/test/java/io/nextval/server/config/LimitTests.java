@@ -29,6 +29,9 @@ final class LimitTests {
             case TLS_HANDSHAKES_WAITING ->
                     "TlsHandshakesTest.endsAConnectionBeyondTheHandshakesThatMayWait";
             case REFUSALS -> "AdmissionTest.closesWithoutAWordWhenTooManyAreBeingRefused";
+            case FORWARDED_CONNECTIONS -> "ForwarderIT.limitsTheForwardedConnections";
+            case FORWARD_CONNECT_MILLIS -> "ForwarderIT.givesUpOnANodeThatAcceptsNoConnection";
+            case FORWARDED_STALL_MILLIS -> "ForwarderIT.closesBothEndsIfOneDoesNotReadForTooLong";
             case LOGIN_DELAY_MILLIS ->
                     "HandshakeTest.delaysRepeatedFailuresButNotTheCorrectPassword";
             case LOGIN_FAILURES -> "FailedLoginsTest.forgetsTheQuietestWhenThereAreTooMany";

@@ -3,8 +3,13 @@ package io.nextval.server.endpoint.binary;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.nextval.server.config.HeapPlan;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.SecurityConfig;
+import io.nextval.server.config.ServerLimits;
 import io.nextval.server.instruments.Meters;
 import io.nextval.server.security.auth.Authenticator;
 import io.nextval.server.security.tls.ServerTls;
@@ -29,6 +34,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
@@ -44,7 +50,7 @@ class ForwarderIT {
     /** Far more than the buffers of four sockets hold. */
     private static final long FLOOD_BYTES = 256L << 20;
 
-    private final ServerSocket other = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    private final ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
     private final List<Closeable> opened = new ArrayList<>(List.of(other));
 
     ForwarderIT() throws IOException {}
@@ -122,6 +128,67 @@ class ForwarderIT {
                 .contains("08001", "advertised address 127.0.0.1:" + other.getLocalPort());
     }
 
+    @Test
+    void givesUpOnANodeThatAcceptsNoConnection() throws IOException {
+        fillTheBacklog();
+        assertThat(askFor("n2", connect(trusting()).socket()).toString())
+                .contains("08001", "timed out");
+    }
+
+    /** The event loops of these channels never run, so no attempt opens a socket. */
+    @Test
+    void limitsTheForwardedConnections() {
+        Forwarder forwarder = new Forwarder(ServerTls.OFF);
+        forwarder.nodes(this::nodes);
+        EmbeddedChannel first = new EmbeddedChannel();
+        assertThat(forwarder.connect(first, "n2").isDone()).isFalse();
+        for (int i = 1; i < HeapPlan.OF_JVM.forwardedConnections(); i++) {
+            assertThat(forwarder.connect(new EmbeddedChannel(), "n2").isDone()).isFalse();
+        }
+        assertThat(forwarder.connect(new EmbeddedChannel(), "n2").cause())
+                .hasMessageContaining("which is its limit");
+
+        assertThat(first.pipeline().close().isSuccess()).isTrue();
+        assertThat(forwarder.connect(new EmbeddedChannel(), "n2").isDone()).isFalse();
+    }
+
+    @Test
+    void closesBothEndsIfOneDoesNotReadForTooLong() {
+        EmbeddedChannel client = new EmbeddedChannel();
+        EmbeddedChannel target = new EmbeddedChannel(new Relay(client));
+        client.pipeline().addLast(new Relay(target));
+        client.freezeTime();
+        client.unsafe().outboundBuffer().setUserDefinedWritability(1, false);
+        client.runPendingTasks();
+        assertThat(target.config().isAutoRead()).isFalse();
+
+        client.advanceTimeBy(ServerLimits.FORWARDED_STALL_MILLIS.value() - 1, MILLISECONDS);
+        client.runPendingTasks();
+        assertThat(client.isOpen()).isTrue();
+        client.advanceTimeBy(1, MILLISECONDS);
+        client.runPendingTasks();
+        client.runPendingTasks();
+        assertThat(client.isOpen()).isFalse();
+        assertThat(target.isOpen()).isFalse();
+    }
+
+    /** Connects to n2 until the kernel stops answering, because the test accepts nothing. */
+    private void fillTheBacklog() throws IOException {
+        try {
+            while (true) {
+                Socket waiting = new Socket();
+                opened.add(waiting);
+                waiting.connect(other.getLocalSocketAddress(), 500);
+            }
+        } catch (SocketTimeoutException e) {
+            // The backlog is full.
+        }
+    }
+
+    private List<NodeInfo> nodes() {
+        return List.of(new NodeInfo("n2", "127.0.0.1", other.getLocalPort()));
+    }
+
     private ClientListener trusting() {
         return listen(
                 new Authenticator(SecurityConfig.TRUST, new TestConnections.Users(List.of())));
@@ -137,7 +204,7 @@ class ForwarderIT {
                         ServerTls.OFF,
                         new Meters());
         opened.add(listener::close);
-        listener.forwardTo(() -> List.of(new NodeInfo("n2", "127.0.0.1", other.getLocalPort())));
+        listener.forwardTo(this::nodes);
         return listener;
     }
 
