@@ -138,8 +138,7 @@ final class RestoreIT {
                     "CREATE SEQUENCE \"b\nForged\" WITH ACCOUNTS",
                     "SELECT nextval('" + name + "')");
             Run dumped = Run.of("dump", url, "-o", odd.toString(), "--margin", "100").done();
-            StoredState.run(url, "DROP SEQUENCE \"c\nForged\"");
-            Run.of("dump", url, "-o", odd.toString()).done();
+            assertThat(Sql.rows(url, "SELECT last_value FROM " + name)).containsExactly("1");
             url = target.url();
 
             for (Run run :
