@@ -78,7 +78,7 @@ public final class DatabaseLabel {
         String name = asked(opened::getCatalog);
         String schema = asked(opened::getSchema);
         String place = identity.isEmpty() ? place(server) : "";
-        String hash = hash(String.join("\n", server, name, schema, identity, place));
+        String hash = hash(String.join("\n", hashed(url), name, schema, identity, place));
         String shown = server.length() > SERVER_CHARS_MAX ? server.substring(0, 100) : server;
         boolean named = name.isEmpty() || shown.endsWith('/' + name);
         return (named ? shown : shown + '/' + name).replaceAll("\\p{Cntrl}", " ") + " #" + hash;
@@ -99,6 +99,14 @@ public final class DatabaseLabel {
         String rest = url.substring("jdbc:".length()).replaceFirst("[?;].*", "");
         // A login or a property in an unknown place may hold a password.
         return url.contains("@") || rest.contains("=") ? rest.replaceFirst("(?s):.*", "") : rest;
+    }
+
+    /** The address for the hash. One that cannot be shown must still tell two servers apart. */
+    static String hashed(String url) {
+        String server = server(url);
+        return url.contains("@") || !url.startsWith("jdbc:" + server + ":")
+                ? server
+                : url.replaceFirst("[?;].*", "").replaceAll("(?i)(pass|pwd)\\w*=[^,)]*", "");
     }
 
     /** Whether a position follows the address and the name of a property. */

@@ -2,6 +2,7 @@ package io.nextval.routing.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,5 +39,13 @@ class DatabaseLabelTest {
                     """)
     void showsWhereADatabaseIs(String url, String server) {
         assertThat(DatabaseLabel.server(url)).isEqualTo(server);
+        assertThat(DatabaseLabel.hashed(url)).doesNotContain("s3c");
+    }
+
+    @Test
+    void tellsServersApartWhoseAddressesItDoesNotShow() {
+        assertThat(DatabaseLabel.hashed("jdbc:mysql://(host=a,password=p)/app"))
+                .isEqualTo(DatabaseLabel.hashed("jdbc:mysql://(host=a,password=q)/app"))
+                .isNotEqualTo(DatabaseLabel.hashed("jdbc:mysql://(host=b,password=p)/app"));
     }
 }
