@@ -59,7 +59,7 @@ class RandomFaultSoak {
                 new Deck(
                         kinds().stream()
                                 .filter(kind -> equipment.includes(kind.needs()))
-                                .filter(kind -> !always().contains(kind))
+                                .filter(kind -> always().stream().allMatch(kind::combinesWith))
                                 .toList());
         List<Integer> sizes =
                 setting("faults.nodes", "3,5,1").stream().map(Integer::valueOf).toList();
@@ -89,8 +89,11 @@ class RandomFaultSoak {
 
     private static List<FaultKind> kinds() {
         List<String> names = setting("faults.kinds", "");
+        boolean guards = Boolean.getBoolean("faults.guards");
         return names.isEmpty()
-                ? List.of(FaultKind.values())
+                ? Stream.of(FaultKind.values())
+                        .filter(kind -> guards || !kind.triggersAGuard())
+                        .toList()
                 : names.stream()
                         .map(name -> FaultKind.valueOf(name.toUpperCase(Locale.ROOT)))
                         .toList();

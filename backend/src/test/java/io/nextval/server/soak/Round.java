@@ -63,6 +63,7 @@ record Round(
             }
         }
         HistoryRecorder recorder = new HistoryRecorder(seed, rules);
+        bed.recordIn(recorder);
         Schedule schedule = new Schedule(bed, deck, recorder, busy);
         List<Workload.Client> clients = new ArrayList<>();
         loads.forEach(load -> clients.addAll(load.clients(bed, recorder, seeds)));
@@ -85,27 +86,24 @@ record Round(
                 observed.add(new Violation(Violation.Kind.NO_RECOVERY, e.toString(), List.of()));
             }
             observed.addAll(bed.wire().violations());
-            bed.cluster().nodes().stream()
-                    .flatMap(node -> node.log().lines())
-                    .filter(line -> line.contains("issued twice; stop the applications"))
-                    .forEach(
-                            line ->
-                                    observed.add(
-                                            new Violation(
-                                                    Violation.Kind.DIVERGED, line, List.of())));
+            observed.addAll(bed.observed());
+            for (String line : bed.alarms().unexpected()) {
+                observed.add(new Violation(Violation.Kind.DIVERGED, line, List.of()));
+            }
             for (String exception : workload.exceptions()) {
                 observed.add(new Violation(Violation.Kind.WRONG_ANSWER, exception, List.of()));
             }
             History recorded = recorder.history();
-            History history =
-                    new History(
-                            seed, rules, recorded.operations(), List.of(), bed.quorum().spans());
+            List<HealthySpan> healthy = bed.quorum().spans();
+            List<HealthySpan> due = new ArrayList<>(healthy);
+            due.addAll(bed.quorum().narrowSpans());
+            History history = new History(seed, rules, recorded.operations(), List.of(), due);
             Report report = HistoryChecker.check(history, Schedule::silenceMax, observed);
             return new Round(
                     size,
                     begin,
                     perSecond(history, begin),
-                    history.healthy(),
+                    healthy,
                     schedule.events(),
                     bed.slotMoves().tally(),
                     bed.renamed().tally(),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nextval.server.soak.faults.FaultKind;
 import io.nextval.server.soak.testbed.Patience;
 import io.nextval.server.soak.testbed.Testbed;
+import io.nextval.server.soak.workloads.ForwardedLoad;
 import io.nextval.server.soak.workloads.Load;
 import io.nextval.testkit.history.HistoryRecorder;
 
@@ -42,6 +43,12 @@ final class Schedule {
      * take about 25 round trips, and one over slow links takes up to 0.4 s.
      */
     static final Duration RENAMED_SILENCE_MAX = Duration.ofSeconds(15);
+
+    /**
+     * The bound for clients with one address. Their node may fail while a leader does, and the
+     * health check in front of it takes up to 4 s to notice.
+     */
+    static final Duration FORWARDED_SILENCE_MAX = Duration.ofSeconds(15);
 
     private static final int HOLD_MILLIS_MIN = 500;
     private static final int HOLD_MILLIS_MAX = 5_000;
@@ -90,7 +97,8 @@ final class Schedule {
         return switch (sequence) {
             case Load.DDL -> DDL_SILENCE_MAX;
             case Load.RENAMED -> RENAMED_SILENCE_MAX;
-            default -> SILENCE_MAX;
+            default ->
+                    sequence.startsWith(ForwardedLoad.PREFIX) ? FORWARDED_SILENCE_MAX : SILENCE_MAX;
         };
     }
 
@@ -145,12 +153,15 @@ final class Schedule {
         try {
             inject(active, random);
             if (random.nextBoolean()
-                    || active.stream().anyMatch(fault -> fault.kind().transfers())) {
+                    || active.stream()
+                            .anyMatch(fault -> fault.kind().transfers() || corrupts(fault))) {
                 Patience.hold(random.nextInt(STAGGER_MILLIS_MAX));
                 inject(active, random);
             }
             hold(random);
             Collections.shuffle(active, random);
+            // Its repair waits for the mark, and the moves and renames must go on until then.
+            active.sort(Comparator.comparing(fault -> !corrupts(fault)));
             for (Deck.Dealt fault : active) {
                 Patience.hold(repaired.isEmpty() ? 0 : random.nextInt(STAGGER_MILLIS_MAX));
                 log("repairs", fault);
@@ -188,19 +199,15 @@ final class Schedule {
                 .isTrue();
     }
 
+    private static boolean corrupts(Deck.Dealt fault) {
+        return fault.kind() == FaultKind.CORRUPTED_REPLICA;
+    }
+
     private void inject(List<Deck.Dealt> active, Random random) {
         burstUntilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(2 * BURST_MILLIS);
         Patience.hold(BURST_MILLIS);
         Predicate<FaultKind> allowed =
-                kind ->
-                        active.stream()
-                                .map(Deck.Dealt::kind)
-                                .noneMatch(
-                                        other ->
-                                                other == kind
-                                                        || (other.changesMembers()
-                                                                && kind.changesMembers())
-                                                        || (other.transfers() && kind.transfers()));
+                kind -> active.stream().map(Deck.Dealt::kind).allMatch(kind::combinesWith);
         deck.deal(bed, allowed, random)
                 .ifPresent(
                         fault -> {

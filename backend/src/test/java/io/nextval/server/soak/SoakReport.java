@@ -3,6 +3,7 @@ package io.nextval.server.soak;
 import io.nextval.server.soak.faults.FaultKind;
 import io.nextval.server.soak.testbed.Equipment;
 import io.nextval.server.soak.testbed.Tally;
+import io.nextval.server.soak.workloads.ForwardedLoad;
 import io.nextval.server.soak.workloads.Load;
 import io.nextval.testkit.history.Outcome;
 import io.nextval.testkit.history.Report;
@@ -60,18 +61,34 @@ record SoakReport(long seed, Equipment equipment, List<FaultKind> always, List<R
 
     String headline() {
         return "verdict %s, seed %d: %d s under faults, %d answers, longest silence %.1f s (bound %d s), of the renamed sequence %.1f s (bound %d s), of DDL %.1f s (bound %d s)"
-                .formatted(
-                        verdict(),
-                        seed,
-                        rounds.stream().mapToInt(round -> round.answersPerSecond().size()).sum(),
-                        rounds.stream().mapToLong(r -> r.report().count(Outcome.DEFINITE)).sum(),
-                        longestSeconds(
-                                sequence -> !List.of(Load.DDL, Load.RENAMED).contains(sequence)),
-                        Schedule.SILENCE_MAX.toSeconds(),
-                        longestSeconds(Load.RENAMED::equals),
-                        Schedule.RENAMED_SILENCE_MAX.toSeconds(),
-                        longestSeconds(Load.DDL::equals),
-                        Schedule.DDL_SILENCE_MAX.toSeconds());
+                        .formatted(
+                                verdict(),
+                                seed,
+                                rounds.stream()
+                                        .mapToInt(round -> round.answersPerSecond().size())
+                                        .sum(),
+                                rounds.stream()
+                                        .mapToLong(r -> r.report().count(Outcome.DEFINITE))
+                                        .sum(),
+                                longestSeconds(
+                                        sequence ->
+                                                !List.of(Load.DDL, Load.RENAMED).contains(sequence)
+                                                        && !sequence.startsWith(
+                                                                ForwardedLoad.PREFIX)),
+                                Schedule.SILENCE_MAX.toSeconds(),
+                                longestSeconds(Load.RENAMED::equals),
+                                Schedule.RENAMED_SILENCE_MAX.toSeconds(),
+                                longestSeconds(Load.DDL::equals),
+                                Schedule.DDL_SILENCE_MAX.toSeconds())
+                + forwarded();
+    }
+
+    private String forwarded() {
+        double longest = longestSeconds(sequence -> sequence.startsWith(ForwardedLoad.PREFIX));
+        return longest == 0
+                ? ""
+                : ", of forwarded clients %.1f s (bound %d s)"
+                        .formatted(longest, Schedule.FORWARDED_SILENCE_MAX.toSeconds());
     }
 
     private double longestSeconds(Predicate<String> sequences) {

@@ -65,7 +65,7 @@ public final class ClientRelay implements Closeable {
     private byte @Nullable [] pass(byte[] frame) throws IOException {
         int type = frame[0] & 0xFF;
         if (type == TOPOLOGY) {
-            return moved(frame);
+            return advertising(port(), frame);
         }
         if (!ANSWERS.contains(type)) {
             return frame;
@@ -98,12 +98,16 @@ public final class ClientRelay implements Closeable {
         }
     }
 
-    private byte[] moved(byte[] frame) throws IOException {
+    /** If the reply is a topology, moves all its nodes to this port of 127.0.0.1. */
+    public static byte[] advertising(int port, byte[] frame) throws IOException {
+        if ((frame[0] & 0xFF) != TOPOLOGY) {
+            return frame;
+        }
         Envelope envelope = decode(frame);
         Topology topology = (Topology) envelope.frame();
         List<NodeInfo> nodes =
                 topology.nodes().stream()
-                        .map(node -> new NodeInfo(node.id(), "127.0.0.1", port()))
+                        .map(node -> new NodeInfo(node.id(), "127.0.0.1", port))
                         .toList();
         return encode(
                 envelope,

@@ -54,7 +54,12 @@ public final class PortForwarder implements AutoCloseable {
 
     /** Forwards to a port whose replies have a four-byte length prefix. */
     public PortForwarder(int to, Answers answers) throws IOException {
-        this(at(to), (from, client) -> passEach(from, client, answers));
+        this(at(to), answers);
+    }
+
+    /** The same with a target that is chosen per connection. */
+    public PortForwarder(Target to, Answers answers) throws IOException {
+        this(to, (from, client) -> passEach(from, client, answers));
     }
 
     private PortForwarder(Target to, Way back) throws IOException {

@@ -34,7 +34,10 @@ public enum FaultKind {
     REPLACE(NONE),
     MOVE_SLOTS(NONE),
     RENAME(NONE),
-    AT_A_MESSAGE(NONE);
+    AT_A_MESSAGE(NONE),
+    COPIED_CLIENT(NONE),
+    CORRUPTED_REPLICA(NONE),
+    GROUP_OUTAGE(NONE);
 
     private final Equipment needs;
 
@@ -66,6 +69,9 @@ public enum FaultKind {
             case MOVE_SLOTS -> TransferFaults.moveSlots(bed, random);
             case RENAME -> TransferFaults.rename(bed, random);
             case AT_A_MESSAGE -> TriggeredFaults.duringSuccession(bed, random);
+            case COPIED_CLIENT -> CopiedClient.inject(bed, random);
+            case CORRUPTED_REPLICA -> CorruptedReplica.inject(bed, random);
+            case GROUP_OUTAGE -> GroupOutage.inject(bed, random);
         };
     }
 
@@ -75,12 +81,30 @@ public enum FaultKind {
 
     /** At most one such fault is in effect, and it recovers after the others. */
     public boolean changesMembers() {
-        return this == JOIN || this == REMOVE || this == REPLACE;
+        return this == JOIN || this == REMOVE || this == REPLACE || this == CORRUPTED_REPLICA;
     }
 
     /** Such a fault harms no node, so a second one always joins it. It recovers last of all. */
     public boolean transfers() {
         return this == MOVE_SLOTS || this == RENAME;
+    }
+
+    /** Such a fault triggers one of the guards around replication, and runs only on request. */
+    public boolean triggersAGuard() {
+        return this == COPIED_CLIENT || this == CORRUPTED_REPLICA || this == GROUP_OUTAGE;
+    }
+
+    /**
+     * Whether both can be in effect at once. A group outage must know which groups have a quorum. A
+     * corrupted replica is outvoted only while the others are healthy, and need no snapshot of it.
+     */
+    public boolean combinesWith(FaultKind other) {
+        if (this == other || this == GROUP_OUTAGE || other == GROUP_OUTAGE) {
+            return false;
+        } else if (this == CORRUPTED_REPLICA || other == CORRUPTED_REPLICA) {
+            return transfers() || other.transfers();
+        }
+        return !(changesMembers() && other.changesMembers()) && !(transfers() && other.transfers());
     }
 
     public String label() {

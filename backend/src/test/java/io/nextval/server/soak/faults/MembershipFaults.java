@@ -72,11 +72,15 @@ final class MembershipFaults {
         if (victims.isEmpty()) {
             return Optional.empty();
         }
-        NodeProcess node = victims.get(0);
+        return Optional.of(replace(bed, victims.get(0)));
+    }
+
+    /** The same for a node that the caller has claimed. */
+    static Injection replace(Testbed bed, NodeProcess node) {
         node.kill();
         Future<Integer> removal = Patience.inBackground(() -> removeNode(bed.url(), node.id()));
-        return Injection.of(
-                victims,
+        return new Injection(
+                node.id(),
                 () -> {},
                 () -> {
                     Patience.result(removal);

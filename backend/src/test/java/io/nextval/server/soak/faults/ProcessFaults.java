@@ -37,12 +37,14 @@ final class ProcessFaults {
 
     static Optional<Injection> kill(Testbed bed, Random random) {
         List<NodeProcess> victims = bed.victims().claim(Integer.MAX_VALUE, random);
-        if (victims.isEmpty()) {
-            return Optional.empty();
-        }
+        return victims.isEmpty() ? Optional.empty() : Optional.of(kill(bed, victims));
+    }
+
+    /** Kills nodes that the caller has claimed. */
+    static Injection kill(Testbed bed, List<NodeProcess> victims) {
         assertThat(bed.cluster().killTogether(victims)).containsOnly(KILLED);
-        return Injection.of(
-                victims,
+        return new Injection(
+                Injection.ids(victims),
                 () -> victims.forEach(NodeProcess::start),
                 () -> {
                     awaitBack(bed, victims);
@@ -52,13 +54,15 @@ final class ProcessFaults {
 
     static Optional<Injection> pause(Testbed bed, Random random) {
         List<NodeProcess> victims = bed.victims().claim(Integer.MAX_VALUE, random);
-        if (victims.isEmpty()) {
-            return Optional.empty();
-        }
+        return victims.isEmpty() ? Optional.empty() : Optional.of(pause(bed, victims));
+    }
+
+    /** Pauses nodes that the caller has claimed. */
+    static Injection pause(Testbed bed, List<NodeProcess> victims) {
         victims.forEach(NodeProcess::pause);
         AtomicLong stopped = new AtomicLong();
-        return Injection.of(
-                victims,
+        return new Injection(
+                Injection.ids(victims),
                 () -> {
                     stopped.set(victims.stream().filter(ProcessFaults::isStopped).count());
                     victims.forEach(NodeProcess::resume);

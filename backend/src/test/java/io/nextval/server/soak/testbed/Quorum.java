@@ -5,9 +5,10 @@ import io.nextval.testkit.history.HealthySpan;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Tracks when a quorum is healthy and connected, which is when the liveness bound applies. Used by
@@ -26,8 +27,9 @@ public final class Quorum {
 
     private static final int CORES = Runtime.getRuntime().availableProcessors();
 
-    private final Map<String, Integer> impairments = new HashMap<>();
+    private final Map<String, Integer> impairments = new ConcurrentHashMap<>();
     private final List<HealthySpan> spans = new ArrayList<>();
+    private final List<HealthySpan> narrowSpans = new ArrayList<>();
     private int size;
     private boolean healthy = true;
     private long sinceNanos = System.nanoTime();
@@ -35,6 +37,11 @@ public final class Quorum {
 
     /** The nodes that were started since the quorum was last lost. */
     private int started;
+
+    /** The sequences that must be served while some groups have no quorum; else empty. */
+    private Set<String> narrowedTo = Set.of();
+
+    private long narrowedNanos;
 
     Quorum(int size) {
         this.size = size;
@@ -82,12 +89,37 @@ public final class Quorum {
     }
 
     public boolean isImpaired(NodeProcess node) {
-        return impairments.containsKey(node.id());
+        return isImpaired(node.id());
+    }
+
+    /** The same by the node's id. Thread-safe. */
+    boolean isImpaired(String id) {
+        return impairments.containsKey(id);
+    }
+
+    /** Some groups are about to lose their quorum. The others have these sequences. */
+    public void narrowTo(Set<String> sequences) {
+        narrowedTo = Set.copyOf(sequences);
+        narrowedNanos = System.nanoTime();
+        update();
+    }
+
+    /** Undoes {@link #narrowTo}. The lost groups' voters are back, but may have just started. */
+    public void widen() {
+        narrowSpans.add(new HealthySpan(narrowedNanos, System.nanoTime(), narrowedTo::contains));
+        narrowedTo = Set.of();
+        update();
+        sinceNanos += START_ALLOWANCE.toNanos();
+    }
+
+    /** The times in which only some sequences had to be served. */
+    public List<HealthySpan> narrowSpans() {
+        return List.copyOf(narrowSpans);
     }
 
     /** How many more nodes may be impaired; negative if the quorum is lost. */
     public int spare() {
-        return (size - 1) / 2 - impairments.size();
+        return narrowedTo.isEmpty() ? (size - 1) / 2 - impairments.size() : -1;
     }
 
     /** The healthy times until now. */

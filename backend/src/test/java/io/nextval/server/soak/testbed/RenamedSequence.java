@@ -51,8 +51,20 @@ public final class RenamedSequence {
 
     /** Changes the name or the schema. The statement fails if it is executed twice. */
     public void rename(Connection connection, Random random) throws SQLException {
+        String to = !name.equals(MIDDLE) ? MIDDLE : random.nextBoolean() ? FIRST : ARCHIVED;
+        boolean unused = renameTo(connection, to);
+    }
+
+    /** Brings the sequence into the schema public. */
+    public void leaveTheArchive(Connection connection) throws SQLException {
+        while (name.equals(ARCHIVED)) {
+            boolean unused = renameTo(connection, MIDDLE);
+        }
+    }
+
+    /** Changes either the name or the schema, and returns whether that was committed. */
+    public boolean renameTo(Connection connection, String to) throws SQLException {
         String from = name;
-        String to = !from.equals(MIDDLE) ? MIDDLE : random.nextBoolean() ? FIRST : ARCHIVED;
         int dot = to.indexOf('.');
         String change =
                 from.equals(ARCHIVED) || to.equals(ARCHIVED)
@@ -60,7 +72,7 @@ public final class RenamedSequence {
                         : " RENAME TO " + to.substring(dot + 1);
         candidates = List.of(from, to);
         try (Statement statement = connection.createStatement()) {
-            boolean committed = commits(statement, "ALTER SEQUENCE " + from + change);
+            boolean committed = commits(connection, "ALTER SEQUENCE " + from + change);
             name = committed ? to : from;
             (committed ? commits : aborts).incrementAndGet();
             String gone = committed ? from : to;
@@ -71,11 +83,13 @@ public final class RenamedSequence {
                     .isInstanceOfSatisfying(
                             SQLException.class,
                             e -> assertThat(e.getSQLState()).as("%s", e).isEqualTo(UNDEFINED));
+            return committed;
         }
     }
 
-    private static boolean commits(Statement statement, String sql) throws SQLException {
-        try {
+    /** Executes a rename of any sequence; false if the cluster has aborted it. */
+    public static boolean commits(Connection connection, String sql) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
             statement.execute(sql);
             return true;
         } catch (SQLException e) {

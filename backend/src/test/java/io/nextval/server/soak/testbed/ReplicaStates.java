@@ -135,16 +135,21 @@ public final class ReplicaStates {
         return hashes;
     }
 
+    /** A group in a node's data directory. */
+    static StoredGroup stored(Path data, int group) throws IOException {
+        Properties identity = new Properties();
+        try (Reader reader = Files.newBufferedReader(data.resolve("node.properties"))) {
+            identity.load(reader);
+        }
+        UUID cluster = UUID.fromString(identity.getProperty("cluster"));
+        return new StoredGroup(data.resolve("raft"), cluster, group);
+    }
+
     private record Replica(GroupState state, List<Batch> log) {
         static Replica read(Path data, int group) throws IOException {
-            Properties identity = new Properties();
-            try (Reader reader = Files.newBufferedReader(data.resolve("node.properties"))) {
-                identity.load(reader);
-            }
             List<GroupState> snapshot = new ArrayList<>();
             List<Batch> log = new ArrayList<>();
-            UUID cluster = UUID.fromString(identity.getProperty("cluster"));
-            new StoredGroup(data.resolve("raft"), cluster, group).read(snapshot::add, log::add);
+            stored(data, group).read(snapshot::add, log::add);
             return new Replica(snapshot.get(0), log);
         }
 

@@ -13,6 +13,8 @@ import io.nextval.testkit.Network;
 import io.nextval.testkit.NodeAddress;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.TestCluster;
+import io.nextval.testkit.history.HistoryRecorder;
+import io.nextval.testkit.history.Violation;
 import io.nextval.wire.GroupInfo;
 import io.nextval.wire.Topology;
 
@@ -30,6 +32,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
 /**
@@ -58,6 +63,9 @@ public final class Testbed implements AutoCloseable {
 
     private static final Optional<Driver> MIXED_DRIVER = MIXED.map(Distribution::driver);
 
+    /** The driver shares a client among connections with equal settings, and keeps it briefly. */
+    private static final AtomicInteger NEW_CLIENTS = new AtomicInteger();
+
     private final Equipment equipment;
     private final Path directory;
 
@@ -74,6 +82,10 @@ public final class Testbed implements AutoCloseable {
     private final Victims victims;
     private final SlotMoves slotMoves;
     private final RenamedSequence renamed = new RenamedSequence();
+    private final Alarms alarms;
+    private final List<Entrance> entrances = new ArrayList<>();
+    private final Queue<Violation> observed = new ConcurrentLinkedQueue<>();
+    private volatile @Nullable HistoryRecorder history;
     private int joins;
 
     /** Prepares a cluster; {@link #start} starts it. */
@@ -89,6 +101,7 @@ public final class Testbed implements AutoCloseable {
         cluster = clusters.prepare(addresses.subList(0, size), directory, SETTINGS);
         quorum = new Quorum(size);
         victims = new Victims(cluster, quorum);
+        alarms = new Alarms(cluster);
         slotMoves = new SlotMoves(this, addresses);
     }
 
@@ -184,6 +197,18 @@ public final class Testbed implements AutoCloseable {
                 .collect(Collectors.joining(",", "jdbc:nextval://", "/public"));
     }
 
+    /** As {@link #url}, for connections that share no sockets or sessions with earlier ones. */
+    public String urlOfANewClient() {
+        return url() + "?connectTimeout=" + (3_000 + NEW_CLIENTS.getAndIncrement());
+    }
+
+    /** Opens an address in front of all nodes, which lasts as long as the testbed. */
+    public Entrance openEntrance(Entrance.Kind kind) {
+        Entrance entrance = new Entrance(kind, addresses, victims::isHit);
+        entrances.add(entrance);
+        return entrance;
+    }
+
     public List<Integer> httpPorts() {
         return addresses.stream().map(NodeAddress::httpPort).toList();
     }
@@ -194,12 +219,39 @@ public final class Testbed implements AutoCloseable {
 
     /** Opens an operator's connection, and retries while all nodes are down. */
     public Connection connect() {
+        return connect(url());
+    }
+
+    /** The same at another URL. */
+    public Connection connect(String url) {
         return await("a connection")
                 .atMost(RECOVERY_LIMIT)
                 .pollDelay(Duration.ZERO)
                 .pollInSameThread()
                 .ignoreExceptionsInstanceOf(SQLException.class)
-                .until(() -> DriverManager.getConnection(url()), Objects::nonNull);
+                .until(() -> DriverManager.getConnection(url), Objects::nonNull);
+    }
+
+    /** Sets the history in which faults record their own draws. */
+    public void recordIn(HistoryRecorder recorder) {
+        history = recorder;
+    }
+
+    public HistoryRecorder history() {
+        return Objects.requireNonNull(history);
+    }
+
+    /** Notes a violation that a fault has seen, and lets the round go on. Thread-safe. */
+    public void observe(Violation.Kind kind, String text) {
+        observed.add(new Violation(kind, text, List.of()));
+    }
+
+    public List<Violation> observed() {
+        return List.copyOf(observed);
+    }
+
+    public Alarms alarms() {
+        return alarms;
     }
 
     public SlotMoves slotMoves() {
@@ -247,6 +299,7 @@ public final class Testbed implements AutoCloseable {
     public void close() {
         cluster.close();
         network.close();
+        entrances.forEach(Entrance::close);
         disks.values().forEach(LoopDisk::close);
     }
 }

@@ -6,10 +6,10 @@ import io.nextval.testkit.TestCluster;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Chooses the nodes that a fault hits. Most choices leave a quorum, so that liveness is checked;
@@ -20,7 +20,7 @@ public final class Victims {
 
     private final TestCluster cluster;
     private final Quorum quorum;
-    private final Set<NodeProcess> claimed = new HashSet<>();
+    private final Set<NodeProcess> claimed = ConcurrentHashMap.newKeySet();
 
     Victims(TestCluster cluster, Quorum quorum) {
         this.cluster = cluster;
@@ -30,6 +30,11 @@ public final class Victims {
     /** The nodes whose process and disk no fault controls now. */
     public List<NodeProcess> unclaimed() {
         return cluster.nodes().stream().filter(node -> !claimed.contains(node)).toList();
+    }
+
+    /** Whether any fault affects the node with this id now. Thread-safe. */
+    boolean isHit(String id) {
+        return quorum.isImpaired(id) || claimed.stream().anyMatch(node -> node.id().equals(id));
     }
 
     /** At least one and at most {@code most} of the candidates; none if there is none. */

@@ -1,11 +1,13 @@
 package io.nextval.server.soak.workloads;
 
+import io.nextval.server.soak.testbed.Entrance;
 import io.nextval.server.soak.testbed.Testbed;
 import io.nextval.testkit.Workload;
 import io.nextval.testkit.history.HistoryRecorder;
 import io.nextval.testkit.history.SequenceRule;
 
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
@@ -23,19 +25,28 @@ public interface Load {
 
     /** New instances of all workloads, for one cluster. */
     static List<Load> all() {
-        return List.of(
-                new StrictLoad(),
-                new MultiRowLoad(),
-                new CacheLoad(),
-                new PipelineLoad(),
-                KeysLoad.overJdbc(),
-                KeysLoad.overPostgres(),
-                KeysLoad.overHttp(),
-                new AccountsLoad(),
-                new SeriesLoad(),
-                new RenameLoad(),
-                new DdlLoad(),
-                new ManySequencesLoad());
+        List<Load> loads =
+                new ArrayList<>(
+                        List.of(
+                                new StrictLoad(),
+                                new MultiRowLoad(),
+                                new CacheLoad(),
+                                new PipelineLoad(),
+                                KeysLoad.overJdbc(),
+                                KeysLoad.overPostgres(),
+                                KeysLoad.overHttp(),
+                                new AccountsLoad(),
+                                new SeriesLoad(),
+                                new RenameLoad(),
+                                new DdlLoad(),
+                                new ManySequencesLoad(),
+                                new FaultSequences()));
+        if (Boolean.getBoolean("faults.forwarded")) {
+            for (Entrance.Kind kind : Entrance.Kind.values()) {
+                loads.add(new ForwardedLoad(kind));
+            }
+        }
+        return loads;
     }
 
     /** Creates the workload's sequences before the first fault, and returns their guarantees. */

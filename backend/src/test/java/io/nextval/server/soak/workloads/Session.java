@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import java.util.Random;
+import java.util.function.IntFunction;
 
 /** A JDBC connection that records its draws in the history. One thread. */
 public final class Session implements AutoCloseable {
@@ -43,12 +44,22 @@ public final class Session implements AutoCloseable {
     /** Clients that each repeat a step, and share no sockets, as if they were in several JVMs. */
     static List<Workload.Client> clients(
             int count, Testbed bed, HistoryRecorder history, Random seeds, Step step) {
+        return clients(count, bed.url(), bed::driver, history, seeds, step);
+    }
+
+    /** The same at a URL without properties. A client's driver is null for that of this version. */
+    static List<Workload.Client> clients(
+            int count,
+            String url,
+            IntFunction<@Nullable Driver> drivers,
+            HistoryRecorder history,
+            Random seeds,
+            Step step) {
         List<Workload.Client> clients = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             Session session =
-                    new Session(
-                            bed.url() + "?connectTimeout=" + (2000 + i), history, seeds.nextLong());
-            session.driver = bed.driver(i);
+                    new Session(url + "?connectTimeout=" + (2000 + i), history, seeds.nextLong());
+            session.driver = drivers.apply(i);
             clients.add(
                     new Workload.Client() {
                         @Override

@@ -20,14 +20,15 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 public final class StrictLoad implements Load {
     /** One in each twelfth of the slots: a cluster of the harness has at most six groups. */
-    public static final List<String> SEQUENCES = spread(12);
+    public static final List<String> SEQUENCES = spread("strict_", 12);
 
     private final AtomicInteger turns = new AtomicInteger();
 
-    private static List<String> spread(int count) {
+    /** Names with this prefix, one in each of {@code count} equal parts of the slots. */
+    static List<String> spread(String prefix, int count) {
         Map<Integer, String> byPart = new TreeMap<>();
         for (int i = 0; byPart.size() < count; i++) {
-            String name = "strict_" + i;
+            String name = prefix + i;
             byPart.putIfAbsent(Slots.of("public", name) * count / Slots.COUNT, name);
         }
         return List.copyOf(byPart.values());

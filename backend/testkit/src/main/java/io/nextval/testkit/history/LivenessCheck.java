@@ -49,7 +49,9 @@ final class LivenessCheck {
                     LivenessCheck check =
                             new LivenessCheck(
                                     operations, limits.apply(sequence).toNanos(), findings);
-                    history.healthy().forEach(check::run);
+                    history.healthy().stream()
+                            .filter(span -> span.sequences().test(sequence))
+                            .forEach(check::run);
                     longest.put(sequence, Duration.ofNanos(check.longestNanos));
                 });
         return longest;

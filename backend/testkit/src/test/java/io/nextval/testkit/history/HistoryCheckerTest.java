@@ -261,6 +261,24 @@ class HistoryCheckerTest {
     }
 
     @Test
+    void requiresAnswersOnlyOfTheSequencesWhoseGroupHasAMajority() {
+        long second = Duration.ofSeconds(1).toNanos();
+        for (String served : List.of("orders", "bills")) {
+            History history =
+                    new History(
+                            1,
+                            List.of(ORDERS),
+                            List.of(call(0, 70 * second, 1)),
+                            List.of(),
+                            List.of(new HealthySpan(0, 70 * second, served::equals)));
+
+            assertThat(HistoryChecker.check(history).counts().containsKey(Violation.Kind.LIVENESS))
+                    .as("while %s has a majority", served)
+                    .isEqualTo(served.equals("orders"));
+        }
+    }
+
+    @Test
     void isUndecidedWhenAPlannedFaultNeverHappened() {
         HistoryRecorder recorder = new HistoryRecorder(42, List.of(ORDERS));
         recorder.plan("kill n1");
