@@ -30,13 +30,14 @@ import java.util.concurrent.Future;
  * apply to the groups with a quorum, and to the sequence that is being renamed.
  */
 final class GroupOutage {
+    private static final String PUBLIC = "public.";
     private static final int VOTERS = 3;
     private static final int DEFAULT_REPLICAS = 5;
     private static final int GROUPS = 3;
     private static final long PAUSE_MILLIS = 50;
 
-    /** Outlasts an election and the liveness bound of the renamed sequence. */
-    private static final Duration RENAME_LIMIT = Duration.ofSeconds(22);
+    /** Outlasts the liveness bound of the renamed sequence. */
+    private static final Duration RENAME_LIMIT = Duration.ofSeconds(18);
 
     private final Testbed bed;
     private final Spread spread;
@@ -57,11 +58,13 @@ final class GroupOutage {
         }
         try {
             Spread spread = spreadTheVoters(bed);
+            NodeProcess catalogLeader = bed.cluster().leaderOf(0);
             Collections.shuffle(nodes, random);
             for (int i = 0; i < nodes.size(); i++) {
                 for (NodeProcess second : nodes.subList(0, i)) {
                     GroupOutage fault = new GroupOutage(bed, spread, List.of(nodes.get(i), second));
-                    if (fault.sparesTheRenamedSequence() && fault.nameInALostGroup().isPresent()) {
+                    if (fault.splitsTheGroups(catalogLeader)) {
+                        fault.moveTheRenamedSequenceToSafety();
                         return Optional.of(fault.start(random.nextBoolean()));
                     }
                 }
@@ -80,7 +83,6 @@ final class GroupOutage {
                 bed.slotMoves().setGroups(connection, GROUPS);
                 bed.slotMoves().awaitFinished();
             }
-            bed.renamed().leaveTheArchive(connection);
         }
         Sql.execute(bed.url(), "ALTER CLUSTER SET REPLICAS " + VOTERS);
         Spread.awaitEach(
@@ -125,8 +127,29 @@ final class GroupOutage {
         return hasQuorum(new SlotMap(spread).groupOf(name));
     }
 
-    private boolean sparesTheRenamedSequence() {
-        return hasQuorum(0) && isServed(bed.renamed().name().substring("public.".length()));
+    /**
+     * The catalog's leader must survive: the rename's deadline and an election before it would
+     * together exceed the liveness bound.
+     */
+    private boolean splitsTheGroups(NodeProcess catalogLeader) {
+        return hasQuorum(0)
+                && !victims.contains(catalogLeader)
+                && nameInAServedGroup().isPresent()
+                && nameInALostGroup().isPresent();
+    }
+
+    private void moveTheRenamedSequenceToSafety() throws SQLException {
+        try (Connection connection = bed.connect()) {
+            bed.renamed().leaveTheArchive(connection);
+            while (!isServed(bed.renamed().name().substring(PUBLIC.length()))) {
+                String name = PUBLIC + nameInAServedGroup().orElseThrow();
+                boolean unused = bed.renamed().renameTo(connection, name);
+            }
+        }
+    }
+
+    private Optional<String> nameInAServedGroup() {
+        return new SlotMap(spread).nameIn(this::hasQuorum, "vouchers_");
     }
 
     private Optional<String> nameInALostGroup() {
@@ -186,7 +209,7 @@ final class GroupOutage {
 
     private boolean rename(Connection operator) throws SQLException {
         try (operator) {
-            return bed.renamed().renameTo(operator, "public." + nameInALostGroup().orElseThrow());
+            return bed.renamed().renameTo(operator, PUBLIC + nameInALostGroup().orElseThrow());
         }
     }
 
