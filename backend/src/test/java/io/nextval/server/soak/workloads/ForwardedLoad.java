@@ -54,7 +54,7 @@ public final class ForwardedLoad implements Load {
         if (session.random().nextBoolean()) {
             session.next(sequence, 1);
         } else {
-            session.numberFor(sequence, "call " + turn);
+            session.numberFor(sequence, sequence + " " + turn);
         }
     }
 }
