@@ -1,6 +1,7 @@
 package io.nextval.server.cluster.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.server.cluster.InProcessCluster;
@@ -129,7 +130,11 @@ class TwoPhaseCommitCoordinatorIT {
             Finding orphaned = Finding.refusal("the catalog lost its leader during the move");
             DecideTaskCommand abort = new DecideTaskCommand(move.id(), List.of(orphaned));
             TransferCoordinator coordinator =
-                    new TransferCoordinator(replicas, cluster.leader(CATALOG).coordinator());
+                    new TransferCoordinator(
+                            replicas,
+                            cluster.leader(CATALOG).coordinator(),
+                            (group, entry, digest) ->
+                                    fail("a move that was never begun has no export"));
 
             coordinator.observe(move);
 
