@@ -62,11 +62,10 @@ final class CorruptedReplica {
                 random.nextInt(ANY_NODE_ONE_IN) == 0
                         ? nodes.get(random.nextInt(nodes.size()))
                         : bed.cluster().leaderOf(0);
-        boolean early = random.nextBoolean();
         List<String> alarms = bed.alarms().unexpected();
         CorruptedReplica fault = new CorruptedReplica(bed, victim);
         List<NodeProcess> victims = bed.victims().claim(List.of(victim));
-        Future<Boolean> marked = Patience.inBackground(() -> fault.run(early));
+        Future<Boolean> marked = Patience.inBackground(fault::run);
         return Injection.of(
                 victims,
                 () -> Patience.result(marked),
@@ -74,19 +73,16 @@ final class CorruptedReplica {
     }
 
     /**
-     * Returns whether the node has marked its replica.
-     *
-     * @param early whether a rename also comes before any comparison can have noticed
+     * Returns whether the node has marked its replica. The first rename comes before any comparison
+     * can have noticed, because a marked node soon gives up the catalog.
      */
-    private boolean run(boolean early) throws SQLException, IOException {
+    private boolean run() throws SQLException, IOException {
         try (Connection connection = bed.connect()) {
             for (int i = 0; i < DRAWS; i++) {
                 issued = Draws.next(bed, connection, CORRUPTED);
             }
-            if (early) {
-                corrupt();
-                renameIntoAnotherGroup(connection);
-            }
+            corrupt();
+            renameIntoAnotherGroup(connection);
             if (!corruptUntilMarked()) {
                 return false;
             }
@@ -149,7 +145,7 @@ final class CorruptedReplica {
     /** A dump may fail, but it must not contain a wrong position. */
     private void dump(String url) {
         PartialDump script = new PartialDump(DUMPED);
-        try (Connection connection = DriverManager.getConnection(url + "?retryTimeout=10000")) {
+        try (Connection connection = DriverManager.getConnection(url + "?retryTimeout=20000")) {
             script.take(connection);
         } catch (SQLException | IOException e) {
             System.out.println("a dump beside the marked replica failed: " + e);
