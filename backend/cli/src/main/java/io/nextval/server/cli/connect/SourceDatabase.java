@@ -71,7 +71,12 @@ public record SourceDatabase(
         }
         throw new StartupException(
                 StartupException.EXIT_USAGE,
-                "no driver for " + shown() + "; specify its jar with --driver-jar");
+                "no driver for "
+                        + shown()
+                        + "; specify its jar with --driver-jar"
+                        + (url.startsWith("jdbc:postgresql:")
+                                ? ". PostgreSQL's driver is included, so check the URL's form first, and write % as %25"
+                                : ""));
     }
 
     /** Drivers in the given jars take precedence. */

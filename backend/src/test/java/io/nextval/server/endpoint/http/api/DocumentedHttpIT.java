@@ -222,15 +222,15 @@ final class DocumentedHttpIT {
                     nodes.stream()
                             .map(each -> "https://" + each.httpAddress())
                             .collect(Collectors.joining(" ")));
-            variables.put("NEXTVAL_LOGIN", "ci:" + password);
-            variables.put("NEXTVAL_CA", Files.readString(authority.cert()));
+            variables.put("CLUSTER_LOGIN", "ci:" + password);
+            variables.put("CLUSTER_CA", Files.readString(authority.cert()));
             assertBuildNumber(1);
 
             nodes.get(0).close();
             assertBuildNumber(1);
             assertThat(run("sh", "build-number.sh", "another commit")).isEqualTo("2\n");
 
-            variables.put("NEXTVAL_LOGIN", "ci:wrong");
+            variables.put("CLUSTER_LOGIN", "ci:wrong");
             assertThat(run("sh", "-c", "sh build-number.sh x 2>&1; echo exit $?"))
                     .containsOnlyOnce("\"status\":401")
                     .endsWith("exit 1\n");
