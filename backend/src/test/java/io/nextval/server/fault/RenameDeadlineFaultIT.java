@@ -22,7 +22,7 @@ import java.util.List;
 @Timeout(400)
 @Tag("nightly")
 class RenameDeadlineFaultIT {
-    private static final Duration LIMIT = Duration.ofSeconds(120);
+    private static final Duration LIMIT = Duration.ofMinutes(2);
 
     @RegisterExtension final Clusters clusters = new Clusters();
 

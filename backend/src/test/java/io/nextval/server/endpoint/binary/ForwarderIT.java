@@ -210,7 +210,9 @@ class ForwarderIT {
 
     private SocketChannel connect(ClientListener listener) throws IOException {
         SocketChannel channel =
-                SocketChannel.open(new InetSocketAddress("127.0.0.1", listener.address().port()));
+                SocketChannel.open(
+                        new InetSocketAddress(
+                                InetAddress.getLoopbackAddress(), listener.address().port()));
         opened.add(channel);
         return channel;
     }

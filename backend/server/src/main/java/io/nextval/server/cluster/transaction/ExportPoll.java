@@ -96,7 +96,8 @@ public final class ExportPoll implements ExportCheck {
                 String node = voter.getKey();
                 if (!voter.getValue().isDone()) {
                     continue;
-                } else if (count(node, voter.getValue(), votes)) {
+                }
+                if (count(node, voter.getValue(), votes)) {
                     asked.remove(node);
                 } else {
                     asked.put(node, others.ask(node, question, ANSWER_MILLIS));
