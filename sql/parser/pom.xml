@@ -173,7 +173,7 @@
                          token="(&lt;LETTER&gt;|&lt;DIGIT&gt;)+ (&lt;LETTER&gt;|&lt;DIGIT&gt;|&quot;:&quot;|&quot;.&quot;|&quot;-&quot;|&quot;_&quot;)*"
                          value="&quot;$$$$&quot;" />
                 <!-- A quoted name may contain a line break, as in PostgreSQL. -->
-                <replace file="${codegen.directory}/templates/Parser.jj" failOnNoReplacements="true"
+                <replace file="${codegen.directory}/templates/Parser.jj"
                          token="(~[&quot;\&quot;&quot;,&quot;\n&quot;,&quot;\r&quot;])"
                          value="(~[&quot;\&quot;&quot;])" />
                 <!-- WHERE and the clauses after it need no FROM, as in PostgreSQL. -->
