@@ -1,5 +1,7 @@
 package io.nextval.sql;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A sequence's complete definition, with every default filled in and checked. Made by {@link
  * SequenceOptions#resolve}, whose checks its holders rely on.
@@ -17,6 +19,7 @@ package io.nextval.sql;
  * @param numbering its series, periods and format
  * @param loading whether a restore or an import is still loading it, so that it refuses draws
  * @param isProtected whether it refuses to be dropped, and to lose accounts
+ * @param summarizeAfterSeconds the age at which settled accounts are summarized; 0 for never
  */
 public record SequenceDefinition(
         DataType dataType,
@@ -31,7 +34,8 @@ public record SequenceDefinition(
         boolean accounts,
         Numbering numbering,
         boolean loading,
-        boolean isProtected) {
+        boolean isProtected,
+        long summarizeAfterSeconds) {
 
     /** The default of KEEP KEYS: 30 days. */
     public static final long KEEP_KEYS_SECONDS = 30 * 86_400L;
@@ -43,6 +47,38 @@ public record SequenceDefinition(
     /** The reason why accounts and CYCLE are incompatible. */
     public static final String ACCOUNTS_WITH_CYCLE =
             "a sequence WITH ACCOUNTS cannot CYCLE: specify NO CYCLE, or WITHOUT ACCOUNTS";
+
+    /** A definition whose accounts are never summarized. */
+    public SequenceDefinition(
+            DataType dataType,
+            long start,
+            long increment,
+            long minValue,
+            long maxValue,
+            boolean cycle,
+            long cache,
+            boolean ordered,
+            long keepKeysSeconds,
+            boolean accounts,
+            Numbering numbering,
+            boolean loading,
+            boolean isProtected) {
+        this(
+                dataType,
+                start,
+                increment,
+                minValue,
+                maxValue,
+                cycle,
+                cache,
+                ordered,
+                keepKeysSeconds,
+                accounts,
+                numbering,
+                loading,
+                isProtected,
+                0);
+    }
 
     /** A definition that is not protected. */
     public SequenceDefinition(
@@ -150,6 +186,20 @@ public record SequenceDefinition(
                 ordered,
                 KEEP_KEYS_SECONDS,
                 false);
+    }
+
+    /** Why SUMMARIZE AFTER does not fit the other options; null if it does. */
+    public static @Nullable String problemOfSummaries(
+            long afterSeconds, long keepKeysSeconds, boolean accounts) {
+        if (afterSeconds == 0) {
+            return null;
+        } else if (!accounts) {
+            return "SUMMARIZE AFTER requires a sequence WITH ACCOUNTS";
+        }
+        return afterSeconds >= keepKeysSeconds
+                ? null
+                : "SUMMARIZE AFTER '%s' is shorter than KEEP KEYS '%s', but a summary keeps no keys: choose a longer age, or a shorter KEEP KEYS"
+                        .formatted(Interval.text(afterSeconds), Interval.text(keepKeysSeconds));
     }
 
     /** Whether it has an option that came after the first release. */

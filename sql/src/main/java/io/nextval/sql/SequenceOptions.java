@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param numbering WITH SERIES, PER, TIME ZONE and FORMAT
  * @param loading LOADING or NO LOADING
  * @param isProtected PROTECTED or NO PROTECTED
+ * @param summarizeAfterSeconds SUMMARIZE AFTER 'interval'; NO SUMMARIZE is 0
  */
 public record SequenceOptions(
         @Nullable DataType dataType,
@@ -32,10 +33,43 @@ public record SequenceOptions(
         @Nullable Boolean accounts,
         NumberingOptions numbering,
         @Nullable Boolean loading,
-        @Nullable Boolean isProtected) {
+        @Nullable Boolean isProtected,
+        @Nullable Long summarizeAfterSeconds) {
 
     /** No options: the default sequence. */
     public static final SequenceOptions NONE = builder().build();
+
+    /** Options without SUMMARIZE. */
+    public SequenceOptions(
+            @Nullable DataType dataType,
+            @Nullable Long start,
+            @Nullable Long increment,
+            @Nullable Bound minValue,
+            @Nullable Bound maxValue,
+            @Nullable Boolean cycle,
+            @Nullable Long cache,
+            @Nullable Boolean ordered,
+            @Nullable Long keepKeysSeconds,
+            @Nullable Boolean accounts,
+            NumberingOptions numbering,
+            @Nullable Boolean loading,
+            @Nullable Boolean isProtected) {
+        this(
+                dataType,
+                start,
+                increment,
+                minValue,
+                maxValue,
+                cycle,
+                cache,
+                ordered,
+                keepKeysSeconds,
+                accounts,
+                numbering,
+                loading,
+                isProtected,
+                null);
+    }
 
     public static Builder builder() {
         return new Builder();
@@ -56,7 +90,8 @@ public record SequenceOptions(
                 .accounts(accounts)
                 .numbering(numbering)
                 .loading(loading)
-                .isProtected(isProtected);
+                .isProtected(isProtected)
+                .summarizeAfterSeconds(summarizeAfterSeconds);
     }
 
     /**
@@ -117,13 +152,21 @@ public record SequenceOptions(
                         accounts != null && accounts,
                         numbered,
                         loading != null && loading,
-                        isProtected != null && isProtected);
+                        isProtected != null && isProtected,
+                        summarizeAfterSeconds == null ? 0 : summarizeAfterSeconds);
         if (definition.accounts() && !strict) {
             throw invalid(SequenceDefinition.ACCOUNTS_WITH_CACHE);
         } else if (definition.accounts() && definition.cycle()) {
             throw invalid(SequenceDefinition.ACCOUNTS_WITH_CYCLE);
         }
         String problem = definition.numbering().problem(definition);
+        if (problem == null) {
+            problem =
+                    SequenceDefinition.problemOfSummaries(
+                            definition.summarizeAfterSeconds(),
+                            definition.keepKeysSeconds(),
+                            definition.accounts());
+        }
         if (problem != null) {
             throw invalid(problem);
         }
@@ -149,6 +192,8 @@ public record SequenceOptions(
                 .numbering(NumberingOptions.of(d.numbering()))
                 .loading(d.loading() ? true : null)
                 .isProtected(d.isProtected() ? true : null)
+                .summarizeAfterSeconds(
+                        d.summarizeAfterSeconds() == 0 ? null : d.summarizeAfterSeconds())
                 .build();
     }
 
@@ -221,6 +266,7 @@ public record SequenceOptions(
         private NumberingOptions numbering = NumberingOptions.NONE;
         private @Nullable Boolean loading;
         private @Nullable Boolean isProtected;
+        private @Nullable Long summarizeAfterSeconds;
 
         private Builder() {}
 
@@ -289,6 +335,11 @@ public record SequenceOptions(
             return this;
         }
 
+        public Builder summarizeAfterSeconds(@Nullable Long value) {
+            summarizeAfterSeconds = value;
+            return this;
+        }
+
         public SequenceOptions build() {
             return new SequenceOptions(
                     dataType,
@@ -303,7 +354,8 @@ public record SequenceOptions(
                     accounts,
                     numbering,
                     loading,
-                    isProtected);
+                    isProtected,
+                    summarizeAfterSeconds);
         }
     }
 }

@@ -230,6 +230,13 @@ public final class StatementText {
         if (options.accounts() != null) {
             text.append(options.accounts() ? " WITH ACCOUNTS" : " WITHOUT ACCOUNTS");
         }
+        Long summarizeAfter = options.summarizeAfterSeconds();
+        if (summarizeAfter != null) {
+            text.append(
+                    summarizeAfter == 0
+                            ? " NO SUMMARIZE"
+                            : " SUMMARIZE AFTER '" + Interval.text(summarizeAfter) + "'");
+        }
         text.append(options.numbering().toSql());
         if (options.loading() != null) {
             text.append(options.loading() ? " LOADING" : " NO LOADING");

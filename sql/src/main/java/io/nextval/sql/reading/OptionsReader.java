@@ -48,7 +48,8 @@ final class OptionsReader {
         "FORMAT",
         "SECRET",
         "LOADING",
-        "PROTECTED"
+        "PROTECTED",
+        "SUMMARIZE"
     };
     private static final String ACCOUNTS = "ACCOUNTS";
     private static final String[] NO_WORDS = {"CACHE", "CYCLE", "MAXVALUE", "MINVALUE", "ORDER"};
@@ -77,7 +78,8 @@ final class OptionsReader {
         KEEP,
         ACCOUNTS,
         LOADING,
-        PROTECTED
+        PROTECTED,
+        SUMMARIZE
     }
 
     private final Tokens tokens;
@@ -158,6 +160,9 @@ final class OptionsReader {
         } else if (tokens.accept("NO", "PROTECTED")) {
             once(Option.PROTECTED, position);
             options.isProtected(false);
+        } else if (tokens.accept("NO", "SUMMARIZE")) {
+            once(Option.SUMMARIZE, position);
+            options.summarizeAfterSeconds(0L);
         } else if (tokens.accept("NO")) {
             no(Option.valueOf(tokens.expect(NO_WORDS)), position);
         } else {
@@ -197,6 +202,13 @@ final class OptionsReader {
             once(Option.KEEP, position);
             int at = tokens.position();
             options.keepKeysSeconds(Interval.seconds(tokens.string(), at));
+            return;
+        }
+        if (tokens.accept("SUMMARIZE")) {
+            once(Option.SUMMARIZE, position);
+            tokens.expect("AFTER");
+            int at = tokens.position();
+            options.summarizeAfterSeconds(Interval.seconds(tokens.string(), at));
             return;
         }
         boolean with = tokens.accept("WITH");

@@ -3,6 +3,7 @@ package io.nextval.server.node;
 import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.cluster.NodeGroups;
 import io.nextval.server.cluster.memory.BudgetController;
+import io.nextval.server.cluster.memory.Summarizer;
 import io.nextval.server.clusterstatus.ClusterStatusCollector;
 import io.nextval.server.config.Auth;
 import io.nextval.server.config.HostPort;
@@ -149,6 +150,7 @@ public final class Node implements AutoCloseable {
         meters.join(() -> joined.replicas().stream().map(GroupReplica::meters).toList());
         meters.slowCalls().nameBy((group, id) -> sequenceName(joined, group, id));
         opened(new BudgetController(joined));
+        opened(new Summarizer(joined));
         ClusterStatusCollector clusterStatus =
                 opened(
                         new ClusterStatusCollector(

@@ -1,5 +1,7 @@
 package io.nextval.server.text;
 
+import io.nextval.server.state.value.CodedText;
+
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -11,6 +13,7 @@ import java.util.stream.Stream;
  *
  * <p>The state machine cannot change a released text. It records answers for retries, and their
  * lengths count against its limits, so replicas of two versions would come to different decisions.
+ * A new message is a {@link CodedText}, and needs no rule here.
  */
 public final class ReplicatedTexts {
     /** A whole text as the state machine has it, and as it is shown; each %s is carried over. */
@@ -104,7 +107,8 @@ public final class ReplicatedTexts {
     private ReplicatedTexts() {}
 
     /** A message, detail or hint as it is shown; most are returned unchanged. */
-    public static String reword(String text) {
+    public static String reword(String stored) {
+        String text = CodedText.render(stored);
         for (Rule rule : RULES) {
             Matcher match = rule.pattern.matcher(text);
             if (match.matches()) {

@@ -19,7 +19,8 @@ import java.util.List;
  * entry := kind u8, plus 16 if the drawer and 32 if the ender differs from the entry before
  *        | number and time of the draw, each as the distance from the entry before
  *        | time from the draw to the end | drawer and ender, if they differ | key | reason
- *        | last number and step, if skipped | date of the document, in version 2
+ *        | last number and step, if skipped or summarized | {@link Summary}, if summarized
+ *        | date of the document, in version 2
  * </pre>
  *
  * @param checkOnly whether the cluster only checks for conflicts, and changes nothing
@@ -91,9 +92,13 @@ public record AccountBatch(boolean checkOnly, CounterChoice counter, List<Accoun
         }
         out.writeText(entry.key());
         out.writeText(entry.reason());
-        if (entry.kind() == AccountEntry.Kind.SKIPPED) {
+        Summary summary = entry.summary();
+        if (entry.kind() == AccountEntry.Kind.SKIPPED || summary != null) {
             out.writeSigned(entry.last());
             out.writeSigned(entry.step());
+        }
+        if (summary != null) {
+            summary.write(out);
         }
     }
 
@@ -147,10 +152,23 @@ public record AccountBatch(boolean checkOnly, CounterChoice counter, List<Accoun
         String ender = (flags & NEW_ENDER) == 0 ? before.ender() : user(in);
         String key = in.readText(CommandLimits.KEY_BYTES_MAX, "key");
         String reason = in.readText(CommandLimits.REASON_BYTES_MAX, "reason");
-        boolean range = kind == AccountEntry.Kind.SKIPPED;
+        boolean summarized = kind == AccountEntry.Kind.SUMMARIZED;
+        boolean range = summarized || kind == AccountEntry.Kind.SKIPPED;
         long last = range ? in.readSigned("last number") : number;
         long step = range ? in.readSigned("step") : 0;
-        return new AccountEntry(kind, number, last, step, drawn, drawer, key, ended, ender, reason);
+        return new AccountEntry(
+                kind,
+                number,
+                last,
+                step,
+                drawn,
+                drawer,
+                key,
+                ended,
+                ender,
+                reason,
+                Days.NONE,
+                summarized ? Summary.read(in) : null);
     }
 
     private static String user(ByteReader in) {

@@ -2,13 +2,16 @@ package io.nextval.server.command;
 
 import io.nextval.sql.Days;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * One item of an {@link AccountBatch}. Users go by name, because ids differ between clusters. Times
  * are milliseconds since 1970, or 0 if unknown; an absent text is empty.
  *
- * @param last the last number of a {@link Kind#SKIPPED} range; otherwise {@code number}
+ * @param last the last number of a skipped or summarized range; otherwise {@code number}
  * @param step the distance between the numbers of such a range; otherwise 0
  * @param day the date of the document, see {@link Days}
+ * @param summary the digests of a {@link Kind#SUMMARIZED} range; otherwise null
  */
 public record AccountEntry(
         Kind kind,
@@ -21,7 +24,8 @@ public record AccountEntry(
         long endedMillis,
         String ender,
         String reason,
-        int day) {
+        int day,
+        @Nullable Summary summary) {
 
     /** The type of an entry. The order of the constants is part of the format. */
     public enum Kind {
@@ -34,7 +38,9 @@ public record AccountEntry(
         /** An application has stored this number for this key. */
         STORED,
         /** The accounts up to this number were forgotten. */
-        FORGOTTEN
+        FORGOTTEN,
+        /** A range of settled numbers. */
+        SUMMARIZED
     }
 
     public AccountEntry {
@@ -50,12 +56,47 @@ public record AccountEntry(
                         && reason.isEmpty() != (range || kind == Kind.VOID)
                         && (key.isEmpty() ? kind != Kind.STORED : !range)
                         && (kind != Kind.OPEN || (endedMillis == 0 && ender.isEmpty()))
-                        && (kind == Kind.SKIPPED
-                                ? isRange(number, last, step)
-                                : last == number && step == 0);
+                        && (kind == Kind.SUMMARIZED) == (summary != null)
+                        && (summary == null
+                                ? (kind == Kind.SKIPPED
+                                        ? isRange(number, last, step)
+                                        : last == number && step == 0)
+                                : isSummarizedRange(number, last, step)
+                                        && day == Days.NONE
+                                        && key.isEmpty()
+                                        && drawer.isEmpty()
+                                        && ender.isEmpty());
         if (!sound) {
             throw new CommandFormatException("the account of number " + number + " is impossible");
         }
+    }
+
+    /** An entry that is not a summary. */
+    public AccountEntry(
+            Kind kind,
+            long number,
+            long last,
+            long step,
+            long drawnMillis,
+            String drawer,
+            String key,
+            long endedMillis,
+            String ender,
+            String reason,
+            int day) {
+        this(
+                kind,
+                number,
+                last,
+                step,
+                drawnMillis,
+                drawer,
+                key,
+                endedMillis,
+                ender,
+                reason,
+                day,
+                null);
     }
 
     /** An entry without the date of a document. */
@@ -97,7 +138,8 @@ public record AccountEntry(
                 endedMillis,
                 ender,
                 reason,
-                date);
+                date,
+                summary);
     }
 
     /** Whether {@code last} is a whole number of steps after {@code first}. */
@@ -105,6 +147,36 @@ public record AccountEntry(
         return step > 0
                 ? last >= first && Long.remainderUnsigned(last - first, step) == 0
                 : step < 0 && last <= first && Long.remainderUnsigned(first - last, -step) == 0;
+    }
+
+    /** Whether this is a range of at most {@link Summary#NUMBERS_MAX} numbers. */
+    public static boolean isSummarizedRange(long first, long last, long step) {
+        if (!isRange(first, last, step)) {
+            return false;
+        }
+        long steps =
+                step > 0
+                        ? Long.divideUnsigned(last - first, step)
+                        : Long.divideUnsigned(first - last, -step);
+        return Long.compareUnsigned(steps, Summary.NUMBERS_MAX) < 0;
+    }
+
+    /** A range of settled numbers, with the times of its first draw and of its last settle. */
+    public static AccountEntry summarized(
+            long first, long last, long step, long drawnMillis, long endedMillis, Summary summary) {
+        return new AccountEntry(
+                Kind.SUMMARIZED,
+                first,
+                last,
+                step,
+                drawnMillis,
+                "",
+                "",
+                endedMillis,
+                "",
+                "",
+                Days.NONE,
+                summary);
     }
 
     public static AccountEntry margin(long first, String reason) {

@@ -45,7 +45,9 @@ public record AlterSequenceCommand(
 
     @Override
     public Feature feature() {
-        if (options.isProtected() != null) {
+        if (options.summarizeAfterSeconds() != null) {
+            return Feature.SUMMARIES;
+        } else if (options.isProtected() != null) {
             return Feature.PROTECTION;
         } else if (options.loading() != null || options.numbering().isLater()) {
             return Feature.INVARIANTS;

@@ -24,7 +24,9 @@ public final class ClusterVersion {
 
     public static final int V0_4 = 5;
 
-    public static final int CURRENT = V0_4;
+    public static final int V0_5 = 6;
+
+    public static final int CURRENT = V0_5;
 
     private ClusterVersion() {}
 
@@ -45,6 +47,7 @@ public final class ClusterVersion {
             case SECOND -> "runs release 0.1.0";
             case V0_2 -> "runs release 0.2.0";
             case V0_3 -> "runs release 0.3.0";
+            case V0_4 -> "runs release 0.4.0";
             default -> "has not reported its version";
         };
     }

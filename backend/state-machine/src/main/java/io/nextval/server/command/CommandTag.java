@@ -9,6 +9,7 @@ import static io.nextval.server.command.Feature.INVARIANTS;
 import static io.nextval.server.command.Feature.KEYS;
 import static io.nextval.server.command.Feature.MEMBERS;
 import static io.nextval.server.command.Feature.STAMPS;
+import static io.nextval.server.command.Feature.SUMMARIES;
 import static io.nextval.server.command.GroupKind.ANY;
 import static io.nextval.server.command.GroupKind.CATALOG;
 import static io.nextval.server.command.GroupKind.SEQUENCER;
@@ -59,6 +60,7 @@ public enum CommandTag {
     // Rewinds if it creates a counter within the values that a draw would have skipped.
     ADVANCE_COUNTERS(27, AdvanceCountersCommand::read, STAMPS, SLOT_OWNER, LARGE, REWINDS),
     END_DOCUMENTS(28, EndDocumentsCommand::read, INVARIANTS, SLOT_OWNER),
+    SUMMARIZE(29, SummarizeCommand::read, SUMMARIES, SEQUENCER),
     ADOPT_SLOTS(32, AdoptSlotsCommand::read, BASE, SEQUENCER),
     BARRIER(33, BarrierCommand::read, BASE, ANY),
     PREPARE_TASK(34, PrepareTaskCommand::read, BASE, SEQUENCER),

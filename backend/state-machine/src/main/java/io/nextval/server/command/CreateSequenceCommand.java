@@ -38,7 +38,9 @@ public record CreateSequenceCommand(
 
     @Override
     public Feature feature() {
-        if (definition.isProtected()) {
+        if (definition.summarizeAfterSeconds() != 0) {
+            return Feature.SUMMARIES;
+        } else if (definition.isProtected()) {
             return Feature.PROTECTION;
         } else if (definition.loading()
                 || NumberingOptions.of(definition.numbering()).isLater()

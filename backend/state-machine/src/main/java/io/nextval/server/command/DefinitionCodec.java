@@ -20,8 +20,9 @@ public final class DefinitionCodec {
     private static final int NUMBERING = 16;
     private static final int LOADING = 32;
     private static final int PROTECTED = 64;
-    private static final int ALL =
-            PROTECTED | CYCLE | ORDERED | KEEP_KEYS | ACCOUNTS | NUMBERING | LOADING;
+
+    /** Flag: the age at which accounts are summarized follows. It is the last bit of the byte. */
+    private static final int SUMMARIZE = 128;
 
     private DefinitionCodec() {}
 
@@ -40,9 +41,13 @@ public final class DefinitionCodec {
                         | (definition.accounts() ? ACCOUNTS : 0)
                         | (definition.numbering().isNone() ? 0 : NUMBERING)
                         | (definition.loading() ? LOADING : 0)
-                        | (definition.isProtected() ? PROTECTED : 0));
+                        | (definition.isProtected() ? PROTECTED : 0)
+                        | (definition.summarizeAfterSeconds() == 0 ? 0 : SUMMARIZE));
         if (keepKeys) {
             out.writeUnsigned(definition.keepKeysSeconds());
+        }
+        if (definition.summarizeAfterSeconds() != 0) {
+            out.writeUnsigned(definition.summarizeAfterSeconds());
         }
         if (!definition.numbering().isNone()) {
             NumberingCodec.write(out, NumberingOptions.of(definition.numbering()));
@@ -58,9 +63,7 @@ public final class DefinitionCodec {
         long maxValue = in.readSigned("maximum");
         long cache = in.readSigned("cache");
         int flags = in.readByte("sequence flags");
-        if ((flags & ~ALL) != 0) {
-            throw in.fail("unknown sequence flags " + flags);
-        }
+
         long keepKeys = SequenceDefinition.KEEP_KEYS_SECONDS;
         if ((flags & KEEP_KEYS) != 0) {
             keepKeys = keepKeys(in);
@@ -68,6 +71,10 @@ public final class DefinitionCodec {
                     keepKeys != SequenceDefinition.KEEP_KEYS_SECONDS,
                     "an explicitly encoded default value,");
         }
+        long summarizeAfter = (flags & SUMMARIZE) == 0 ? 0 : summarizeAfter(in);
+        in.require(
+                (flags & SUMMARIZE) == 0 || summarizeAfter != 0,
+                "an explicitly encoded default value,");
         return new SequenceDefinition(
                 type,
                 start,
@@ -81,7 +88,13 @@ public final class DefinitionCodec {
                 (flags & ACCOUNTS) != 0,
                 (flags & NUMBERING) == 0 ? Numbering.NONE : NumberingCodec.read(in),
                 (flags & LOADING) != 0,
-                (flags & PROTECTED) != 0);
+                (flags & PROTECTED) != 0,
+                summarizeAfter);
+    }
+
+    /** Reads the age at which accounts are summarized; 0 is never. */
+    static long summarizeAfter(ByteReader in) {
+        return in.readUpTo(Interval.SECONDS_MAX, "age of summarized accounts");
     }
 
     /** Reads the key retention time. */

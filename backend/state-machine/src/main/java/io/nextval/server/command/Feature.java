@@ -36,7 +36,9 @@ public enum Feature {
     INVARIANTS(ClusterVersion.V0_3),
 
     /** The option PROTECTED, with snapshot version 12. */
-    PROTECTION(ClusterVersion.V0_4);
+    PROTECTION(ClusterVersion.V0_4),
+    /** Summaries of accounts, and the end of the fixed limits on data, with snapshot version 13. */
+    SUMMARIES(ClusterVersion.V0_5);
 
     private final int version;
 

@@ -34,7 +34,8 @@ final class OptionsCodec {
     private static final int LOADING_ON = 1 << 17;
     private static final int PROTECTED = 1 << 18;
     private static final int PROTECTED_ON = 1 << 19;
-    private static final int ALL = (1 << 20) - 1;
+    private static final int SUMMARIZE = 1 << 20;
+    private static final int ALL = (1 << 21) - 1;
 
     private OptionsCodec() {}
 
@@ -54,6 +55,9 @@ final class OptionsCodec {
         if (!options.numbering().isNone()) {
             NumberingCodec.write(out, options.numbering());
         }
+        if (options.summarizeAfterSeconds() != null) {
+            out.writeUnsigned(options.summarizeAfterSeconds());
+        }
     }
 
     private static int flags(SequenceOptions options) {
@@ -69,7 +73,8 @@ final class OptionsCodec {
                 | choice(options.accounts(), ACCOUNTS, ACCOUNTS_ON)
                 | (options.numbering().isNone() ? 0 : NUMBERING)
                 | choice(options.loading(), LOADING, LOADING_ON)
-                | choice(options.isProtected(), PROTECTED, PROTECTED_ON);
+                | choice(options.isProtected(), PROTECTED, PROTECTED_ON)
+                | (options.summarizeAfterSeconds() == null ? 0 : SUMMARIZE);
     }
 
     private static int bound(@Nullable Bound bound, int said, int value) {
@@ -118,6 +123,8 @@ final class OptionsCodec {
                                 : NumberingOptions.NONE)
                 .loading(has(flags, LOADING) ? has(flags, LOADING_ON) : null)
                 .isProtected(has(flags, PROTECTED) ? has(flags, PROTECTED_ON) : null)
+                .summarizeAfterSeconds(
+                        has(flags, SUMMARIZE) ? DefinitionCodec.summarizeAfter(in) : null)
                 .build();
     }
 

@@ -30,6 +30,14 @@ public record RestoreAccountsCommand(Ticket ticket, String schema, String name, 
     }
 
     @Override
+    public Feature feature() {
+        return AccountBatch.unpack(packed).entries().stream()
+                        .anyMatch(entry -> entry.summary() != null)
+                ? Feature.SUMMARIES
+                : tag().feature;
+    }
+
+    @Override
     public void writeBody(ByteWriter out) {
         writeTicket(out, ticket);
         writeName(out, schema, name);

@@ -21,7 +21,11 @@ public record SetClusterVersionCommand(int version) implements Command {
 
     @Override
     public Feature feature() {
-        return version == ClusterVersion.V0_3 ? Feature.INVARIANTS : Feature.PROTECTION;
+        return switch (version) {
+            case ClusterVersion.V0_3 -> Feature.INVARIANTS;
+            case ClusterVersion.V0_4 -> Feature.PROTECTION;
+            default -> Feature.SUMMARIES;
+        };
     }
 
     @Override

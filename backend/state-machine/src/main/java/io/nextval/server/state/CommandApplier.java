@@ -65,6 +65,7 @@ import io.nextval.server.command.SetSequenceOwnerCommand;
 import io.nextval.server.command.SetValueCommand;
 import io.nextval.server.command.SplitCommand;
 import io.nextval.server.command.StartNodeCommand;
+import io.nextval.server.command.SummarizeCommand;
 import io.nextval.server.command.Task;
 import io.nextval.server.command.UseSequenceCommand;
 import io.nextval.server.state.access.AccessRefusals;
@@ -79,6 +80,7 @@ import io.nextval.server.state.sequences.KeyCommands;
 import io.nextval.server.state.sequences.PositionCommands;
 import io.nextval.server.state.sequences.SequenceCommands;
 import io.nextval.server.state.sequences.SequenceTable;
+import io.nextval.server.state.sequences.Summarizing;
 import io.nextval.server.state.sequences.TaskSteps;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Answers;
@@ -166,6 +168,8 @@ final class CommandApplier {
         }
         if (command.feature() == Feature.PROTECTION) {
             sequences.setKnowsProtection();
+        } else if (command.feature() == Feature.SUMMARIES) {
+            sequences.setKnowsSummaries();
         }
         return apply(command);
     }
@@ -201,6 +205,7 @@ final class CommandApplier {
             case END_DOCUMENTS -> accounts.end((EndDocumentsCommand) command, caller, now);
             case FORGET_NUMBERS -> accounts.forget((ForgetNumbersCommand) command, choice, caller);
             case ADD_ACCOUNTS -> accounts.add((RestoreAccountsCommand) command, caller, now);
+            case SUMMARIZE -> new Summarizing(sequences, (SummarizeCommand) command, now).run();
             case ADOPT_SLOTS -> adoptSlots((AdoptSlotsCommand) command);
             case REMEMBER_DROPS -> rememberDrops();
             // The first command of its feature has the same effect, so applyAs does the work.

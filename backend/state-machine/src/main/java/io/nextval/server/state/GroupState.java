@@ -384,12 +384,15 @@ public final class GroupState implements OfflineTransfers.Group {
             case BUDGETS, STAMPS -> recent;
             case INVARIANTS -> sequences.damage().enforced();
             case PROTECTION -> sequences.knowsProtection();
+            case SUMMARIES -> sequences.knowsSummaries();
         };
     }
 
     /** The {@link ClusterVersion} that this group's log proves for all nodes. Thread-safe. */
     public int clusterVersion() {
-        if (knows(Feature.PROTECTION)) {
+        if (knows(Feature.SUMMARIES)) {
+            return ClusterVersion.V0_5;
+        } else if (knows(Feature.PROTECTION)) {
             return ClusterVersion.V0_4;
         } else if (knows(Feature.INVARIANTS)) {
             return ClusterVersion.V0_3;

@@ -48,6 +48,9 @@ public final class SnapshotReader {
                 || (version >= SnapshotFormat.WITH_INVARIANTS && in.readBoolean("had transfers"))) {
             state.sequences().transfers().setKnown();
         }
+        if (version >= SnapshotFormat.WITH_SUMMARIES) {
+            state.sequences().setKnowsSummaries();
+        }
         CatalogCodec.read(in, version, state.catalog(), logTimeMillis);
         boolean isCatalog = state.group() == GroupState.CATALOG_GROUP;
         in.require(isCatalog || CatalogCodec.blank(state.catalog()), "a catalog in another group");

@@ -171,7 +171,9 @@ public final class SnapshotWriter {
 
     /** The oldest version that can hold the state. */
     public static int versionOf(GroupState state) {
-        if (state.sequences().knowsProtection()) {
+        if (state.sequences().knowsSummaries()) {
+            return SnapshotFormat.WITH_SUMMARIES;
+        } else if (state.sequences().knowsProtection()) {
             return SnapshotFormat.WITH_PROTECTION;
         } else if (state.sequences().damage().enforced()) {
             return SnapshotFormat.WITH_INVARIANTS;

@@ -116,6 +116,7 @@ final class HelpText {
                       | MINVALUE n | NO MINVALUE | MAXVALUE n | NO MAXVALUE
                       | CACHE n | NO CACHE | ORDER | NO ORDER | CYCLE | NO CYCLE
                       | KEEP KEYS 'time' | WITH ACCOUNTS | WITHOUT ACCOUNTS
+                      | SUMMARIZE AFTER 'time' | NO SUMMARIZE
                       | WITH SERIES | PER { YEAR [STARTING MONTH m [DAY d]] | MONTH | WEEK | DAY }
                       | WITHOUT SERIES | NO PERIOD | { WITH | WITHOUT } DATES IN ORDER
                       | TIME ZONE 'zone' | NO TIME ZONE | FORMAT 'format' [FROM 'date'] | NO FORMAT

@@ -70,6 +70,7 @@ public final class FailureFrames {
                     case STAMPS -> "this statement cannot run";
                     case INVARIANTS -> "a sequence cannot be marked as LOADING";
                     case PROTECTION -> "a sequence cannot be marked as PROTECTED";
+                    case SUMMARIES -> "accounts cannot be summarized";
                     case BUDGETS -> "a memory budget cannot be set";
                 };
         return new Failure(

@@ -54,6 +54,7 @@ record CreateSequenceBatch(List<CreateSequence> statements) {
                             && create.options().numbering().isNone()
                             && create.options().loading() == null
                             && create.options().isProtected() == null
+                            && create.options().summarizeAfterSeconds() == null
                             && reading.folded() == null
                             && reading.notices().isEmpty()
                     ? create

@@ -103,14 +103,15 @@ public enum CatalogView {
                     + " with_series bool, per text, starting_month int4, time_zone text,"
                     + " format text, closed_before date, new_counters_skip int8, counters int8,"
                     + " status text, starting_day int4, format_changes text, dates_in_order bool,"
-                    + " protected bool"),
+                    + " protected bool, summarize_after text"),
     NUMBERS(
             "nextval",
             Fill.NUMBERS,
             "sequence_schema text, sequence_name text, number int8, state text, key text,"
                     + " drawn_by text, drawn_at timestamptz, ended_by text, ended_at timestamptz,"
                     + " reason text, last_number int8, count int8, series text,"
-                    + " period_start date, on_date date, code text"),
+                    + " period_start date, on_date date, code text, first_date date, last_date date,"
+                    + " date_digest text, key_digest text, last_key text"),
     SEQUENCE_USAGE(
             "nextval",
             Fill.SEQUENCES,

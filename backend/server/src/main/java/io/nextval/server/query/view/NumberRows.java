@@ -1,5 +1,6 @@
 package io.nextval.server.query.view;
 
+import io.nextval.server.command.Summary;
 import io.nextval.server.query.run.Actor;
 import io.nextval.server.query.run.Execution;
 import io.nextval.server.query.run.NumberChoice;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Objects;
@@ -87,6 +89,7 @@ public final class NumberRows implements Operator.Cursor {
     }
 
     private @Nullable Object[] row(SequenceInfo sequence, CounterInfo of, Account account) {
+        Summary summary = account.summary();
         return new @Nullable Object[] {
             sequence.schema(),
             sequence.name(),
@@ -108,8 +111,17 @@ public final class NumberRows implements Operator.Cursor {
                             .numbering()
                             .codeIfKnown(
                                     of.series(), of.periodStart(), account.day(), account.number())
-                    : null
+                    : null,
+            summary == null ? null : SeriesRows.date(summary.firstDay()),
+            summary == null ? null : SeriesRows.date(summary.lastDay()),
+            summary == null || !summary.hasDates() ? null : hex(summary.dateDigest()),
+            summary == null ? null : hex(summary.keyDigest()),
+            summary == null ? null : CatalogRows.known(summary.lastKey())
         };
+    }
+
+    private static @Nullable String hex(@Nullable Long digest) {
+        return digest == null ? null : HexFormat.of().toHexDigits(digest.longValue());
     }
 
     private static @Nullable Instant time(long millis) {

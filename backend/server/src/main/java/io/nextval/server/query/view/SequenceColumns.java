@@ -58,6 +58,10 @@ final class SequenceColumns {
             case 16 -> s.info().comment();
             case 32 -> s.info().isDamaged() ? "damaged" : d.loading() ? "loading" : "ready";
             case 36 -> d.isProtected();
+            case 37 ->
+                    d.summarizeAfterSeconds() == 0
+                            ? null
+                            : Interval.text(d.summarizeAfterSeconds());
             case 24, 25, 26, 27, 28, 29, 30, 33, 34, 35 ->
                     ofNumbering(column, d.numbering(), s.info().counters());
             default -> CatalogRows.mayRead(s, run) ? ofUse(column, s) : null;

@@ -1,6 +1,6 @@
 package io.nextval.server.state.accounts;
 
-import io.nextval.server.state.value.StateLimits;
+import io.nextval.server.command.Summary;
 import io.nextval.server.state.view.Account;
 
 import org.jspecify.annotations.Nullable;
@@ -8,17 +8,22 @@ import org.jspecify.annotations.Nullable;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The size of an account for {@link StateLimits#ACCOUNT_BYTES_PER_GROUP_MAX}. It depends on the
- * content alone, not on how well that packs. Stateless.
+ * The size of an account for the memory budget. It depends on the content alone, not on how well
+ * that packs. Stateless.
  */
 final class AccountBytes {
     /** Bytes per number, excluding strings. A range counts twice. */
     static final int EACH = 16;
 
+    /** Bytes of the dates and digests of a summarized range, excluding its last key. */
+    private static final int SUMMARY = 16;
+
     private AccountBytes() {}
 
     static int of(Account account) {
+        Summary summary = account.summary();
         return (account.span() == null ? EACH : 2 * EACH)
+                + (summary == null ? 0 : SUMMARY + of(summary.lastKey()))
                 + of(account.key())
                 + of(account.reason());
     }

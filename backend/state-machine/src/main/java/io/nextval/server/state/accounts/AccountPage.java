@@ -34,13 +34,17 @@ final class AccountPage {
     private short count;
     private short open;
     private short voided;
-    private short ranges;
+    private short skippedRanges;
+    private boolean hasSummaries;
 
     /** The total size of the accounts, for the group's limit. */
     private int bytes;
 
     private long first;
     private long last;
+
+    /** When the oldest settled account that is still whole was settled. */
+    private long firstSettledMillis = Long.MAX_VALUE;
 
     /** Any thread may replace the array with another division of the same accounts. */
     private volatile byte[][] parts;
@@ -68,7 +72,9 @@ final class AccountPage {
         count = original.count;
         open = original.open;
         voided = original.voided;
-        ranges = original.ranges;
+        skippedRanges = original.skippedRanges;
+        hasSummaries = original.hasSummaries;
+        firstSettledMillis = original.firstSettledMillis;
         bytes = original.bytes;
         first = original.first;
         last = original.last;
@@ -88,10 +94,10 @@ final class AccountPage {
 
     /** The count of numbers in the page's skipped ranges. */
     BigInteger skipped() {
-        return ranges == 0
+        return skippedRanges == 0
                 ? BigInteger.ZERO
                 : Arrays.stream(accounts())
-                        .filter(account -> account.span() != null)
+                        .filter(account -> account.state() == Account.State.SKIPPED)
                         .map(range -> BigInteger.valueOf(range.count()))
                         .reduce(BigInteger.ZERO, BigInteger::add);
     }
@@ -106,6 +112,15 @@ final class AccountPage {
 
     long last() {
         return last;
+    }
+
+    /** Whether an account that is not summarized was settled at or before this time. */
+    boolean hasSettled(long untilMillis) {
+        return firstSettledMillis <= untilMillis;
+    }
+
+    boolean hasSummaries() {
+        return hasSummaries;
     }
 
     /** Unpacks all accounts. */
@@ -233,7 +248,12 @@ final class AccountPage {
         count = (short) (count + sign);
         open = (short) (open + (account.open() ? sign : 0));
         voided = (short) (voided + (account.state() == Account.State.VOID ? sign : 0));
-        ranges = (short) (ranges + (account.span() != null ? sign : 0));
+        skippedRanges =
+                (short) (skippedRanges + (account.state() == Account.State.SKIPPED ? sign : 0));
+        hasSummaries |= account.summary() != null;
+        if (account.state() == Account.State.SETTLED) {
+            firstSettledMillis = Math.min(firstSettledMillis, account.endedMillis());
+        }
         bytes += sign * AccountBytes.of(account);
     }
 

@@ -103,6 +103,11 @@ public final class Accounts implements AccountList {
         return latestMillis >= 0;
     }
 
+    /** Notes that an account has come between others, whatever its time. */
+    void doubtTimeOrder() {
+        latestMillis = -1;
+    }
+
     private void noteTime(long drawnMillis) {
         latestMillis =
                 latestMillis < 0 || drawnMillis < Math.max(1, latestMillis) ? -1 : drawnMillis;
@@ -348,7 +353,7 @@ public final class Accounts implements AccountList {
         return AccountPage.floor(pageCount, i -> page(i).first(), number, downwards);
     }
 
-    /** The account of a number, or the skipped range around it; null if there is none. */
+    /** The account of a number, or the range around it; null if there is none. */
     @Override
     public @Nullable Account find(long number) {
         return find(number, false);
@@ -410,7 +415,10 @@ public final class Accounts implements AccountList {
         if (account == null) {
             return isForgotten(number) ? Ending.FORGOTTEN : Ending.UNKNOWN;
         } else if (account.span() != null) {
-            return isOf(account, number) ? Ending.SKIPPED : Ending.UNKNOWN;
+            Ending summarized = reason == null ? Ending.SAID_BEFORE : Ending.CONTRADICTED;
+            return !isOf(account, number)
+                    ? Ending.UNKNOWN
+                    : account.summary() == null ? Ending.SKIPPED : summarized;
         } else if (account.open()) {
             return Ending.ENDED;
         }
@@ -508,43 +516,51 @@ public final class Accounts implements AccountList {
 
     /**
      * Forgets the accounts of all numbers up to this one, which have ended; returns how many. A
-     * skipped range that reaches beyond the number stays whole.
+     * range that reaches beyond the number stays whole.
      */
     public long forget(long upTo, AccountBook book) {
         long countBefore = count;
         int pagesGone = 0;
         while (pagesGone < pageCount && !before(upTo, page(pagesGone).last())) {
-            AccountPage page = page(pagesGone);
-            took(-page.count(), -page.bytes(), 0, book);
-
-            forgotten = page.last();
-            pagesGone++;
+            forgotten = page(pagesGone++).last();
         }
-        pageCount -= pagesGone;
-        firstOpen -= pagesGone;
-        pages = Arrays.copyOfRange(pages, pagesGone, pagesGone + pageCount);
-        if (pageCount > 0 && !before(upTo, page(0).first())) {
-            forgetInFirst(upTo, book);
+        List<Account> rest = List.of();
+        if (pagesGone < pageCount && !before(upTo, page(pagesGone).first())) {
+            rest = Arrays.asList(page(pagesGone++).accounts());
+            while (!before(upTo, rest.get(0).last())) {
+                forgotten = rest.get(0).last();
+                rest = rest.subList(1, rest.size());
+            }
         }
+        replacePages(0, pagesGone, rest, book);
         return countBefore - count;
     }
 
-    private void forgetInFirst(long upTo, AccountBook book) {
-        AccountPage page = page(0);
-        Account[] accounts = page.accounts();
-        int gone = 0;
-        while (!before(upTo, accounts[gone].last())) {
-            gone++;
+    /**
+     * Replaces the pages from {@code from} to before {@code to} with full pages of these accounts.
+     */
+    void replacePages(int from, int to, List<Account> accounts, AccountBook book) {
+        int added = (accounts.size() + AccountPage.ACCOUNTS_MAX - 1) / AccountPage.ACCOUNTS_MAX;
+        int more = added - (to - from);
+        for (int i = from; i < to; i++) {
+            took(-page(i).count(), -page(i).bytes(), -page(i).open(), book);
         }
-        if (gone == 0) {
-            return;
+        @Nullable AccountPage[] next = more == 0 ? pages : Arrays.copyOf(pages, pageCount + more);
+        System.arraycopy(pages, to, next, to + more, pageCount - to);
+        for (int i = 0; i < added; i++) {
+            int end = Math.min(accounts.size(), (i + 1) * AccountPage.ACCOUNTS_MAX);
+            AccountPage page =
+                    new AccountPage(
+                            owner,
+                            accounts.subList(i * AccountPage.ACCOUNTS_MAX, end)
+                                    .toArray(new Account[0]));
+            took(page.count(), page.bytes(), page.open(), book);
+            next[from + i] = page;
         }
-        forgotten = accounts[gone - 1].last();
-        Account[] rest = Arrays.copyOfRange(accounts, gone, page.count());
-        AccountPage left = new AccountPage(owner, rest);
-
-        pages[0] = left;
-        took(-gone, left.bytes() - page.bytes(), 0, book);
+        pages = next;
+        pageCount += more;
+        firstOpen = firstOpen >= to ? firstOpen + more : Math.min(firstOpen, from);
+        skipEndedPages();
     }
 
     /** Restores a backup's last forgotten number, unless accounts exist at or before it. */
@@ -554,7 +570,7 @@ public final class Accounts implements AccountList {
         }
     }
 
-    /** How many accounts there are; a skipped range is one. */
+    /** How many accounts there are; a range is one. */
     @Override
     public long count() {
         return count;

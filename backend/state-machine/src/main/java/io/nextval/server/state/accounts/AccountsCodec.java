@@ -3,7 +3,6 @@ package io.nextval.server.state.accounts;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.CommandLimits;
 import io.nextval.server.state.snapshot.SnapshotFormat;
-import io.nextval.server.state.value.StateLimits;
 import io.nextval.server.state.view.Account;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
@@ -15,8 +14,6 @@ import java.util.List;
 
 /** The accounts of a sequence in a snapshot, see {@link SnapshotFormat}. Stateless. */
 public final class AccountsCodec {
-    private static final int PAGES_MAX =
-            (int) (StateLimits.ACCOUNT_BYTES_PER_GROUP_MAX / AccountBytes.EACH);
 
     private static final int PAGE_BYTES_MAX = 1 << 24;
 
@@ -52,7 +49,7 @@ public final class AccountsCodec {
         if (dated) {
             readUsers(in, accounts, book);
         }
-        int pages = in.readCount(PAGES_MAX, 8, "pages of accounts");
+        int pages = in.readCount(Integer.MAX_VALUE, 8, "pages of accounts");
         for (int i = 0; i < pages; i++) {
             byte[] packed =
                     in.readBytes(in.readCount(PAGE_BYTES_MAX, 1, "bytes of accounts"), "accounts");
@@ -101,7 +98,8 @@ public final class AccountsCodec {
                             && (span == null
                                     || (dated
                                             && span.step() != 0
-                                            && span.step() < 0 == accounts.downwards())),
+                                            && span.step() < 0 == accounts.downwards()))
+                            && (account.summary() == null || Summaries.isPossible(account)),
                     "account of " + number + " is impossible,");
         }
     }

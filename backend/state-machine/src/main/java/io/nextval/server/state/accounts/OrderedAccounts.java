@@ -27,7 +27,7 @@ public record OrderedAccounts(Accounts accounts, List<Long> duplicates) {
         List<Account> ranges = new ArrayList<>();
         List<Long> duplicates = new ArrayList<>();
         for (Account account : original.stored()) {
-            if (account.span() != null) {
+            if (account.state() == Account.State.SKIPPED) {
                 ranges.add(account);
             } else if (original.isForgotten(account.number())
                     || kept.putIfAbsent(account.number(), account) != null) {
@@ -38,7 +38,13 @@ public record OrderedAccounts(Accounts accounts, List<Long> duplicates) {
         Accounts ordered = new Accounts(original.downwards());
         ordered.setForgotten(original.forgotten());
         ordered.addRestoredUsers(original.restoredUsers(), book);
-        kept.values().forEach(account -> ordered.put(account, book));
+        for (Account account : kept.values()) {
+            if (ordered.isNew(account.number())) {
+                ordered.put(account, book);
+            } else {
+                duplicates.add(account.number()); // it lies within a summary
+            }
+        }
         return new OrderedAccounts(ordered, duplicates);
     }
 

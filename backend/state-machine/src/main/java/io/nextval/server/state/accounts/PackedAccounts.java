@@ -2,6 +2,7 @@ package io.nextval.server.state.accounts;
 
 import io.nextval.server.command.CommandLimits;
 import io.nextval.server.command.Privileges;
+import io.nextval.server.command.Summary;
 import io.nextval.server.state.value.BrokenStateException;
 import io.nextval.server.state.view.Account;
 import io.nextval.server.state.view.Account.State;
@@ -22,7 +23,7 @@ import java.util.Arrays;
  *           | time since the draw before, of each but the first… | runs of drawers | runs of states
  *           | time from draw to end, of each that ended… | runs of their enders
  *           | runs of whether there is a key | keys… | reasons of those that have one…
- *           | (last number, step) of each skipped range…
+ *           | (last number, step, {@link Summary} if it is summarized) of each range…
  *           | runs of the dates of the documents, if any account has one
  * runs     := (value zigzag, repeat count)… until the column is complete
  * text     := length of the prefix shared with the previous text | n, the remaining bytes
@@ -67,6 +68,9 @@ final class PackedAccounts {
             if (span != null) {
                 out.writeSigned(span.last());
                 out.writeSigned(span.step());
+                if (span.summary() != null) {
+                    span.summary().write(out);
+                }
             }
         }
         if (hasDate(accounts, count)) {
@@ -177,7 +181,7 @@ final class PackedAccounts {
     /** Reads the columns whose lengths depend on the states. */
     private static final class Rest {
         private static final State[] STATES = {
-            State.OPEN, State.SETTLED, State.VOID, State.SKIPPED
+            State.OPEN, State.SETTLED, State.VOID, State.SKIPPED, State.SUMMARIZED
         };
 
         private final ByteReader in;
@@ -208,7 +212,12 @@ final class PackedAccounts {
             long[] enders = users(in, endedCount);
             long[] named = runs(in, count, "whether there is a key");
             @Nullable String[] keys = texts(i -> named[i] == 1, "key");
-            @Nullable String[] reasons = texts(i -> states[i] >= State.VOID.code(), "reason");
+            @Nullable String[] reasons =
+                    texts(
+                            i ->
+                                    states[i] == State.VOID.code()
+                                            || states[i] == State.SKIPPED.code(),
+                            "reason");
             Account[] accounts = new Account[count];
             int end = 0;
             for (int i = 0; i < count; i++) {
@@ -223,12 +232,18 @@ final class PackedAccounts {
                                 ended[i],
                                 state == State.OPEN ? 0 : enders[end++],
                                 reasons[i],
-                                state == State.SKIPPED
-                                        ? new Account.Span(
-                                                in.readSigned("last number"), in.readSigned("step"))
-                                        : null);
+                                span(state));
             }
             return accounts;
+        }
+
+        private Account.@Nullable Span span(State state) {
+            return state == State.SKIPPED || state == State.SUMMARIZED
+                    ? new Account.Span(
+                            in.readSigned("last number"),
+                            in.readSigned("step"),
+                            state == State.SUMMARIZED ? Summary.read(in) : null)
+                    : null;
         }
 
         private interface Has {

@@ -36,6 +36,9 @@ public final class KeyTable {
     /** Entries per page after a sweep, so that some can be inserted without a split. */
     private static final int SWEPT_ENTRIES = 24;
 
+    /** A page with fewer entries takes some of its neighbour, so that removals free memory. */
+    private static final int SPARSE_ENTRIES = 14;
+
     /** A page's array grows by this many entries at a time, to waste little memory. */
     private static final int GROWTH_ENTRIES = 4;
 
@@ -183,6 +186,45 @@ public final class KeyTable {
         longs[index * LONGS + 1] = low;
         longs[index * LONGS + 2] = value;
         longs[index * LONGS + 3] = mark;
+    }
+
+    /** Removes an entry if it is there. */
+    void remove(KeyId id) {
+        if (find(id) == null) {
+            return;
+        }
+        Segment segment = own(segmentOf(id.high()));
+        int at = segment.pageOf(id.high(), id.low());
+        Page page = own(segment, at);
+        int from = page.indexOf(id.high(), id.low()) * LONGS;
+        page.size--;
+        System.arraycopy(page.longs, from + LONGS, page.longs, from, page.size * LONGS - from);
+        size--;
+        if (page.size == 0 && segment.count == 1) {
+            segments[segmentOf(id.high())] = null;
+        } else if (page.size < SPARSE_ENTRIES && segment.count > 1) {
+            rebalance(segment, Math.min(at, segment.count - 2));
+        } else if (page.longs.length > (page.size + 2 * GROWTH_ENTRIES) * LONGS) {
+            page.longs = Arrays.copyOf(page.longs, (page.size + GROWTH_ENTRIES / 2) * LONGS);
+        }
+    }
+
+    /** Joins a page with the next one, or divides their entries evenly if they are too many. */
+    private void rebalance(Segment segment, int at) {
+        Page left = segment.pages[at];
+        Page right = segment.pages[at + 1];
+        int entries = left.size + right.size;
+        Page both = new Page(Arrays.copyOf(left.longs, entries * LONGS), entries, stamp);
+        System.arraycopy(right.longs, 0, both.longs, left.size * LONGS, right.size * LONGS);
+        if (entries > PAGE_ENTRIES) {
+            segment.pages[at] = part(both, 0, entries / 2);
+            segment.pages[at + 1] = part(both, entries / 2, entries);
+        } else {
+            segment.pages[at] = both;
+            segment.count--;
+            System.arraycopy(segment.pages, at + 2, segment.pages, at + 1, segment.count - at - 1);
+            segment.pages = Arrays.copyOf(segment.pages, segment.count);
+        }
     }
 
     /** Appends an entry from a snapshot; false if its id does not follow the previous one. */

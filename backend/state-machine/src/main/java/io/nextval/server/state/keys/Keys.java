@@ -29,9 +29,6 @@ public final class Keys {
 
     static final long SWEEP_MILLIS = 1_000;
 
-    /** With this many keys or more, every log entry sweeps a segment. */
-    private static final int SCARCE = StateLimits.KEYS_PER_GROUP_MAX / 8 * 7;
-
     /** How many keys {@link #sweepAhead} looks at: a few milliseconds of work at most. */
     public static final int SWEPT_AHEAD = 65_536;
 
@@ -66,6 +63,8 @@ public final class Keys {
 
     /** Capacity reserved for the keys of an incoming transfer. */
     private long reserved;
+
+    private int limit = StateLimits.KEYS_PER_GROUP_MAX;
 
     public Keys(Owners owners) {
         this.owners = owners;
@@ -123,7 +122,16 @@ public final class Keys {
 
     /** Whether this many more keys would exceed the group's limit. */
     public boolean isFull(int more) {
-        return table.size() + reserved + more > StateLimits.KEYS_PER_GROUP_MAX;
+        return table.size() + reserved + more > limit;
+    }
+
+    /** The group's limit on keys, see {@link io.nextval.server.state.memory.FixedLimits}. */
+    public int limit() {
+        return limit;
+    }
+
+    public void setLimit(int keys) {
+        limit = keys;
     }
 
     /** Reserves capacity for this many keys, replacing any earlier reservation. */
@@ -159,6 +167,39 @@ public final class Keys {
         return lastHistory;
     }
 
+    /**
+     * Removes the key of an account that is to be summarized. A key that has another number stays.
+     *
+     * @return false, without a change, if KEEP KEYS still covers the key
+     */
+    public boolean release(KeyId hash, int history, long number, long nowMillis) {
+        KeyTable.Kept kept = history == 0 ? null : table.find(hash.in(history));
+        if (kept != null
+                && kept.value() == number
+                && nowMillis / 1_000 - secondsOf(kept.mark()) <= owners.keepSeconds(history)) {
+            return false;
+        }
+        remove(hash, history, number);
+        return true;
+    }
+
+    /** Removes a key if it has this number. */
+    public void remove(KeyId hash, int history, long number) {
+        KeyId id = hash.in(history);
+        KeyTable.Kept kept = history == 0 ? null : table.find(id);
+        if (kept != null && kept.value() == number) {
+            table.remove(id);
+            tags.remove(id);
+            owners.counted(history, -1);
+        }
+    }
+
+    /** Whether a known key got its number after this log time. */
+    public boolean isYounger(KeyId hash, int history, long atMillis) {
+        KeyTable.Kept kept = table.find(hash.in(history));
+        return kept != null && secondsOf(kept.mark()) > atMillis / 1_000;
+    }
+
     /** Removes some keys of a history, and returns how many. Scans the whole table. */
     public int forget(int history, Selection selection) {
         int before = table.size();
@@ -178,7 +219,7 @@ public final class Keys {
             return;
         }
         long due = nowMillis / SWEEP_MILLIS;
-        if (due > sweptAt || table.size() >= SCARCE) {
+        if (due > sweptAt || table.size() >= limit / 8 * 7) {
             // After a long idle time, catch up by at most one pass over the table.
             sweptAt = Math.min(due, Math.max(sweptAt + 1, due - KeyTable.SEGMENTS));
             sweepNext(nowMillis);

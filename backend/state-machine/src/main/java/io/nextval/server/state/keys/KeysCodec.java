@@ -2,7 +2,6 @@ package io.nextval.server.state.keys;
 
 import io.nextval.server.state.value.CounterKeys;
 import io.nextval.server.state.value.KeyId;
-import io.nextval.server.state.value.StateLimits;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
 
@@ -37,7 +36,7 @@ public final class KeysCodec {
         int sweptSegment = (int) in.readUpTo(KeyTable.SEGMENTS - 1, "swept segment");
         long sweptAt = in.readUpTo(logTimeMillis / Keys.SWEEP_MILLIS + 1, "time of the sweep");
         keys.restored(lastHistory, sweptSegment, sweptAt);
-        return in.readCount(StateLimits.KEYS_PER_GROUP_MAX, 0, "key count");
+        return in.readCount(keys.limit(), 0, "key count");
     }
 
     /** Reads some of the entries, in their order. */

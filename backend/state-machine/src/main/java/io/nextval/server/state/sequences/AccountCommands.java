@@ -75,9 +75,7 @@ public final class AccountCommands {
 
     /** Like {@link #noRoom}, but ignores the quota. */
     static @Nullable Answer beyondLimits(SequenceTable table, int keys, long bytes) {
-        if (bytes > 0
-                && table.accountBook().heapBytes() + bytes
-                        > StateLimits.ACCOUNT_BYTES_PER_GROUP_MAX) {
+        if (bytes > 0 && table.accountBook().heapBytes() + bytes > table.limits().accountBytes()) {
             return AccountAnswers.full();
         } else if (table.keys().isFull(keys)) {
             return SequenceRefusals.tooManyKeys();
@@ -265,8 +263,7 @@ public final class AccountCommands {
         long more = bytes - table.memory().budget().reasonReserveBytes();
         return Quotas.allowsReasons(table, sequence, bytes)
                 && table.memory().dataBytes() + more <= table.memory().budget().dataBytes()
-                && table.accountBook().heapBytes() + more
-                        <= StateLimits.ACCOUNT_BYTES_PER_GROUP_MAX;
+                && table.accountBook().heapBytes() + more <= table.limits().accountBytes();
     }
 
     private static @Nullable Answer refusal(

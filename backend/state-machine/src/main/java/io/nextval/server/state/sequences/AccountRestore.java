@@ -3,10 +3,13 @@ package io.nextval.server.state.sequences;
 import io.nextval.server.command.AccountBatch;
 import io.nextval.server.command.AccountEntry;
 import io.nextval.server.command.AccountEntry.Kind;
+import io.nextval.server.command.Summary;
 import io.nextval.server.state.accounts.AccountBook;
 import io.nextval.server.state.accounts.Accounts;
+import io.nextval.server.state.accounts.Summaries;
 import io.nextval.server.state.memory.HeapBytes;
 import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.CodedText;
 import io.nextval.server.state.value.CounterKeys;
 import io.nextval.server.state.value.Grid;
 import io.nextval.server.state.value.KeyId;
@@ -51,6 +54,10 @@ final class AccountRestore {
     private final boolean positionFollows;
 
     private final List<Account> planned = new ArrayList<>();
+    private final List<SummaryRestore> summaries = new ArrayList<>();
+
+    /** The first conflict that involves a summary, as a {@link CodedText}. */
+    private @Nullable String summaryConflict;
 
     /** The number of a key, and its tag, see {@link CounterKeys}. */
     private record Keyed(long number, long tag) {}
@@ -88,16 +95,22 @@ final class AccountRestore {
                         "Nothing was added.",
                         "Check the sign of its INCREMENT.");
             }
-            int changes = planned.size() + newKeys.size();
+            int changes = changes();
             plan(entry, batch.checkOnly());
-            changed += planned.size() + newKeys.size() > changes ? 1 : 0;
+            changed += changes() > changes ? 1 : 0;
             before = entry;
         }
         if (conflicts.any()) {
             return conflicts.refusal();
+        } else if (summaryConflict != null) {
+            return Refusals.rejected(SqlState.UNIQUE_VIOLATION, summaryConflict, "", "");
         }
         Answer refusal = batch.checkOnly() ? null : apply();
         return refusal != null ? refusal : new Answer.Created(changed);
+    }
+
+    private int changes() {
+        return planned.size() + summaries.size() + newKeys.size();
     }
 
     private boolean follows(AccountEntry entry, @Nullable AccountEntry before) {
@@ -126,11 +139,45 @@ final class AccountRestore {
             forgotten = entry.number();
         } else if (entry.kind() == Kind.SKIPPED) {
             fillGaps(restored(entry), false);
+        } else if (entry.summary() != null) {
+            planSummary(entry, entry.summary());
+        } else if (isSummarized(entry.number())) {
+            if (entry.kind() == Kind.VOID) {
+                conflict(CodedText.VOID_IN_SUMMARY.with(entry.number(), sequence.name()));
+            }
         } else if (entry.kind() == Kind.STORED) {
             planStored(entry.number(), entry.key(), day(entry.day()));
         } else if (!accounts.isForgotten(entry.number())) {
             planRestored(restored(entry));
         }
+    }
+
+    private void planSummary(AccountEntry entry, Summary summary) {
+        Account.Span span = new Account.Span(entry.last(), entry.step(), summary);
+        SummaryRestore range =
+                new SummaryRestore(
+                        sequence,
+                        Account.summarized(
+                                entry.number(), span, entry.drawnMillis(), entry.endedMillis()));
+        SummaryRestore.Outcome outcome = range.outcome();
+        if (outcome == SummaryRestore.Outcome.CONFLICT
+                || !isOfThisPeriod(summary.firstDay())
+                || !isOfThisPeriod(summary.lastDay())) {
+            conflict(
+                    CodedText.SUMMARY_CONFLICT.with(entry.number(), entry.last(), sequence.name()));
+        } else if (outcome == SummaryRestore.Outcome.NEW) {
+            summaries.add(range);
+            bytes += range.moreBytes();
+        }
+    }
+
+    /** A summarized number is settled. Its account and its key do not come back. */
+    private boolean isSummarized(long number) {
+        return Summaries.covers(accounts, number);
+    }
+
+    private void conflict(String coded) {
+        summaryConflict = summaryConflict == null ? coded : summaryConflict;
     }
 
     private boolean canFollow(long number) {
@@ -352,6 +399,7 @@ final class AccountRestore {
         }
         accounts.addRestoredUsers(newUsers, book);
         planned.forEach(account -> accounts.put(account, book));
+        summaries.forEach(range -> range.apply(table));
         if (forgotten != null) {
             accounts.restoreForgotten(forgotten);
         }

@@ -82,6 +82,8 @@ record Alteration(
             min = increment < 0 || resetMin ? type.min() : 1;
         }
         long cache = options.cache() == null ? now.cache() : options.cache();
+        boolean accounts = options.accounts() == null ? now.accounts() : options.accounts();
+        long summarizeAfter = accounts ? now.summarizeAfterSeconds() : 0;
         return new SequenceDefinition(
                 type,
                 options.start() == null ? now.start() : options.start(),
@@ -94,10 +96,13 @@ record Alteration(
                 options.keepKeysSeconds() == null
                         ? now.keepKeysSeconds()
                         : options.keepKeysSeconds(),
-                options.accounts() == null ? now.accounts() : options.accounts(),
+                accounts,
                 numbering,
                 options.loading() == null ? now.loading() : options.loading(),
-                options.isProtected() == null ? now.isProtected() : options.isProtected());
+                options.isProtected() == null ? now.isProtected() : options.isProtected(),
+                options.summarizeAfterSeconds() == null
+                        ? summarizeAfter
+                        : options.summarizeAfterSeconds());
     }
 
     private static boolean ordered(

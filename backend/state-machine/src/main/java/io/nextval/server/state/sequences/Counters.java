@@ -2,6 +2,7 @@ package io.nextval.server.state.sequences;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nextval.server.command.Summary;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.collection.PagedTable;
 import io.nextval.server.state.memory.HeapBytes;
@@ -157,9 +158,14 @@ final class Counters {
                     counter.series(),
                     counter.lastValue(),
                     counter.isCalled(),
-                    last == null ? Days.NONE : last.day(),
+                    last == null ? Days.NONE : latestDay(last),
                     accounts);
         }
+    }
+
+    private static int latestDay(Account account) {
+        Summary summary = account.summary();
+        return summary == null ? account.day() : summary.lastDay();
     }
 
     private static Counter with(@Nullable Counter chain, Counter counter) {

@@ -6,7 +6,6 @@ import io.nextval.server.command.Target;
 import io.nextval.server.state.memory.HeapBytes;
 import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.value.Slots;
-import io.nextval.server.state.value.StateLimits;
 import io.nextval.server.state.view.Access;
 import io.nextval.sql.SequenceDefinition;
 
@@ -37,7 +36,7 @@ final class Creations {
         List<Target> free = new ArrayList<>();
         long held = 0;
         long bytes = 0;
-        int capacity = StateLimits.SEQUENCES_PER_GROUP_MAX - table.size();
+        int capacity = table.limits().sequences() - table.size();
         for (NewSequence sequence : sequences) {
             SequenceName name = name(sequence);
             SequenceDefinition definition = sequence.definition();

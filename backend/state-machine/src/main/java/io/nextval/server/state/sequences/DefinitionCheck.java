@@ -1,5 +1,6 @@
 package io.nextval.server.state.sequences;
 
+import io.nextval.server.state.value.CodedText;
 import io.nextval.server.state.value.NoticeText;
 import io.nextval.sql.DataType;
 import io.nextval.sql.Numbering;
@@ -32,6 +33,12 @@ final class DefinitionCheck {
             return SequenceDefinition.ACCOUNTS_WITH_CACHE;
         } else if (d.accounts() && d.cycle()) {
             return SequenceDefinition.ACCOUNTS_WITH_CYCLE;
+        }
+        if (SequenceDefinition.problemOfSummaries(
+                        d.summarizeAfterSeconds(), d.keepKeysSeconds(), d.accounts())
+                != null) {
+            return CodedText.BAD_SUMMARY_AGE.with(
+                    d.summarizeAfterSeconds(), d.keepKeysSeconds(), d.accounts());
         }
         problem = d.numbering().problem(d, enforced);
         return problem == null && d.numbering().lacksSecret()

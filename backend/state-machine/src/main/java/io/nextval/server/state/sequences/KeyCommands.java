@@ -7,6 +7,7 @@ import io.nextval.server.command.PackedKeys;
 import io.nextval.server.state.access.AccessRefusals;
 import io.nextval.server.state.access.Caller;
 import io.nextval.server.state.accounts.Accounts;
+import io.nextval.server.state.accounts.Summaries;
 import io.nextval.server.state.keys.Keys;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Answers;
@@ -210,6 +211,30 @@ public final class KeyCommands {
                 && table.keys().tag(key.hash(), history) != key.tag();
     }
 
+    /**
+     * A key that a load has derived gets its true age, so that its account is summarized on time.
+     */
+    private boolean ages(Sequence sequence, Added key, int history, long nowMillis) {
+        return table.knowsSummaries()
+                && sequence.definition().loading()
+                && table.keys()
+                        .isYounger(key.hash(), history, nowMillis - key.ageSeconds() * 1_000);
+    }
+
+    /** The key of a summarized number would never expire, because its number has an account. */
+    private static boolean isSummarized(Sequence sequence, Added key) {
+        Counters counters = sequence.counters();
+        return counters == null
+                ? isSummarized(sequence.accounts(), key.number())
+                : counters.any(
+                        CounterKeys.keyOfTag(key.tag(), sequence.definition().numbering()),
+                        counter -> isSummarized(counter.accounts(), key.number()));
+    }
+
+    private static boolean isSummarized(@Nullable Accounts accounts, long number) {
+        return accounts != null && Summaries.covers(accounts, number);
+    }
+
     private Answer add(Sequence sequence, List<Added> added, long nowMillis) {
         int history = table.keyOwners().historyOf(sequence);
         int ahead = 0;
@@ -217,7 +242,8 @@ public final class KeyCommands {
             if (!Invariants.hasPassedKey(sequence, key.tag(), key.number())) {
                 ahead++;
             } else if (table.keys().find(key.hash(), history, nowMillis) == null
-                    || redates(sequence, key, history)) {
+                    ? !isSummarized(sequence, key)
+                    : redates(sequence, key, history) || ages(sequence, key, history, nowMillis)) {
                 table.keys()
                         .put(
                                 key.hash(),

@@ -8,7 +8,6 @@ import io.nextval.server.state.value.Answers;
 import io.nextval.server.state.value.Quota;
 import io.nextval.server.state.value.Refusals;
 import io.nextval.server.state.value.SequenceName;
-import io.nextval.server.state.value.StateLimits;
 import io.nextval.sql.SqlState;
 
 import org.jspecify.annotations.Nullable;
@@ -20,9 +19,9 @@ import java.util.Objects;
  * thread only.
  *
  * <p>A {@link Quota} that a superuser has set is a count. By default a sequence may grow as long as
- * an eighth of its own size stays free: in the memory budget, and in its group's limits on keys and
- * accounts. So the largest sequence stops first, at 8/9 of the capacity, and smaller ones can still
- * grow.
+ * an eighth of its own size stays free: in the memory budget, and in any {@link
+ * io.nextval.server.state.memory.FixedLimits}. So the largest sequence stops first, at 8/9 of the
+ * capacity, and smaller ones can still grow.
  */
 final class Quotas {
     private static final int RESERVE_PART = 8;
@@ -64,7 +63,7 @@ final class Quotas {
         }
         boolean ofKeys = keys > 0 && quota.keys() == Quota.DEFAULT;
         boolean ofAccounts = accounts > 0 && quota.accounts() == Quota.DEFAULT;
-        long freeKeys = StateLimits.KEYS_PER_GROUP_MAX - (long) table.keys().table().size();
+        long freeKeys = table.limits().keys() - (long) table.keys().table().size();
         boolean fits =
                 (!ofKeys || leavesReserve(sequence.keyCount(), keys, freeKeys))
                         && (!ofAccounts
@@ -104,7 +103,7 @@ final class Quotas {
     }
 
     private static long freeAccountBytes(SequenceTable table) {
-        return StateLimits.ACCOUNT_BYTES_PER_GROUP_MAX - table.accountBook().heapBytes();
+        return table.limits().accountBytes() - table.accountBook().heapBytes();
     }
 
     /** The refusal if these counters would exceed the sequence's quota; otherwise null. */

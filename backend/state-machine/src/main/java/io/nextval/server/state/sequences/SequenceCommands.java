@@ -26,7 +26,6 @@ import io.nextval.server.state.value.NumbersLeft;
 import io.nextval.server.state.value.Refusals;
 import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.value.Slots;
-import io.nextval.server.state.value.StateLimits;
 import io.nextval.server.state.view.Access;
 import io.nextval.server.state.view.SequenceUsage;
 import io.nextval.sql.SequenceDefinition;
@@ -211,7 +210,7 @@ public final class SequenceCommands {
             return SequenceRefusals.badDefinition(problem);
         }
         if (table.size() + table.transfers().incomingSize().sequences()
-                >= StateLimits.SEQUENCES_PER_GROUP_MAX) {
+                >= table.limits().sequences()) {
             return SequenceRefusals.tooManySequences(table.group());
         }
         if (!table.memory().hasRoom(HeapBytes.sequence(name, definition))) {

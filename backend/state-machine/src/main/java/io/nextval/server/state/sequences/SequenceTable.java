@@ -5,6 +5,7 @@ import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.blocks.DroppedBlocks;
 import io.nextval.server.state.collection.PagedTable;
 import io.nextval.server.state.keys.Keys;
+import io.nextval.server.state.memory.FixedLimits;
 import io.nextval.server.state.memory.MemoryBudget;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Answers;
@@ -43,6 +44,7 @@ public final class SequenceTable {
 
     private final int group;
     private volatile boolean knowsProtection;
+    private volatile boolean knowsSummaries;
     private final Locks locks;
     private final BitSet owned = new BitSet(Slots.COUNT);
     private final long[] counters = new long[Slots.COUNT];
@@ -74,6 +76,9 @@ public final class SequenceTable {
 
     /** The number of sequences with an option that the first release does not know. */
     private int laterOptions;
+
+    /** The number of sequences with SUMMARIZE AFTER. */
+    private volatile int summarizing;
 
     /** The hour of log time for {@link RecentDraws}; -1 until all replicas support them. */
     private int hour = -1;
@@ -158,9 +163,22 @@ public final class SequenceTable {
         }
         memory.remove(sequence);
         damage.unlisted(sequence);
-        laterOptions -= sequence.definition().hasLaterOption() ? 1 : 0;
+        countOptions(sequence, -1);
         commentBytes -= bytes(sequence.comment());
         grantCount -= sequence.access().grants().size();
+    }
+
+    @SuppressWarnings("NonAtomicVolatileUpdate") // only the applying thread writes
+    private void countOptions(Sequence sequence, int sign) {
+        laterOptions += sequence.definition().hasLaterOption() ? sign : 0;
+        if (sequence.definition().summarizeAfterSeconds() != 0) {
+            summarizing += sign;
+        }
+    }
+
+    /** Whether a sequence has the option SUMMARIZE AFTER. Thread-safe. */
+    public boolean summarizes() {
+        return summarizing > 0;
     }
 
     /** Gives a sequence a name that is free and belongs to this group. */
@@ -174,8 +192,8 @@ public final class SequenceTable {
 
     /** Replaces a sequence with its altered version, and updates the totals. */
     void replace(Sequence before, Sequence altered) {
-        laterOptions += altered.definition().hasLaterOption() ? 1 : 0;
-        laterOptions -= before.definition().hasLaterOption() ? 1 : 0;
+        countOptions(altered, 1);
+        countOptions(before, -1);
         memory.remove(before);
         memory.add(altered);
         replace(altered);
@@ -191,7 +209,7 @@ public final class SequenceTable {
     /** Sets or removes the comment; false if it would exceed the group's limit. */
     boolean comment(Sequence sequence, @Nullable String comment) {
         int more = bytes(comment) - bytes(sequence.comment());
-        if (commentBytes + more > StateLimits.COMMENT_BYTES_PER_GROUP_MAX) {
+        if (commentBytes + more > limits().commentBytes()) {
             return false;
         }
         memory.remove(sequence);
@@ -204,7 +222,7 @@ public final class SequenceTable {
     /** Sets the owner and grants; false if the grants would exceed the group's limit. */
     boolean access(Sequence sequence, Access access) {
         long more = (long) access.grants().size() - sequence.access().grants().size();
-        if (more > 0 && grantCount + reservedGrants + more > StateLimits.GRANTS_PER_GROUP_MAX) {
+        if (more > 0 && grantCount + reservedGrants + more > limits().grants()) {
             return false;
         }
         sequence.setAccess(access);
@@ -218,7 +236,7 @@ public final class SequenceTable {
      */
     boolean reserveGrants(long more) {
         reservedGrants = more;
-        return grantCount + more <= StateLimits.GRANTS_PER_GROUP_MAX;
+        return grantCount + more <= limits().grants();
     }
 
     /** As {@link #unavailable}, for draws, which continue during a GRANT or REVOKE. */
@@ -283,7 +301,7 @@ public final class SequenceTable {
         damage.listed(sequence);
         commentBytes += bytes(sequence.comment());
         grantCount += sequence.access().grants().size();
-        laterOptions += sequence.definition().hasLaterOption() ? 1 : 0;
+        countOptions(sequence, 1);
         sequence.setStamp(byId.stamp());
         return byName.put(sequence.name(), sequence) == null && !byId.put(sequence.id(), sequence);
     }
@@ -411,6 +429,12 @@ public final class SequenceTable {
     public void setBudget(MemoryBudget budget) {
         memory.setBudget(budget);
         accountBook.setBudget(budget);
+        keys.setLimit(limits().keys());
+    }
+
+    /** The limits that hold besides the budget. Thread-safe. */
+    public FixedLimits limits() {
+        return knowsSummaries && memory.budget().isSet() ? FixedLimits.NONE : FixedLimits.RELEASED;
     }
 
     /** Bytes of UTF-8 of all comments. */
@@ -523,5 +547,16 @@ public final class SequenceTable {
 
     public void setKnowsProtection() {
         knowsProtection = true;
+    }
+
+    /** Whether the log proves that every replica runs release 0.5.0 or newer. Thread-safe. */
+    public boolean knowsSummaries() {
+        return knowsSummaries;
+    }
+
+    public void setKnowsSummaries() {
+        knowsProtection = true;
+        knowsSummaries = true;
+        keys.setLimit(limits().keys());
     }
 }

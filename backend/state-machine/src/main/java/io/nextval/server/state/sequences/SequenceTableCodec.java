@@ -13,7 +13,6 @@ import io.nextval.server.state.value.CounterKeys;
 import io.nextval.server.state.value.Quota;
 import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.value.Slots;
-import io.nextval.server.state.value.StateLimits;
 import io.nextval.server.state.view.Access;
 import io.nextval.server.state.view.Violation;
 import io.nextval.sql.Days;
@@ -30,9 +29,6 @@ import java.util.function.IntUnaryOperator;
 
 /** The sequences of a snapshot, see {@link SnapshotFormat}. */
 public final class SequenceTableCodec {
-    /** A batch creation reserves no capacity when it is prepared, so it can exceed the limit. */
-    private static final int SEQUENCES_MAX =
-            StateLimits.SEQUENCES_PER_GROUP_MAX + CommandLimits.TASK_NAMES_MAX;
 
     private static final List<Violation.Rule> RULES = List.of(Violation.Rule.values());
 
@@ -203,7 +199,9 @@ public final class SequenceTableCodec {
     }
 
     private void readSequences(int version, long logTimeMillis) {
-        int count = in.readCount(SEQUENCES_MAX, 12, "sequence count");
+        // A batch creation reserves no capacity when it is prepared, so it can exceed the limit.
+        int most = table.limits().sequences() + CommandLimits.TASK_NAMES_MAX;
+        int count = in.readCount(most, 12, "sequence count");
         long before = 0;
         for (int i = 0; i < count; i++) {
             long id = in.readUpTo(Long.MAX_VALUE, "sequence id");
@@ -327,7 +325,7 @@ public final class SequenceTableCodec {
                 table.sequence(id, name, definition, lastValue, isCalled, epoch, comment, access);
         sequence.setBlockUntilMillis(blockUntil);
         in.require(
-                table.grantCount() + access.grants().size() <= StateLimits.GRANTS_PER_GROUP_MAX,
+                table.grantCount() + access.grants().size() <= table.limits().grants(),
                 "too many grants on all sequences");
         if (!table.put(sequence)) {
             throw in.fail("sequence " + name.display() + " is listed twice");

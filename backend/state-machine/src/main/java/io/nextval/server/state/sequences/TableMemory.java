@@ -12,7 +12,7 @@ import java.util.Map;
  */
 public final class TableMemory {
     private final SequenceTable table;
-    private MemoryBudget budget = MemoryBudget.NONE;
+    private volatile MemoryBudget budget = MemoryBudget.NONE;
     private long sequenceBytes;
     private long commentBytes;
     private long counterBytes;

@@ -81,6 +81,9 @@ final class TransferReader {
             ByteBuffer export, Task.Transfer transfer, SequenceTable table, long nowMillis) {
         SequenceTable trial = new SequenceTable(table.group(), new Locks());
         trial.setBudget(table.memory().budget());
+        if (table.knowsSummaries()) {
+            trial.setKnowsSummaries();
+        }
         if (transfer instanceof Task.RenameSequence) {
             trial.own(0, Slots.COUNT - 1);
         }

@@ -14,7 +14,6 @@ import io.nextval.server.state.value.Answers;
 import io.nextval.server.state.value.BrokenStateException;
 import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.value.Slots;
-import io.nextval.server.state.value.StateLimits;
 
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +29,9 @@ import java.util.stream.IntStream;
  */
 public final class TransferSteps {
     private static final String NO_MEMORY = "the cluster's memory budget has no room for the copy";
+
+    /** A copy is read from one array. It has fewer bytes than it counts toward the budget. */
+    private static final long COPY_BYTES_MAX = 1536L << 20;
 
     private final SequenceTable table;
     private final Locks locks;
@@ -152,19 +154,20 @@ public final class TransferSteps {
         String group = "group " + table.group() + " would exceed its limit on ";
         // Without a budget, a snapshot with too many accounts is unreadable: leave a wide margin.
         long accountBytesMax =
-                StateLimits.ACCOUNT_BYTES_PER_GROUP_MAX / (table.memory().budget().isSet() ? 1 : 2);
-        if (table.size() + size.sequences() > StateLimits.SEQUENCES_PER_GROUP_MAX) {
+                table.limits().accountBytes() / (table.memory().budget().isSet() ? 1 : 2);
+        if (table.size() + size.sequences() > table.limits().sequences()) {
             return group + "sequences";
-        } else if (table.keys().table().size() + size.keys() > StateLimits.KEYS_PER_GROUP_MAX) {
+        } else if (table.keys().table().size() + size.keys() > table.limits().keys()) {
             return group + "idempotency keys";
-        } else if (table.grantCount() + size.grants() > StateLimits.GRANTS_PER_GROUP_MAX) {
+        } else if (table.grantCount() + size.grants() > table.limits().grants()) {
             return group + "grants";
         } else if (size.accountBytes() > 0
                 && table.accountBook().bytes() + size.accountBytes() > accountBytesMax) {
             return group + "accounts";
-        } else if (table.commentBytes() + size.commentBytes()
-                > StateLimits.COMMENT_BYTES_PER_GROUP_MAX) {
+        } else if (table.commentBytes() + size.commentBytes() > table.limits().commentBytes()) {
             return group + "comments";
+        } else if (table.knowsSummaries() && size.heapBytes() > COPY_BYTES_MAX) {
+            return group + "the size of one copy, " + (COPY_BYTES_MAX >> 20) + " MiB";
         }
         return bytes > 0 && bytes > table.memory().freeBytes() / 2 ? NO_MEMORY : null;
     }

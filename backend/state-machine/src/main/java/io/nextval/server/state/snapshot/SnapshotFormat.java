@@ -10,7 +10,7 @@ import java.util.zip.CRC32C;
  * The snapshot format, which {@link SnapshotWriter} writes and {@link SnapshotReader} reads.
  *
  * <pre>
- * snapshot  := "NXVS" | version u8 = 5 to 12 | group | log time | applied entries
+ * snapshot  := "NXVS" | version u8 = 5 to 13 | group | log time | applied entries
  *            | budget, from version 9 on
  *            | did the log have a command about transfers, from version 11 on
  *            | catalog | sequences | locks | clients | transfers, from version 10 on
@@ -118,7 +118,13 @@ public final class SnapshotFormat {
     /** The same sections as version 11. A definition may have the option PROTECTED. */
     public static final int WITH_PROTECTION = 12;
 
-    public static final int VERSION = WITH_PROTECTION;
+    /**
+     * The same sections as version 11. A definition may have the option SUMMARIZE AFTER, a page may
+     * have summaries, and only the budget limits the data.
+     */
+    public static final int WITH_SUMMARIES = 13;
+
+    public static final int VERSION = WITH_SUMMARIES;
     public static final int CHECKSUM_BYTES = 4;
 
     private SnapshotFormat() {}

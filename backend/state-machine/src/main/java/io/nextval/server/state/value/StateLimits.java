@@ -1,9 +1,10 @@
 package io.nextval.server.state.value;
 
 /**
- * The limits of a group's state. All nodes must agree on them: they decide what a log entry does.
- * Together they keep a snapshot below 2 GiB. A {@link io.nextval.server.state.memory.MemoryBudget}
- * sets lower ones for a small heap.
+ * The limits of a group's state. All nodes must agree on them: they decide what a log entry does. A
+ * {@link io.nextval.server.state.memory.MemoryBudget} sets lower ones for a small heap. The limits
+ * on sequences, keys, accounts, comments and grants hold only until a cluster runs release 0.5.0,
+ * see {@link io.nextval.server.state.memory.FixedLimits}.
  */
 public final class StateLimits {
     /** A client session expires after this much idle log time. */

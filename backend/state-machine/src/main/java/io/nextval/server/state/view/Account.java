@@ -1,5 +1,6 @@
 package io.nextval.server.state.view;
 
+import io.nextval.server.command.Summary;
 import io.nextval.sql.Days;
 
 import org.jspecify.annotations.Nullable;
@@ -7,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 
 /**
- * The ledger entry of one number, or of a range that the sequence skipped. Immutable.
+ * The ledger entry of one number, or of a range that was skipped or summarized. Immutable.
  *
  * <p>Times are the leader's wall clock in milliseconds since 1970, or 0 if unknown. A user is an id
  * of the catalog, 0 if unauthenticated, or below 0 for {@link AccountList#restoredUser}.
@@ -19,7 +20,7 @@ import java.util.Objects;
  * @param endedMillis when it was settled, made void or skipped; 0 while it is open
  * @param ender the user who ended it; 0 while it is open
  * @param reason why it is void or skipped; otherwise null
- * @param span the rest of a skipped range; otherwise null
+ * @param span the rest of a skipped or summarized range; otherwise null
  * @param day the date of the document, if its sequence needs one; see {@link Days}
  */
 public record Account(
@@ -43,7 +44,11 @@ public record Account(
         /** No document will ever have this number. */
         VOID(2, "void"),
         /** The sequence was moved past it; a lost cluster or another system may have issued it. */
-        SKIPPED(3, "skipped");
+        SKIPPED(3, "skipped"),
+        /**
+         * A range of settled numbers whose single accounts have been replaced by a {@link Summary}.
+         */
+        SUMMARIZED(4, "summarized");
 
         private final int code;
         private final String word;
@@ -64,8 +69,16 @@ public record Account(
         }
     }
 
-    /** Where a range ends, and the sequence's increment within it. */
-    public record Span(long last, long step) {}
+    /**
+     * Where a range ends, and the sequence's increment within it.
+     *
+     * @param summary null if the range was skipped
+     */
+    public record Span(long last, long step, @Nullable Summary summary) {
+        public Span(long last, long step) {
+            this(last, step, null);
+        }
+    }
 
     /** An account without the date of a document. */
     public Account(
@@ -91,6 +104,17 @@ public record Account(
             long first, Span span, long wallMillis, long user, String reason) {
         return new Account(
                 first, wallMillis, user, null, State.SKIPPED, wallMillis, user, reason, span);
+    }
+
+    /** A range of settled numbers, with the times of its first draw and of its last settle. */
+    public static Account summarized(long first, Span span, long drawnMillis, long endedMillis) {
+        return new Account(
+                first, drawnMillis, 0, null, State.SUMMARIZED, endedMillis, 0, null, span);
+    }
+
+    /** The digests of a summarized range; null for any other account. */
+    public @Nullable Summary summary() {
+        return span == null ? null : span.summary();
     }
 
     public boolean open() {

@@ -27,7 +27,7 @@ public interface AccountList {
     /** The name of a user of restored accounts, whose id is below 0. */
     String restoredUser(long id);
 
-    /** How many accounts there are; a skipped range is one. */
+    /** How many accounts there are; a range is one. */
     long count();
 
     /** How many numbers are open. */
@@ -48,6 +48,6 @@ public interface AccountList {
     /** The last number whose account was forgotten; null if none was. */
     @Nullable Long forgotten();
 
-    /** The account of a number, or the skipped range around it; null if there is none. */
+    /** The account of a number, or the range around it; null if there is none. */
     @Nullable Account find(long number);
 }
