@@ -2,6 +2,7 @@ package io.nextval.server.query.operator;
 
 import io.nextval.server.query.run.Execution;
 import io.nextval.server.query.run.NumberChoice;
+import io.nextval.server.query.run.NumberRange;
 import io.nextval.server.query.run.Operator.Scalar;
 import io.nextval.server.query.run.SequenceChoice;
 import io.nextval.server.query.view.CatalogView;
@@ -26,12 +27,14 @@ import java.util.Set;
 
 /**
  * A query's conditions on {@code nextval.numbers}, so that the scan produces only the needed rows
- * out of millions: the counters, bounds on the number, the open status, and a LIMIT by number or by
- * time. The operators apply all of them again, so this filter may pass extra rows.
+ * out of millions: the counters, bounds on the first and the last number, the open status, and a
+ * LIMIT by number or by time. The operators apply all of them again, so this filter may pass extra
+ * rows.
  */
 final class NumberConditions {
     private static final CatalogView VIEW = CatalogView.NUMBERS;
     private static final int NUMBER = VIEW.column("number");
+    private static final int LAST = VIEW.column("last_number");
     private static final int STATE = VIEW.column("state");
     private static final int CODE = VIEW.column("code");
     private static final int DRAWN = VIEW.column("drawn_at");
@@ -44,8 +47,8 @@ final class NumberConditions {
                     SqlKind.GREATER_THAN,
                     SqlKind.GREATER_THAN_OR_EQUAL);
 
-    /** A comparison of the number with a value. */
-    private record Bound(SqlKind kind, Scalar value) {}
+    /** A comparison of the first or the last number with a value. */
+    private record Bound(int column, SqlKind kind, Scalar value) {}
 
     /** Which rows come first, and how many are wanted. */
     private record First(
@@ -96,9 +99,9 @@ final class NumberConditions {
             codes.add(value);
             return false; // a limit would count rows with other texts
         }
-        return ref.getIndex() == NUMBER
+        return (ref.getIndex() == NUMBER || ref.getIndex() == LAST)
                 && BOUNDS.contains(kind)
-                && bounds.add(new Bound(kind, value));
+                && bounds.add(new Bound(ref.getIndex(), kind, value));
     }
 
     /** Numbers are unique within a counter, so later items of ORDER BY cannot reorder its rows. */
@@ -106,6 +109,7 @@ final class NumberConditions {
         for (RelFieldCollation field : sort.getCollation().getFieldCollations()) {
             int column = NameConditions.source(sort.getInput(), field.getFieldIndex());
             if (column == NUMBER
+                    || column == LAST
                     || (column == DRAWN && sort.getCollation().getFieldCollations().size() == 1)) {
                 return new First(
                         field.getDirection().isDescending(),
@@ -124,29 +128,16 @@ final class NumberConditions {
     }
 
     NumberChoice choice(Execution run) {
-        long least = Long.MIN_VALUE;
-        long greatest = Long.MAX_VALUE;
+        NumberRange numbers = NumberRange.ALL;
+        NumberRange lastNumbers = NumberRange.ALL;
         boolean exact = true;
         for (Bound bound : bounds) {
             if (!(bound.value.value(run, new @Nullable Object[0]) instanceof Long value)) {
                 exact = false; // a fraction, or NULL
-                continue;
-            }
-            switch (bound.kind) {
-                case GREATER_THAN -> {
-                    least = Math.max(least, value + 1);
-                    exact &= value != Long.MAX_VALUE;
-                }
-                case LESS_THAN -> {
-                    greatest = Math.min(greatest, value - 1);
-                    exact &= value != Long.MIN_VALUE;
-                }
-                case GREATER_THAN_OR_EQUAL -> least = Math.max(least, value);
-                case LESS_THAN_OR_EQUAL -> greatest = Math.min(greatest, value);
-                default -> {
-                    least = Math.max(least, value);
-                    greatest = Math.min(greatest, value);
-                }
+            } else if (bound.column == NUMBER) {
+                numbers = narrowed(numbers, bound.kind, value);
+            } else {
+                lastNumbers = narrowed(lastNumbers, bound.kind, value);
             }
         }
         boolean open = false;
@@ -164,8 +155,8 @@ final class NumberConditions {
         }
         return new NumberChoice(
                 counters.filter(run),
-                least,
-                greatest,
+                numbers,
+                lastNumbers,
                 open,
                 most,
                 first != null && first.descending,
@@ -175,5 +166,21 @@ final class NumberConditions {
                                         instanceof String code
                         ? code
                         : null);
+    }
+
+    private static NumberRange narrowed(NumberRange range, SqlKind kind, long value) {
+        return switch (kind) {
+            case GREATER_THAN ->
+                    value == Long.MAX_VALUE
+                            ? NumberRange.NONE
+                            : range.within(value + 1, Long.MAX_VALUE);
+            case LESS_THAN ->
+                    value == Long.MIN_VALUE
+                            ? NumberRange.NONE
+                            : range.within(Long.MIN_VALUE, value - 1);
+            case GREATER_THAN_OR_EQUAL -> range.within(value, Long.MAX_VALUE);
+            case LESS_THAN_OR_EQUAL -> range.within(Long.MIN_VALUE, value);
+            default -> range.within(value, value);
+        };
     }
 }

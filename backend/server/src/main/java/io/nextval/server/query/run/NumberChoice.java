@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
  * more. Not thread-safe.
  *
  * @param counters the counters to read; a sequence without counters counts as one
- * @param least the lower bound of the numbers
- * @param greatest the upper bound of the numbers
+ * @param numbers the bounds of an account's first number
+ * @param lastNumbers the bounds of its last number
  * @param openOnly whether only open accounts are needed
  * @param most the limit on accounts per counter
  * @param greatestFirst whether the limit keeps the greatest numbers instead of the least; with
@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record NumberChoice(
         CounterFilter counters,
-        long least,
-        long greatest,
+        NumberRange numbers,
+        NumberRange lastNumbers,
         boolean openOnly,
         long most,
         boolean greatestFirst,

@@ -4,6 +4,7 @@ import io.nextval.server.command.Summary;
 import io.nextval.server.query.run.Actor;
 import io.nextval.server.query.run.Execution;
 import io.nextval.server.query.run.NumberChoice;
+import io.nextval.server.query.run.NumberRange;
 import io.nextval.server.query.run.Operator;
 import io.nextval.server.state.view.Account;
 import io.nextval.server.state.view.AccountList;
@@ -53,7 +54,14 @@ public final class NumberRows implements Operator.Cursor {
 
     @Override
     public @Nullable Object @Nullable [] next() {
-        while (left == 0 || !accounts.hasNext()) {
+        while (true) {
+            while (left > 0 && accounts.hasNext()) {
+                Account account = accounts.next();
+                if (choice.lastNumbers().contains(account.last())) {
+                    left--;
+                    return row(counters.sequence(), Objects.requireNonNull(counter), account);
+                }
+            }
             CounterInfo next = counters.next();
             if (next == null) {
                 return null;
@@ -61,13 +69,12 @@ public final class NumberRows implements Operator.Cursor {
             counter = next;
             open(next);
         }
-        left--;
-        return row(counters.sequence(), Objects.requireNonNull(counter), accounts.next());
     }
 
     private void open(CounterInfo of) {
         AccountList all = of.accounts();
         String code = choice.code();
+        left = 0;
         if (all != null && code != null) {
             CodeReading reading =
                     CodeReading.nearest(
@@ -82,10 +89,27 @@ public final class NumberRows implements Operator.Cursor {
             left = Long.MAX_VALUE;
         } else if (all != null) {
             boolean latestFirst = choice.greatestFirst() != (all.downwards() && !choice.byTime());
+            NumberRange numbers = firstNumbers(all);
             accounts =
-                    all.between(choice.least(), choice.greatest(), choice.openOnly(), latestFirst);
+                    all.between(
+                            numbers.least(), numbers.greatest(), choice.openOnly(), latestFirst);
             left = choice.byTime() && !all.inTimeOrder() ? Long.MAX_VALUE : choice.most();
         }
+    }
+
+    /**
+     * Where the wanted accounts begin. A bound on the last number also bounds the first one, except
+     * that a range around the bound may begin outside it.
+     */
+    private NumberRange firstNumbers(AccountList all) {
+        long least = choice.lastNumbers().least();
+        long greatest = choice.lastNumbers().greatest();
+        Account low = least == Long.MIN_VALUE ? null : all.find(least);
+        Account high = greatest == Long.MAX_VALUE ? null : all.find(greatest);
+        return choice.numbers()
+                .within(
+                        low == null ? least : Math.min(least, low.number()),
+                        high == null ? greatest : Math.max(greatest, high.number()));
     }
 
     private @Nullable Object[] row(SequenceInfo sequence, CounterInfo of, Account account) {
