@@ -1,5 +1,8 @@
 package io.nextval.server.state;
 
+import io.nextval.server.command.SetBudgetCommand;
+import io.nextval.server.command.ClusterVersion;
+import io.nextval.server.command.SetClusterVersionCommand;
 import static io.nextval.server.state.Requests.MAX;
 import static io.nextval.server.state.Requests.as;
 import static io.nextval.server.state.Requests.call;
@@ -256,7 +259,29 @@ class EndedNumbersTest {
         assertThat(sqlStateOf(one(state, drawing(1)))).isEqualTo("54000");
     }
 
-    private Command drawing(long count) {
+    /** A log of release 0.4.0 keeps its refusals, also if a newer node replays it. */
+@Test
+void theFixedLimitEndsAtTheEntryWithTheClusterVersionAndNotBefore() {
+create();
+one(state, new SetClusterVersionCommand(ClusterVersion.V0_4));
+one(state, new SetBudgetCommand(4L << 30, 1_600L << 20, 1 << 20, 1_600L << 20));
+long drawn = 0;
+Answer answer;
+while ((answer = one(state, drawing(StateLimits.ACCOUNTS_PER_DRAW_MAX))) instanceof Answer.Granted) {
+drawn += StateLimits.ACCOUNTS_PER_DRAW_MAX;
+}
+// 8/9 of 256 MiB, at 48 bytes for an open number.
+assertThat(drawn).isEqualTo(4_900_000);
+assertThat(messageOf(answer)).contains("default quota");
+
+one(state, new SetClusterVersionCommand(ClusterVersion.V0_5));
+for (; drawn * 48 < 2 * StateLimits.ACCOUNT_BYTES_PER_GROUP_MAX; drawn += StateLimits.ACCOUNTS_PER_DRAW_MAX) {
+assertThat(one(state, drawing(StateLimits.ACCOUNTS_PER_DRAW_MAX))).isInstanceOf(Answer.Granted.class);
+}
+assertThat(GroupState.restore(state.snapshot()).memory().usage()).isEqualTo(state.memory().usage());
+}
+
+private Command drawing(long count) {
         return next(new Ticket(Requests.CLIENT, ++calls, calls), NAME, count);
     }
 

@@ -1,5 +1,11 @@
 package io.nextval.server.state.model;
 
+import io.nextval.server.command.EndDocumentsCommand;
+import io.nextval.server.command.AlterSequenceCommand;
+import io.nextval.sql.SequenceOptions;
+import io.nextval.sql.Interval;
+import io.nextval.wire.Ticket;
+import java.util.function.Function;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.command.AdvanceCountersCommand;
@@ -44,7 +50,9 @@ public final class History {
         RELEASED
     }
 
-    private final long seed;
+    private static final long SUMMARIZE_SECONDS = 4;
+
+private final long seed;
     private final Kind kind;
     private final SplittableRandom random;
     private final Choices choose;
@@ -55,6 +63,7 @@ public final class History {
     private final List<String> names = new ArrayList<>();
     private final List<Supplier<String>> steps = new ArrayList<>();
     private int renames;
+private int oldKeys;
 
     /** Starts a history of so many sequences. */
     public History(long seed, Kind kind, int sequences) {
@@ -163,9 +172,12 @@ public final class History {
         String name = names.get(index);
         cluster.pass(choose.oneIn(12) ? 2_500 : 3);
         int event = random.nextInt(100);
-        if (event < 86) {
-            call(name);
-        } else if (event < 89) {
+        SequenceInfo info = cluster.info(name);
+if (event < 4 && kind != Kind.RELEASED && info != null && info.definition().accounts()) {
+summarize(name, info.definition());
+} else if (event < 86) {
+call(name);
+} else if (event < 89) {
             restart(cluster.owner(name));
         } else if (event < 91) {
             steps.add(() -> "move the slot of " + name);
@@ -203,14 +215,48 @@ public final class History {
         }
     }
 
-    private void call(String name) {
-        int group = cluster.owner(name);
+    /** Draws and settles some numbers, lets them grow old, and has them summarized. */
+private void summarize(String name, SequenceDefinition definition) {
+if (definition.summarizeAfterSeconds() != SUMMARIZE_SECONDS) {
+keepDetail(name, SUMMARIZE_SECONDS, SUMMARIZE_SECONDS);
+}
+CounterChoice counter = choose.counter(definition.numbering());
+for (int left = random.nextInt(6); left > 0; left--) {
+String key = "old " + oldKeys++;
+call(name, ticket -> new CounterKeyCommand(counter, false, new NumberForCommand(0, false, "public", name, key, false)));
+cluster.pass(random.nextInt(1_500));
+if (!choose.oneIn(5)) {
+model.expectDocument(counter, key, 0);
+List<EndDocumentsCommand.Document> one = List.of(new EndDocumentsCommand.Document(counter, key));
+call(name, ticket -> new EndDocumentsCommand(ticket, "public", name, EndDocumentsCommand.By.KEY, one, choose.oneIn(6) ? "cancelled" : null));
+}
+}
+cluster.pass(random.nextInt(15_000));
+steps.add(() -> "summarize " + name);
+model.summarize(name);
+if (kind == Kind.STORED) {
+// A real node must neither summarize more nor let keys expire.
+keepDetail(name, SequenceDefinition.KEEP_KEYS_SECONDS, choose.oneIn(2) ? 0 : Interval.SECONDS_MAX);
+}
+}
+
+private void keepDetail(String name, long keySeconds, long accountSeconds) {
+SequenceOptions options = SequenceOptions.builder().keepKeysSeconds(keySeconds).summarizeAfterSeconds(accountSeconds).build();
+call(name, ticket -> new AlterSequenceCommand(ticket, "public", name, false, options, false, null));
+}
+
+private void call(String name) {
+call(name, ticket -> sequenceCalls.next(name, ticket));
+}
+
+private void call(String name, Function<Ticket, Command> generator) {
+int group = cluster.owner(name);
         SequenceInfo before = cluster.info(name);
         boolean hadAccounts =
                 before != null
                         && (before.sequenceUsage().accounts() > 0
                                 || before.sequenceUsage().forgotten() != null);
-        Command command = sequenceCalls.next(name, cluster.ticket(group));
+        Command command = generator.apply(cluster.ticket(group));
         steps.add(command::toString);
         Answer answer = cluster.submit(group, command);
         steps.add(() -> "    " + answer);

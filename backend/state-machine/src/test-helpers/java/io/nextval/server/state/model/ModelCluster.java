@@ -1,5 +1,6 @@
 package io.nextval.server.state.model;
 
+import io.nextval.server.state.sequences.DueSummaries;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.Objects.requireNonNull;
@@ -66,6 +67,7 @@ public final class ModelCluster implements TransferProtocol.Groups<RuntimeExcept
     private final long[] registrations = new long[GROUPS + 1];
     private final Set<CommandTag> tags = EnumSet.noneOf(CommandTag.class);
     private long calls;
+private int transfers;
     private long nowMillis = 1_000;
 
     ModelCluster() {
@@ -120,7 +122,16 @@ public final class ModelCluster implements TransferProtocol.Groups<RuntimeExcept
         return nowMillis;
     }
 
-    void pass(long millis) {
+    long wallMillis() {
+return WALL_MILLIS + nowMillis;
+}
+
+/** How many renames and slot moves were begun. */
+int transfers() {
+return transfers;
+}
+
+void pass(long millis) {
         nowMillis += millis;
     }
 
@@ -145,8 +156,7 @@ public final class ModelCluster implements TransferProtocol.Groups<RuntimeExcept
                 BatchCodec.encode(
                         new Batch(
                                 nowMillis + group * 7_777_777L,
-                                WALL_MILLIS + nowMillis,
-                                List.of(command)));
+                                wallMillis(), List.of(command)));
         Answer answer = groups[group].apply(BatchCodec.decode(ByteBuffer.wrap(entry))).get(0);
         return answer instanceof Answer.Held held ? held.answer() : answer;
     }
@@ -189,7 +199,16 @@ public final class ModelCluster implements TransferProtocol.Groups<RuntimeExcept
         groups[group] = restored;
     }
 
-    /** Moves the slot of a name to the other group; returns whether that was committed. */
+    /** Applies the summaries that a leader finds due for a sequence. */
+void summarize(String name) {
+long id = requireNonNull(info(name)).id();
+int group = owner(name);
+new DueSummaries().find(groups[group].sequences().view(), wallMillis()).stream()
+.filter(command -> command.sequenceId() == id)
+.forEach(command -> submit(group, command));
+}
+
+/** Moves the slot of a name to the other group; returns whether that was committed. */
     public boolean move(String name) {
         int slot = Slots.of("public", name);
         int from = owner(name);
@@ -240,7 +259,8 @@ public final class ModelCluster implements TransferProtocol.Groups<RuntimeExcept
      * A target that lacks memory waits for a larger share of the budget, which never grows here.
      */
     private Command prepareTransfer(TaskInfo task) {
-        var protocol = new TransferProtocol<>(this, task, groups[0].slots());
+        transfers++;
+var protocol = new TransferProtocol<>(this, task, groups[0].slots());
         DecideTaskCommand decide = protocol.prepare(calls, CHUNK_BYTES);
         assertThat(String.valueOf(decide)).doesNotContain("cannot read the copy");
         return decide == null ? protocol.abort("a timeout") : decide;

@@ -38,7 +38,10 @@ final class ModelSequence {
 
         final Map<Long, Account.State> accounts = new HashMap<>();
 
-        /** Every number that has or had an account. */
+        /** The accounts that summaries have replaced. In {@link #accounts} they are settled. */
+final Map<Long, Account> summarized = new HashMap<>();
+
+/** Every number that has or had an account. */
         final Set<Long> accounted = new HashSet<>();
     }
 

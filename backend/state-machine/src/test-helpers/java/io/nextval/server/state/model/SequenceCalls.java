@@ -1,5 +1,6 @@
 package io.nextval.server.state.model;
 
+import io.nextval.server.command.Summary;
 import static java.util.Objects.requireNonNull;
 
 import io.nextval.server.command.AccountBatch;
@@ -340,7 +341,13 @@ final class SequenceCalls {
         long number = behind(d);
         String key = keyFor(number);
         int day = d.numbering().needsDate() ? counter.day() : Days.NONE;
-        AccountEntry entry =
+        long first = number - d.increment();
+if (mayLoad && choose.oneIn(4) && AccountEntry.isRange(first, number, d.increment())) {
+model.expectSummary(name, counter);
+Summary summary = Summary.of(number, Days.NONE, null);
+return add(ticket, AccountEntry.summarized(first, number, d.increment(), 9, 13, summary));
+}
+AccountEntry entry =
                 switch (random.nextInt(key.isEmpty() ? 4 : 7)) {
                     case 0 -> AccountEntry.margin(number, "restored");
                     case 1 -> AccountEntry.forgotten(number);
@@ -384,7 +391,11 @@ final class SequenceCalls {
                                     day);
                     default -> AccountEntry.stored(number, key).on(day);
                 };
-        return new RestoreAccountsCommand(
+        return add(ticket, entry);
+}
+
+private Command add(Ticket ticket, AccountEntry entry) {
+return new RestoreAccountsCommand(
                 ticket,
                 "public",
                 name,

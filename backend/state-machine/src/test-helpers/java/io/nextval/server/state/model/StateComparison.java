@@ -62,7 +62,7 @@ final class StateComparison {
         s.tracks.forEach(
                 (id, track) -> {
                     expected.put(id, track.last + " " + track.called + " " + track.latestDay);
-                    assertThat(singles(s, accounts(name, id)))
+                    assertThat(singles(s, track, accounts(name, id)))
                             .as("the accounts of %s", id)
                             .isEqualTo(track.accounts);
                     assertThat(
@@ -88,7 +88,7 @@ final class StateComparison {
                         .accounts(info.id(), new CounterChoice(id.series(), day));
     }
 
-    private static Map<Long, Account.State> singles(ModelSequence s, @Nullable AccountList list) {
+    private static Map<Long, Account.State> singles(ModelSequence s, ModelSequence.Track track, @Nullable AccountList list) {
         Map<Long, Account.State> singles = new HashMap<>();
         Long last = list == null ? null : list.forgotten();
         Iterator<Account> all =
@@ -102,8 +102,14 @@ final class StateComparison {
                     .isTrue();
             last = account.last();
             if (account.span() == null) {
-                singles.put(account.number(), account.state());
-            }
+                assertThat(track.summarized).doesNotContainKey(account.number());
+singles.put(account.number(), account.state());
+} else if (account.summary() != null) {
+SummaryModel.verify(track, account);
+for (long number : SummaryModel.numbers(account)) {
+singles.put(number, Account.State.SETTLED);
+}
+}
         }
         return singles;
     }

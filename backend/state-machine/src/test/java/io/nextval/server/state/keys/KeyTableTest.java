@@ -1,5 +1,6 @@
 package io.nextval.server.state.keys;
 
+import java.util.Objects;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.state.value.KeyId;
@@ -43,7 +44,11 @@ class KeyTableTest {
         for (int i = 0; i < 4_000; i++) {
             KeyId id = id(random, spread);
             int action = random.nextInt(1_000);
-            if (action < 990) {
+            if (action < 990 && random.nextInt(10) < (i / 1_000 % 2 == 0 ? 1 : 9)) {
+KeyId gone = Objects.requireNonNullElse(tree.ceilingKey(id), id);
+table.remove(gone);
+tree.remove(gone);
+} else if (action < 990) {
                 Entry entry = new Entry(id, i, random.nextInt(50));
                 table.put(id.high(), id.low(), entry.value(), entry.mark());
                 tree.put(id, entry);
