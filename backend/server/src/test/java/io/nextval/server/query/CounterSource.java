@@ -27,6 +27,7 @@ import io.nextval.wire.Ticket;
 
 import org.jspecify.annotations.Nullable;
 
+import java.lang.reflect.Proxy;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
@@ -50,6 +51,9 @@ final class CounterSource implements QuerySource {
 
     /** The counters whose accounts were asked for, as series and day. */
     final Set<String> opened = ConcurrentHashMap.newKeySet();
+
+    /** How many accounts were read in order, and not looked up. */
+    final AtomicLong scanned = new AtomicLong();
 
     CounterSource() {
         List<Command> first =
@@ -121,8 +125,38 @@ final class CounterSource implements QuerySource {
                 of.periodStart(),
                 of.lastValue(),
                 of.isCalled(),
-                of.accounts(),
+                counted(of.accounts()),
                 opened);
+    }
+
+    private @Nullable AccountList counted(@Nullable AccountList accounts) {
+        return accounts == null
+                ? null
+                : (AccountList)
+                        Proxy.newProxyInstance(
+                                AccountList.class.getClassLoader(),
+                                new Class<?>[] {AccountList.class},
+                                (proxy, method, arguments) -> {
+                                    Object result = method.invoke(accounts, arguments);
+                                    return result instanceof Iterator<?> all
+                                            ? counted(all)
+                                            : result;
+                                });
+    }
+
+    private Iterator<Object> counted(Iterator<?> accounts) {
+        return new Iterator<>() {
+            @Override
+            public boolean hasNext() {
+                return accounts.hasNext();
+            }
+
+            @Override
+            public Object next() {
+                scanned.incrementAndGet();
+                return accounts.next();
+            }
+        };
     }
 
     private record WatchedCounter(

@@ -5,25 +5,20 @@ import static java.util.Objects.requireNonNull;
 import com.fasterxml.jackson.core.JsonGenerator;
 
 import io.nextval.server.cluster.ClusterView;
-import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.endpoint.http.AuthorizedRequest;
 import io.nextval.server.endpoint.http.HttpReply;
 import io.nextval.server.endpoint.http.Json;
 import io.nextval.server.monitoring.page.SequenceIndex.Row;
 import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.server.query.run.Actor;
-import io.nextval.server.state.value.CounterKeys;
-import io.nextval.server.state.value.KeyId;
+import io.nextval.server.query.run.CodeLookup;
 import io.nextval.server.state.view.Account;
 import io.nextval.server.state.view.AccountList;
 import io.nextval.server.state.view.CounterInfo;
 import io.nextval.server.state.view.CounterList;
-import io.nextval.server.state.view.CounterReader.KeyNumber;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.UserInfo;
-import io.nextval.sql.CodeReading;
 import io.nextval.sql.Days;
-import io.nextval.sql.Numbering;
 import io.nextval.sql.SqlException;
 
 import java.io.IOException;
@@ -31,9 +26,8 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The accounts on the web page: the search for a number, and the numbers of a counter that have no
@@ -42,9 +36,6 @@ import java.util.TreeSet;
  */
 final class AccountData {
     private static final int ROWS = 100;
-
-    /** The batch size of key lookups; the group applies no entry during a batch. */
-    private static final int KEYS_AT_ONCE = 1_000;
 
     private final ClusterView view;
 
@@ -68,78 +59,21 @@ final class AccountData {
                     && CounterData.mayList(actor, list.sequence())
                     && found.size() <= ROWS
                     && !text.isBlank()) {
-                findCode(list, text.strip(), found);
-                findKey(list, row.group(), text, found);
+                find(list, text, found);
             }
         }
         return reply(List.copyOf(found));
     }
 
-    private void findCode(CounterList list, String code, Set<Found> found) {
-        Numbering numbering = list.sequence().definition().numbering();
-        CodeReading any = CodeReading.nearest(numbering, "", code, Days.NONE);
-        boolean scrambles = numbering.scrambles();
+    private void find(CounterList list, String text, Set<Found> found) {
+        CodeLookup code = new CodeLookup(list.sequence().definition().numbering(), text.strip());
         for (Iterator<? extends CounterInfo> each = list.from(0);
-                any != null && each.hasNext() && found.size() <= ROWS; ) {
+                each.hasNext() && found.size() <= ROWS; ) {
             CounterInfo counter = each.next();
             AccountList accounts = counter.accounts();
-            if (accounts == null
-                    || (!any.series().isEmpty() && !any.series().equals(counter.series()))) {
-                continue;
-            }
-            // Each counter has its own permutation.
-            CodeReading reading =
-                    scrambles
-                            ? CodeReading.nearest(
-                                    numbering, counter.series(), code, counter.periodStart())
-                            : any;
-            Account account = reading == null ? null : accounts.find(reading.number());
-            if (account != null
-                    && any.text()
-                            .equals(
-                                    numbering.codeIfKnown(
-                                            counter.series(),
-                                            counter.periodStart(),
-                                            account.day(),
-                                            account.number()))) {
-                found.add(found(list, counter, account));
-            }
-        }
-    }
-
-    private void findKey(CounterList list, int group, String key, Set<Found> found) {
-        Set<String> distinct = new TreeSet<>();
-        list.from(0).forEachRemaining(counter -> distinct.add(counter.series()));
-        List<String> series = List.copyOf(distinct);
-        GroupReplica replica = requireNonNull(view.replica(group));
-        for (int from = 0; from < series.size() && found.size() <= ROWS; from += KEYS_AT_ONCE) {
-            List<String> some = series.subList(from, Math.min(series.size(), from + KEYS_AT_ONCE));
-            List<KeyId> hashes = some.stream().map(name -> CounterKeys.keyId(name, key)).toList();
-            List<Optional<KeyNumber>> numbers =
-                    replica.readStale(
-                            state ->
-                                    hashes.stream()
-                                            .map(
-                                                    hash ->
-                                                            Optional.ofNullable(
-                                                                    state.counters()
-                                                                            .findKey(
-                                                                                    list.sequence()
-                                                                                            .id(),
-                                                                                    hash,
-                                                                                    state
-                                                                                            .logTimeMillis())))
-                                            .toList());
-            for (int i = 0; i < some.size(); i++) {
-                KeyNumber number = numbers.get(i).orElse(null);
-                CounterInfo counter =
-                        number == null ? null : list.find(some.get(i), number.periodStart());
-                AccountList accounts = counter == null ? null : counter.accounts();
-                Account account =
-                        number == null || accounts == null ? null : accounts.find(number.number());
-                if (counter != null && account != null) {
-                    found.add(found(list, counter, account));
-                }
+            if (accounts != null) {
+                Stream.concat(Stream.ofNullable(code.in(counter)), accounts.withKey(text).stream())
+                        .forEach(account -> found.add(found(list, counter, account)));
             }
         }
     }

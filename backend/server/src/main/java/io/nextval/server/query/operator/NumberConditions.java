@@ -27,9 +27,9 @@ import java.util.Set;
 
 /**
  * A query's conditions on {@code nextval.numbers}, so that the scan produces only the needed rows
- * out of millions: the counters, bounds on the first and the last number, the open status, and a
- * LIMIT by number or by time. The operators apply all of them again, so this filter may pass extra
- * rows.
+ * out of millions: the counters, bounds on the first and the last number, the open status, a code,
+ * a key, and a LIMIT by number or by time. The operators apply all of them again, so this filter
+ * may pass extra rows.
  */
 final class NumberConditions {
     private static final CatalogView VIEW = CatalogView.NUMBERS;
@@ -37,6 +37,7 @@ final class NumberConditions {
     private static final int LAST = VIEW.column("last_number");
     private static final int STATE = VIEW.column("state");
     private static final int CODE = VIEW.column("code");
+    private static final int KEY = VIEW.column("key");
     private static final int DRAWN = VIEW.column("drawn_at");
 
     static final Set<SqlKind> BOUNDS =
@@ -58,6 +59,7 @@ final class NumberConditions {
     private final List<Bound> bounds = new ArrayList<>();
     private final List<Scalar> states = new ArrayList<>();
     private final List<Scalar> codes = new ArrayList<>();
+    private final List<Scalar> keys = new ArrayList<>();
     private final @Nullable First first;
 
     /**
@@ -95,8 +97,8 @@ final class NumberConditions {
             return false;
         } else if (ref.getIndex() == STATE && kind == SqlKind.EQUALS) {
             return states.add(value);
-        } else if (ref.getIndex() == CODE && kind == SqlKind.EQUALS) {
-            codes.add(value);
+        } else if ((ref.getIndex() == CODE || ref.getIndex() == KEY) && kind == SqlKind.EQUALS) {
+            (ref.getIndex() == CODE ? codes : keys).add(value);
             return false; // a limit would count rows with other texts
         }
         return (ref.getIndex() == NUMBER || ref.getIndex() == LAST)
@@ -161,11 +163,15 @@ final class NumberConditions {
                 most,
                 first != null && first.descending,
                 first != null && first.byTime,
-                !codes.isEmpty()
-                                && codes.get(0).value(run, new @Nullable Object[0])
-                                        instanceof String code
-                        ? code
-                        : null);
+                text(codes, run),
+                text(keys, run));
+    }
+
+    private static @Nullable String text(List<Scalar> values, Execution run) {
+        return !values.isEmpty()
+                        && values.get(0).value(run, new @Nullable Object[0]) instanceof String text
+                ? text
+                : null;
     }
 
     private static NumberRange narrowed(NumberRange range, SqlKind kind, long value) {

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  *     {@code byTime}, those drawn last
  * @param byTime whether to order by draw, which is the numbers' order unless they descend
  * @param code the code that the numbers must have; null for any
+ * @param key the idempotency key that they must have; null for any
  */
 public record NumberChoice(
         CounterFilter counters,
@@ -24,4 +25,5 @@ public record NumberChoice(
         long most,
         boolean greatestFirst,
         boolean byTime,
-        @Nullable String code) {}
+        @Nullable String code,
+        @Nullable String key) {}

@@ -2,6 +2,7 @@ package io.nextval.server.query.view;
 
 import io.nextval.server.command.Summary;
 import io.nextval.server.query.run.Actor;
+import io.nextval.server.query.run.CodeLookup;
 import io.nextval.server.query.run.Execution;
 import io.nextval.server.query.run.NumberChoice;
 import io.nextval.server.query.run.NumberRange;
@@ -10,7 +11,7 @@ import io.nextval.server.state.view.Account;
 import io.nextval.server.state.view.AccountList;
 import io.nextval.server.state.view.CounterInfo;
 import io.nextval.server.state.view.SequenceInfo;
-import io.nextval.sql.CodeReading;
+import io.nextval.sql.Numbering;
 
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,7 @@ import java.util.Iterator;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 
 /**
  * The rows of {@code nextval.numbers}, produced lazily: there may be many millions. Each counter
@@ -36,6 +38,7 @@ public final class NumberRows implements Operator.Cursor {
     private final CounterCursor counters;
     private final boolean needsCode;
     private final Map<Long, String> users = new HashMap<>();
+    private final Map<Numbering, CodeLookup> lookups = new HashMap<>();
     private @Nullable CounterInfo counter;
     private Iterator<Account> accounts = Collections.emptyIterator();
     private long left;
@@ -72,22 +75,23 @@ public final class NumberRows implements Operator.Cursor {
     }
 
     private void open(CounterInfo of) {
-        AccountList all = of.accounts();
         String code = choice.code();
-        left = 0;
-        if (all != null && code != null) {
-            CodeReading reading =
-                    CodeReading.nearest(
-                            counters.sequence().definition().numbering(),
-                            of.series(),
-                            code,
-                            of.periodStart());
-            accounts =
-                    reading == null
-                            ? Collections.emptyIterator()
-                            : all.between(reading.number(), reading.number(), false, false);
+        if (code != null) {
+            Numbering numbering = counters.sequence().definition().numbering();
+            CodeLookup lookup =
+                    lookups.computeIfAbsent(numbering, unused -> new CodeLookup(numbering, code));
+            accounts = Stream.ofNullable(lookup.in(of)).iterator();
             left = Long.MAX_VALUE;
-        } else if (all != null) {
+            return;
+        }
+        AccountList all = of.accounts();
+        String key = choice.key();
+        if (all == null) {
+            left = 0;
+        } else if (key != null) {
+            accounts = all.withKey(key).iterator();
+            left = Long.MAX_VALUE;
+        } else {
             boolean latestFirst = choice.greatestFirst() != (all.downwards() && !choice.byTime());
             NumberRange numbers = firstNumbers(all);
             accounts =

@@ -4,6 +4,8 @@ import io.nextval.server.state.value.BrokenStateException;
 import io.nextval.server.state.view.Account;
 import io.nextval.wire.codec.ByteReader;
 
+import org.jspecify.annotations.Nullable;
+
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -46,6 +48,9 @@ final class AccountPage {
     /** When the oldest settled account that is still whole was settled. */
     private long firstSettledMillis = Long.MAX_VALUE;
 
+    /** A {@link KeyFilter}; null if no account has a key. */
+    private long @Nullable [] keys;
+
     /** Any thread may replace the array with another division of the same accounts. */
     private volatile byte[][] parts;
 
@@ -63,6 +68,7 @@ final class AccountPage {
         for (Account account : accounts) {
             tally(account, 1);
         }
+        noteKeys(accounts);
     }
 
     /** A copy for another owner. */
@@ -73,6 +79,7 @@ final class AccountPage {
         open = original.open;
         voided = original.voided;
         skippedRanges = original.skippedRanges;
+        keys = original.keys;
         hasSummaries = original.hasSummaries;
         firstSettledMillis = original.firstSettledMillis;
         bytes = original.bytes;
@@ -121,6 +128,11 @@ final class AccountPage {
 
     boolean hasSummaries() {
         return hasSummaries;
+    }
+
+    /** False only if no account has this key. */
+    boolean mayHaveKey(String key) {
+        return keys != null && KeyFilter.mayHave(keys, key);
     }
 
     /** Unpacks all accounts. */
@@ -206,6 +218,7 @@ final class AccountPage {
         for (Account account : more) {
             tally(account, 1);
         }
+        noteKeys(more);
         last = more[more.length - 1].last();
         if (count == ACCOUNTS_MAX) {
             compact();
@@ -238,6 +251,7 @@ final class AccountPage {
         first = part == 0 ? accounts[0].number() : first;
         last = part == parts.length - 1 ? accounts[accounts.length - 1].last() : last;
         replace(part, 1, accounts);
+        noteKeys(account);
         if (count == ACCOUNTS_MAX && (countBefore < count || (open == 0 && openBefore > 0))) {
             compact();
         }
@@ -255,6 +269,23 @@ final class AccountPage {
             firstSettledMillis = Math.min(firstSettledMillis, account.endedMillis());
         }
         bytes += sign * AccountBytes.of(account);
+    }
+
+    /**
+     * Adds the keys of accounts that were just stored, to a larger filter if the page needs one.
+     */
+    private void noteKeys(Account... stored) {
+        int words = KeyFilter.words(count);
+        boolean outgrown = keys != null && keys.length < words;
+        long[] filter = outgrown ? null : keys;
+        for (Account account : outgrown ? accounts() : stored) {
+            String key = account.key();
+            if (key != null) {
+                filter = filter == null ? new long[words] : filter;
+                KeyFilter.add(filter, key);
+            }
+        }
+        keys = filter;
     }
 
     /** Puts small parts with these accounts in the place of {@code replaced} parts. */

@@ -383,6 +383,19 @@ public final class Accounts implements AccountList {
         return before(found.last(), number) ? null : found;
     }
 
+    @Override
+    public List<Account> withKey(String key) {
+        List<Account> found = new ArrayList<>();
+        for (int i = 0; i < pageCount; i++) {
+            if (page(i).mayHaveKey(key)) {
+                Arrays.stream(page(i).accounts())
+                        .filter(account -> key.equals(account.key()))
+                        .forEach(found::add);
+            }
+        }
+        return found;
+    }
+
     /** Whether the number is at or before the last one whose account was forgotten. */
     public boolean isForgotten(long number) {
         return forgotten != null && !before(forgotten, number);

@@ -3,8 +3,6 @@ package io.nextval.server.state.sequences;
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.value.Answer;
-import io.nextval.server.state.value.CounterKeys;
-import io.nextval.server.state.value.KeyId;
 import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.CounterReader;
@@ -131,21 +129,5 @@ public final class CounterReads implements CounterReader {
         return sequence == null || counters == null
                 ? null
                 : new RepairedCounters(sequence.info(nowMillis), counters);
-    }
-
-    @Override
-    public @Nullable KeyNumber findKey(long id, KeyId hash, long nowMillis) {
-        Sequence sequence = table.look(id);
-        Long number =
-                sequence == null ? null : table.keys().find(hash, sequence.keyHistory(), nowMillis);
-        return sequence == null || number == null
-                ? null
-                : new KeyNumber(
-                        number,
-                        sequence.definition()
-                                .numbering()
-                                .periodStart(
-                                        CounterKeys.day(
-                                                table.keys().tag(hash, sequence.keyHistory()))));
     }
 }

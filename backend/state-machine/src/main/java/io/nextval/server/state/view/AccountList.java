@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.math.BigInteger;
 import java.util.Iterator;
+import java.util.List;
 
 /** A snapshot of a sequence's accounts at one log entry. Thread-safe. */
 public interface AccountList {
@@ -50,4 +51,10 @@ public interface AccountList {
 
     /** The account of a number, or the range around it; null if there is none. */
     @Nullable Account find(long number);
+
+    /**
+     * The accounts with this idempotency key, in the order of drawing. A restore or an earlier
+     * release may have given a key several. Visits every page, and unpacks few.
+     */
+    List<Account> withKey(String key);
 }

@@ -2,7 +2,6 @@ package io.nextval.server.state.view;
 
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.state.value.Answer;
-import io.nextval.server.state.value.KeyId;
 import io.nextval.server.state.value.SequenceName;
 
 import org.jspecify.annotations.Nullable;
@@ -35,13 +34,4 @@ public interface CounterReader {
      * number that it has reached, and has its accounts in order.
      */
     @Nullable CounterList listRepaired(SequenceName name, long nowMillis);
-
-    /** The number of an idempotency key, and the first day of its period. */
-    record KeyNumber(long number, int periodStart) {}
-
-    /**
-     * Looks a key up by {@link io.nextval.server.state.value.CounterKeys#keyId}; null if the key or
-     * the sequence is unknown.
-     */
-    @Nullable KeyNumber findKey(long id, KeyId hash, long nowMillis);
 }

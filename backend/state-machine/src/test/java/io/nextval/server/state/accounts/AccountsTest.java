@@ -195,6 +195,11 @@ class AccountsTest {
                 .isEqualTo(model);
         assertThat(all(accounts.between(Long.MIN_VALUE, Long.MAX_VALUE, true, false)))
                 .isEqualTo(model.stream().filter(Account::open).toList());
+        for (Account account : model) {
+            if (account.key() != null) {
+                assertThat(accounts.withKey(account.key())).containsExactly(account);
+            }
+        }
         if (!model.isEmpty()) {
             Account one = model.get(random.nextInt(model.size()));
             Account other = model.get(random.nextInt(model.size()));
