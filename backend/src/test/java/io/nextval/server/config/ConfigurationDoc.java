@@ -58,10 +58,12 @@ final class ConfigurationDoc {
             | `nextval.raft.replaceVoterAfterMillis` | `60000` | Milliseconds for which a voter \
             may fail to follow the log before a learner replaces it. Keep it above the time that \
             a restart takes. |
-            | `nextval.raft.snapshotThreshold` | `100000` | Number of log entries after which a \
-            group takes a snapshot. |
+            | `nextval.raft.snapshotThreshold` | | Number of log entries after which a group \
+            takes a snapshot, however large its state is. If it is set, every periodic snapshot \
+            is written too. By default, a group writes a snapshot when the log since the last \
+            one is an eighth of its size. |
             | `nextval.raft.snapshotPeriodMillis` | `600000` | Milliseconds between periodic \
-            snapshots, which compact the logs of groups that have little traffic. |
+            checks for a snapshot, which compact the logs of groups that have little traffic. |
             | `nextval.raft.logPreserve` | `10000` | Number of recent entries that log compaction \
             keeps, so that a lagging follower can catch up without a snapshot. |
             | `nextval.raft.compareMillis` | `30000` | Milliseconds between two comparisons of \

@@ -1,5 +1,7 @@
 package io.nextval.wire.codec;
 
+import org.jspecify.annotations.Nullable;
+
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -16,11 +18,29 @@ public final class ByteReader {
     /** What {@link String} makes of bytes that are not UTF-8. */
     private static final char REPLACEMENT = '\uFFFD';
 
-    private final ByteBuffer buffer;
-    private final int origin;
+    /** Supplies input that is too large for one buffer. */
+    public interface Windows {
+        /**
+         * Returns a buffer that has at least {@code bytesMin} bytes of the input from an offset on,
+         * between position 0 and its limit. It is valid until the next call.
+         */
+        ByteBuffer at(long offset, int bytesMin);
+    }
+
     private final Function<String, ? extends RuntimeException> failure;
     private final boolean shortestOnly;
+    private @Nullable Windows windows;
+    private ByteBuffer buffer;
     private int end;
+
+    /** The index in the buffer at which the input begins; negative in a later window. */
+    private long origin;
+
+    /** How many bytes of the input follow the current window. */
+    private long beyond;
+
+    /** How many calls of {@link #enter} have not been left. */
+    private int depth;
 
     /**
      * Reads the big-endian buffer, from its position on, which moves, to its limit.
@@ -45,17 +65,31 @@ public final class ByteReader {
         end = buffer.limit();
     }
 
-    public int position() {
-        return buffer.position() - origin;
+    /** Reads the first {@code bytes} of an input of any size, one window at a time. */
+    public ByteReader(
+            Windows windows, long bytes, Function<String, ? extends RuntimeException> failure) {
+        this(ByteBuffer.allocate(0), failure, true);
+        this.windows = windows;
+        beyond = bytes;
     }
 
+    /** How many bytes were read, up to {@code Integer.MAX_VALUE}. */
+    public int position() {
+        return (int) Math.min(Integer.MAX_VALUE, buffer.position() - origin);
+    }
+
+    /** How many bytes are left, up to {@code Integer.MAX_VALUE}. */
     public int remaining() {
-        return end - buffer.position();
+        return (int) Math.min(Integer.MAX_VALUE, left());
+    }
+
+    private long left() {
+        return end - buffer.position() + (depth == 0 ? beyond : 0);
     }
 
     /** The owner's exception for what was just read, with the place. */
     public RuntimeException fail(String problem) {
-        return failure.apply(problem + " at byte " + position());
+        return failure.apply(problem + " at byte " + (buffer.position() - origin));
     }
 
     public void require(boolean condition, String problem) {
@@ -66,6 +100,10 @@ public final class ByteReader {
 
     /** Narrows reading to the next {@code length} bytes; returns what {@link #leave} needs. */
     public int enter(int length) {
+        if (beyond > 0) {
+            need(length, "a part");
+        }
+        depth++;
         int outer = end;
         end = buffer.position() + length;
         return outer;
@@ -76,12 +114,13 @@ public final class ByteReader {
         if (buffer.position() != end) {
             throw fail(remaining() + " bytes too many");
         }
+        depth--;
         end = outer;
     }
 
     public int readByte(String what) {
         if (buffer.position() >= end) {
-            throw fail(what + " is cut short");
+            slide(1, what);
         }
         return buffer.get() & 0xFF;
     }
@@ -154,8 +193,8 @@ public final class ByteReader {
     /** A number of items that each take at least {@code bytesEach}, checked against the rest. */
     public int readCount(int max, int bytesEach, String what) {
         int count = (int) readUpTo(max, what);
-        if ((long) count * bytesEach > remaining()) {
-            throw fail(what + " " + count + " is more than " + remaining() + " bytes can hold,");
+        if ((long) count * bytesEach > left()) {
+            throw fail(what + " " + count + " is more than " + left() + " bytes can hold,");
         }
         return count;
     }
@@ -188,8 +227,20 @@ public final class ByteReader {
     }
 
     private void need(int bytes, String what) {
-        if (remaining() < bytes) {
+        if (end - buffer.position() < bytes) {
+            slide(bytes, what);
+        }
+    }
+
+    /** Moves the window to the current position, so that it has the next bytes. */
+    private void slide(int bytes, String what) {
+        long left = left();
+        if (windows == null || left < bytes) {
             throw fail(what + " is cut short");
         }
+        origin -= buffer.position();
+        buffer = windows.at(-origin, bytes);
+        end = (int) Math.min(buffer.limit(), left);
+        beyond = left - end;
     }
 }

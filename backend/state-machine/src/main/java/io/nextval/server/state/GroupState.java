@@ -44,6 +44,7 @@ import io.nextval.server.state.view.TransferExport;
 import io.nextval.server.state.view.UserInfo;
 import io.nextval.wire.SlotRun;
 import io.nextval.wire.Ticket;
+import io.nextval.wire.codec.ByteReader;
 
 import org.jspecify.annotations.Nullable;
 
@@ -115,15 +116,14 @@ public final class GroupState implements OfflineTransfers.Group {
      *     snapshot of a known version
      */
     public static GroupState restore(byte[] snapshot) {
-        return restore(ByteBuffer.wrap(snapshot));
+        return restore(
+                (offset, bytesMin) -> ByteBuffer.wrap(snapshot).position((int) offset).slice(),
+                snapshot.length);
     }
 
-    /**
-     * As {@link #restore(byte[])}, from index 0 to the limit of a buffer, such as a mapped file
-     * that is too large for the heap.
-     */
-    public static GroupState restore(ByteBuffer snapshot) {
-        return SnapshotReader.read(snapshot);
+    /** As {@link #restore(byte[])}, for a snapshot of any size, such as a file. */
+    public static GroupState restore(ByteReader.Windows snapshot, long bytes) {
+        return SnapshotReader.read(snapshot, bytes);
     }
 
     /** The state as bytes; states with the same history have the same bytes. */

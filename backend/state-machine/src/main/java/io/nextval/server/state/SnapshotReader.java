@@ -12,6 +12,7 @@ import io.nextval.server.state.snapshot.SnapshotFormatException;
 import io.nextval.wire.codec.ByteReader;
 
 import java.nio.ByteBuffer;
+import java.util.zip.CRC32C;
 
 /**
  * Reads a group's state from a snapshot, see {@link SnapshotFormat}. Stateless. The checksum
@@ -21,14 +22,15 @@ import java.nio.ByteBuffer;
  * io.nextval.server.state.sequences.Damage}.
  */
 public final class SnapshotReader {
-    private static final int VERSION_AT = 4;
     private static final int BYTES_MIN = 5 + SnapshotFormat.CHECKSUM_BYTES;
 
     private SnapshotReader() {}
 
-    public static GroupState read(ByteBuffer snapshot) {
-        ByteReader in = open(snapshot);
-        int version = snapshot.get(VERSION_AT);
+    /** Reads a snapshot of so many bytes. */
+    public static GroupState read(ByteReader.Windows snapshot, long bytes) {
+        int version = verify(snapshot, bytes);
+        ByteReader in = body(snapshot, bytes);
+        int unused = readVersion(in);
         long group = in.readSigned("group");
         in.require(group >= 0 && group <= Integer.MAX_VALUE, "group " + group + " is impossible,");
         long logTimeMillis = in.readUpTo(Long.MAX_VALUE, "log time");
@@ -84,21 +86,36 @@ public final class SnapshotReader {
         return state;
     }
 
-    private static ByteReader open(ByteBuffer snapshot) {
-        int bytes = snapshot.limit();
-        if (bytes < BYTES_MIN) {
-            throw failure(bytes + " bytes are too few");
-        }
-        int bodyBytes = bytes - SnapshotFormat.CHECKSUM_BYTES;
-        ByteBuffer body = snapshot.slice(0, bodyBytes);
-        ByteReader in = new ByteReader(body, SnapshotReader::failure);
+    private static ByteReader body(ByteReader.Windows snapshot, long bytes) {
+        return new ByteReader(
+                snapshot, bytes - SnapshotFormat.CHECKSUM_BYTES, SnapshotReader::failure);
+    }
+
+    private static int readVersion(ByteReader in) {
         in.require(in.readFixedInt("magic") == SnapshotFormat.MAGIC, "no \"NXVS\"");
         int version = in.readByte("version");
         if (version < SnapshotFormat.OLDEST_VERSION || version > SnapshotFormat.VERSION) {
             throw failure(unknown(version));
         }
-        int found = SnapshotFormat.checksum(snapshot.slice(0, bodyBytes));
-        int written = snapshot.getInt(bodyBytes);
+        return version;
+    }
+
+    /** Checks the header and the checksum, and returns the version. */
+    private static int verify(ByteReader.Windows snapshot, long bytes) {
+        if (bytes < BYTES_MIN) {
+            throw failure(bytes + " bytes are too few");
+        }
+        int version = readVersion(body(snapshot, bytes));
+        long bodyBytes = bytes - SnapshotFormat.CHECKSUM_BYTES;
+        CRC32C checksum = new CRC32C();
+        for (long at = 0; at < bodyBytes; ) {
+            ByteBuffer window = snapshot.at(at, 1);
+            window.limit((int) Math.min(window.limit(), bodyBytes - at));
+            at += window.limit();
+            checksum.update(window);
+        }
+        int found = (int) checksum.getValue();
+        int written = snapshot.at(bodyBytes, SnapshotFormat.CHECKSUM_BYTES).getInt();
         if (found != written) {
             throw failure(
                     "damaged: the checksum of its "
@@ -108,7 +125,7 @@ public final class SnapshotReader {
                             + ", not "
                             + Integer.toHexString(written));
         }
-        return in;
+        return version;
     }
 
     private static String unknown(int version) {

@@ -57,8 +57,24 @@ public final class Invoicing {
         apply(new SetClusterVersionCommand(ClusterVersion.CURRENT));
         setBudget(budgetBytes);
         Numbering numbering = new Numbering(true, Numbering.Per.YEAR, 1, "", "INV-{YYYY}-{N}");
-        SequenceDefinition definition = new SequenceDefinition(DataType.BIGINT, 1, 1, 1, Long.MAX_VALUE, false, 1, true, MONTH_SECONDS, true, numbering, false, true, MONTH_SECONDS);
-        assertThat(call(ticket -> Requests.createSequence(ticket, NAME, definition))).isInstanceOf(Answer.Done.class);
+        SequenceDefinition definition =
+                new SequenceDefinition(
+                        DataType.BIGINT,
+                        1,
+                        1,
+                        1,
+                        Long.MAX_VALUE,
+                        false,
+                        1,
+                        true,
+                        MONTH_SECONDS,
+                        true,
+                        numbering,
+                        false,
+                        true,
+                        MONTH_SECONDS);
+        assertThat(call(ticket -> Requests.createSequence(ticket, NAME, definition)))
+                .isInstanceOf(Answer.Done.class);
     }
 
     public GroupState state() {
@@ -107,19 +123,31 @@ public final class Invoicing {
     public Answer call(Function<Ticket, Command> command) {
         calls++;
         if (registration == 0 || nowMillis - lastCallMillis > 500_000) {
-            registration = ((Answer.Registered) apply(Requests.register(1_000 + calls))).registration();
+            registration =
+                    ((Answer.Registered) apply(Requests.register(1_000 + calls))).registration();
         }
         lastCallMillis = nowMillis;
         return apply(command.apply(new Ticket(registration, calls, calls)));
     }
 
     public static Command draw(String series, int day, String key) {
-        return new CounterKeyCommand(new CounterChoice(series, day), true, new NumberForCommand(0, false, "public", NAME, key, false));
+        return new CounterKeyCommand(
+                new CounterChoice(series, day),
+                true,
+                new NumberForCommand(0, false, "public", NAME, key, false));
     }
 
     /** Settles the documents with these keys, or voids them if there is a reason. */
     public Answer end(List<EndDocumentsCommand.Document> documents, @Nullable String reason) {
-        return call(ticket -> new EndDocumentsCommand(ticket, "public", NAME, EndDocumentsCommand.By.KEY, documents, reason));
+        return call(
+                ticket ->
+                        new EndDocumentsCommand(
+                                ticket,
+                                "public",
+                                NAME,
+                                EndDocumentsCommand.By.KEY,
+                                documents,
+                                reason));
     }
 
     /** The commands that the leader would propose if its wall clock showed this time. */
@@ -141,7 +169,9 @@ public final class Invoicing {
         long id = requireNonNull(state.sequenceInfo("public", NAME)).id();
         AccountList list = state.counters().accounts(id, new CounterChoice(series, day));
         List<Account> all = new ArrayList<>();
-        requireNonNull(list).between(Long.MIN_VALUE, Long.MAX_VALUE, false, false).forEachRemaining(all::add);
+        requireNonNull(list)
+                .between(Long.MIN_VALUE, Long.MAX_VALUE, false, false)
+                .forEachRemaining(all::add);
         return all;
     }
 }

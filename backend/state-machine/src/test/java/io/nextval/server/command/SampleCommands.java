@@ -56,12 +56,24 @@ final class SampleCommands {
         all.add(new CheckSequencesCommand());
         all.add(new SetClusterVersionCommand(ClusterVersion.V0_3));
         all.add(new SetClusterVersionCommand(ClusterVersion.V0_4));
-all.add(new SetClusterVersionCommand(ClusterVersion.CURRENT));
-all.add(new SummarizeCommand(4_096, 1_780_000_000_000L, List.of(new SummarizeCommand.Page(new CounterChoice("ü", Days.MAX), -7))));
-SequenceOptions summarized = SequenceOptions.builder().summarizeAfterSeconds(86_400L).build();
-all.add(new AlterSequenceCommand(ticket, "public", "bills", false, summarized, false, null));
-AccountEntry range = AccountEntry.summarized(1, 7, 2, 5, 9, Summary.of(7, Days.MAX, "ä"));
-all.add(new RestoreAccountsCommand(ticket, "public", "bills", new AccountBatch(false, List.of(range)).pack().get(0)));
+        all.add(new SetClusterVersionCommand(ClusterVersion.CURRENT));
+        all.add(
+                new SummarizeCommand(
+                        4_096,
+                        1_780_000_000_000L,
+                        List.of(new SummarizeCommand.Page(new CounterChoice("ü", Days.MAX), -7))));
+        SequenceOptions summarized =
+                SequenceOptions.builder().summarizeAfterSeconds(86_400L).build();
+        all.add(
+                new AlterSequenceCommand(
+                        ticket, "public", "bills", false, summarized, false, null));
+        AccountEntry range = AccountEntry.summarized(1, 7, 2, 5, 9, Summary.of(7, Days.MAX, "ä"));
+        all.add(
+                new RestoreAccountsCommand(
+                        ticket,
+                        "public",
+                        "bills",
+                        new AccountBatch(false, List.of(range)).pack().get(0)));
         for (EndDocumentsCommand.By by : EndDocumentsCommand.By.values()) {
             all.add(
                     new EndDocumentsCommand(

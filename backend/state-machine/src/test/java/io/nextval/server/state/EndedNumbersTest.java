@@ -1,8 +1,5 @@
 package io.nextval.server.state;
 
-import io.nextval.server.command.SetBudgetCommand;
-import io.nextval.server.command.ClusterVersion;
-import io.nextval.server.command.SetClusterVersionCommand;
 import static io.nextval.server.state.Requests.MAX;
 import static io.nextval.server.state.Requests.as;
 import static io.nextval.server.state.Requests.call;
@@ -17,10 +14,13 @@ import static io.nextval.server.state.Requests.sqlStateOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.command.AlterSequenceCommand;
+import io.nextval.server.command.ClusterVersion;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.command.EndNumbersCommand;
 import io.nextval.server.command.ForgetNumbersCommand;
+import io.nextval.server.command.SetBudgetCommand;
+import io.nextval.server.command.SetClusterVersionCommand;
 import io.nextval.server.command.SetValueCommand;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.StateLimits;
@@ -260,28 +260,33 @@ class EndedNumbersTest {
     }
 
     /** A log of release 0.4.0 keeps its refusals, also if a newer node replays it. */
-@Test
-void theFixedLimitEndsAtTheEntryWithTheClusterVersionAndNotBefore() {
-create();
-one(state, new SetClusterVersionCommand(ClusterVersion.V0_4));
-one(state, new SetBudgetCommand(4L << 30, 1_600L << 20, 1 << 20, 1_600L << 20));
-long drawn = 0;
-Answer answer;
-while ((answer = one(state, drawing(StateLimits.ACCOUNTS_PER_DRAW_MAX))) instanceof Answer.Granted) {
-drawn += StateLimits.ACCOUNTS_PER_DRAW_MAX;
-}
-// 8/9 of 256 MiB, at 48 bytes for an open number.
-assertThat(drawn).isEqualTo(4_900_000);
-assertThat(messageOf(answer)).contains("default quota");
+    @Test
+    void theFixedLimitEndsAtTheEntryWithTheClusterVersionAndNotBefore() {
+        create();
+        one(state, new SetClusterVersionCommand(ClusterVersion.V0_4));
+        one(state, new SetBudgetCommand(4L << 30, 1_600L << 20, 1 << 20, 1_600L << 20));
+        long drawn = 0;
+        Answer answer;
+        while ((answer = one(state, drawing(StateLimits.ACCOUNTS_PER_DRAW_MAX)))
+                instanceof Answer.Granted) {
+            drawn += StateLimits.ACCOUNTS_PER_DRAW_MAX;
+        }
+        // 8/9 of 256 MiB, at 48 bytes for an open number.
+        assertThat(drawn).isEqualTo(4_900_000);
+        assertThat(messageOf(answer)).contains("default quota");
 
-one(state, new SetClusterVersionCommand(ClusterVersion.V0_5));
-for (; drawn * 48 < 2 * StateLimits.ACCOUNT_BYTES_PER_GROUP_MAX; drawn += StateLimits.ACCOUNTS_PER_DRAW_MAX) {
-assertThat(one(state, drawing(StateLimits.ACCOUNTS_PER_DRAW_MAX))).isInstanceOf(Answer.Granted.class);
-}
-assertThat(GroupState.restore(state.snapshot()).memory().usage()).isEqualTo(state.memory().usage());
-}
+        one(state, new SetClusterVersionCommand(ClusterVersion.V0_5));
+        for (;
+                drawn * 48 < 2 * StateLimits.ACCOUNT_BYTES_PER_GROUP_MAX;
+                drawn += StateLimits.ACCOUNTS_PER_DRAW_MAX) {
+            assertThat(one(state, drawing(StateLimits.ACCOUNTS_PER_DRAW_MAX)))
+                    .isInstanceOf(Answer.Granted.class);
+        }
+        assertThat(GroupState.restore(state.snapshot()).memory().usage())
+                .isEqualTo(state.memory().usage());
+    }
 
-private Command drawing(long count) {
+    private Command drawing(long count) {
         return next(new Ticket(Requests.CLIENT, ++calls, calls), NAME, count);
     }
 

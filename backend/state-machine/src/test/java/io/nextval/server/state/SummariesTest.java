@@ -55,14 +55,19 @@ final class SummariesTest {
 
         assertThat(summarizeAfterDays(29)).isZero();
         assertThat(summarizeAfterDays(3)).isEqualTo(6);
-        assertThat(accounts()).containsExactly("1-3 summarized", "4 open", "5-6 summarized", "7 void", "8 summarized");
+        assertThat(accounts())
+                .containsExactly(
+                        "1-3 summarized", "4 open", "5-6 summarized", "7 void", "8 summarized");
         assertThat(group.state().keyCount()).isEqualTo(2);
 
         end(open, null);
         assertThat(summarizeAfterDays(29)).as("the age counts from the settle").isZero();
         assertThat(summarizeAfterDays(3)).isEqualTo(1);
         assertThat(accounts()).containsExactly("1-6 summarized", "7 void", "8 summarized");
-        assertThat(group.accounts(ACME, january).stream().map(Account::summary).map(each -> each == null ? "void" : each.lastKey()))
+        assertThat(
+                        group.accounts(ACME, january).stream()
+                                .map(Account::summary)
+                                .map(each -> each == null ? "void" : each.lastKey()))
                 .containsExactly("", "void", "order 8");
     }
 
@@ -76,7 +81,8 @@ final class SummariesTest {
 
         assertThat(accounts()).containsExactly("1-2 summarized", "3-5 summarized");
         Summary february = requireNonNull(group.accounts(ACME, january).get(1).summary());
-        assertThat(List.of(february.firstDay(), february.lastDay())).containsExactly(january + 30, january + 32);
+        assertThat(List.of(february.firstDay(), february.lastDay()))
+                .containsExactly(january + 30, january + 32);
     }
 
     @Test
@@ -89,16 +95,33 @@ final class SummariesTest {
 
         for (SummarizeCommand command : group.due(group.wallMillis())) {
             assertThat(((Answer.Created) group.apply(command)).count()).isBetween(1, 1_024);
-            assertThat(group.apply(command)).as("a repeated command").isEqualTo(new Answer.Created(0));
+            assertThat(group.apply(command))
+                    .as("a repeated command")
+                    .isEqualTo(new Answer.Created(0));
         }
 
         List<Account> ranges = group.accounts(ACME, january);
         assertThat(ranges).hasSize(3).allMatch(range -> range.count() <= Summary.NUMBERS_MAX);
-        assertThat(ranges.stream().mapToLong(range -> requireNonNull(requireNonNull(range.summary()).keyDigest())).sum())
-                .isEqualTo(before.stream().mapToLong(one -> Summary.hash(one.number(), requireNonNull(one.key()))).sum());
+        assertThat(
+                        ranges.stream()
+                                .mapToLong(
+                                        range ->
+                                                requireNonNull(
+                                                        requireNonNull(range.summary())
+                                                                .keyDigest()))
+                                .sum())
+                .isEqualTo(
+                        before.stream()
+                                .mapToLong(
+                                        one ->
+                                                Summary.hash(
+                                                        one.number(), requireNonNull(one.key())))
+                                .sum());
         assertThat(group.state().keyCount()).isZero();
         assertThat(group.state().memory().dataBytes()).isLessThan(10_000);
-        assertThat(underWay.<RuntimeException>writeTo((bytes, length) -> {})).as("a snapshot that began before").isEqualTo(snapshot.length);
+        assertThat(underWay.<RuntimeException>writeTo((bytes, length) -> {}))
+                .as("a snapshot that began before")
+                .isEqualTo(snapshot.length);
     }
 
     @Test
@@ -115,14 +138,23 @@ final class SummariesTest {
     void summariesFreeAFullBudgetAlsoInAClosedPeriod() {
         settle(1_000, january);
         int nextYear = january + 366;
-        group.call(ticket -> new AlterCountersCommand(ticket, "public", NAME, AlterCounters.Setting.CLOSE_BEFORE, nextYear));
+        group.call(
+                ticket ->
+                        new AlterCountersCommand(
+                                ticket,
+                                "public",
+                                NAME,
+                                AlterCounters.Setting.CLOSE_BEFORE,
+                                nextYear));
         group.setBudget(group.state().memory().dataBytes() - 1_000);
-        assertThat(sqlStateOf(group.apply(Invoicing.draw(ACME, nextYear, "new")))).isEqualTo("54000");
+        assertThat(sqlStateOf(group.apply(Invoicing.draw(ACME, nextYear, "new"))))
+                .isEqualTo("54000");
 
         assertThat(summarizeAfterDays(32)).isEqualTo(1_000);
 
         assertThat(accounts()).containsExactly("1-1000 summarized");
-        assertThat(group.apply(Invoicing.draw(ACME, nextYear, "new"))).isInstanceOf(Answer.Coded.class);
+        assertThat(group.apply(Invoicing.draw(ACME, nextYear, "new")))
+                .isInstanceOf(Answer.Coded.class);
     }
 
     @Test
@@ -130,8 +162,11 @@ final class SummariesTest {
         settle(2, january);
         group.pass(32 * DAY_MILLIS);
         SummarizeCommand command = group.due(group.wallMillis()).get(0);
-        Task.RenameSequence rename = new Task.RenameSequence(new Target("public", NAME), new Target("public", "bills"), 0, false, false);
-        assertThat(group.apply(new FreezeCommand(1, rename, 0))).isInstanceOf(Answer.Prepared.class);
+        Task.RenameSequence rename =
+                new Task.RenameSequence(
+                        new Target("public", NAME), new Target("public", "bills"), 0, false, false);
+        assertThat(group.apply(new FreezeCommand(1, rename, 0)))
+                .isInstanceOf(Answer.Prepared.class);
 
         assertThat(group.apply(command)).isEqualTo(Answers.BUSY);
         assertThat(accounts()).containsExactly("1 settled", "2 settled");
@@ -144,8 +179,10 @@ final class SummariesTest {
 
         assertThat(((Answer.Granted) endNumber(2, null)).first()).isZero();
         assertThat(messageOf(endNumber(2, "cancelled"))).endsWith("is settled");
-        AccountEntry voided = new AccountEntry(AccountEntry.Kind.VOID, 2, 2, 0, 5, "", "", 5, "", "cancelled");
-        assertThat(CodedText.render(messageOf(restore(voided)))).contains("number 2 is settled and summarized here, and void there");
+        AccountEntry voided =
+                new AccountEntry(AccountEntry.Kind.VOID, 2, 2, 0, 5, "", "", 5, "", "cancelled");
+        assertThat(CodedText.render(messageOf(restore(voided))))
+                .contains("number 2 is settled and summarized here, and void there");
         assertThat(restore(AccountEntry.stored(2, "order 2"))).isEqualTo(new Answer.Created(0));
         assertThat(group.state().keyCount()).isZero();
     }
@@ -155,12 +192,26 @@ final class SummariesTest {
         settle(2, january);
         draw(january);
         Summary two = Summary.of(1, january, "order 1").plus(Summary.of(2, january, "order 2"));
-        Summary redated = Summary.of(1, january, "order 1").plus(Summary.of(2, january + 1, "order 2"));
+        Summary redated =
+                Summary.of(1, january, "order 1").plus(Summary.of(2, january + 1, "order 2"));
 
-        assertThat(restore(AccountEntry.summarized(1, 2, 1, 5, 5, two))).isEqualTo(new Answer.Created(0));
-        assertThat(CodedText.render(messageOf(restore(AccountEntry.summarized(1, 2, 1, 5, 5, redated)))))
+        assertThat(restore(AccountEntry.summarized(1, 2, 1, 5, 5, two)))
+                .isEqualTo(new Answer.Created(0));
+        assertThat(
+                        CodedText.render(
+                                messageOf(
+                                        restore(AccountEntry.summarized(1, 2, 1, 5, 5, redated)))))
                 .contains("the summary of the numbers 1 to 2 does not match");
-        assertThat(restore(AccountEntry.summarized(1, 3, 1, 5, 5, two.plus(Summary.of(3, january, "order 3"))))).isEqualTo(new Answer.Created(1));
+        assertThat(
+                        restore(
+                                AccountEntry.summarized(
+                                        1,
+                                        3,
+                                        1,
+                                        5,
+                                        5,
+                                        two.plus(Summary.of(3, january, "order 3")))))
+                .isEqualTo(new Answer.Created(1));
         group.restart();
         assertThat(accounts()).containsExactly("1-3 summarized");
         assertThat(group.state().keyCount()).isZero();
@@ -168,10 +219,12 @@ final class SummariesTest {
 
     @Test
     void keysMayNotOutlastTheirAccountsAndTheRefusalIsStoredAsACode() {
-        String stored = messageOf(alter(SequenceOptions.builder().keepKeysSeconds(31 * 86_400L).build()));
+        String stored =
+                messageOf(alter(SequenceOptions.builder().keepKeysSeconds(31 * 86_400L).build()));
 
         assertThat(stored).doesNotContainPattern("[A-Z]");
-        assertThat(CodedText.render(stored)).startsWith("SUMMARIZE AFTER '30 days' is shorter than KEEP KEYS '31 days'");
+        assertThat(CodedText.render(stored))
+                .startsWith("SUMMARIZE AFTER '30 days' is shorter than KEEP KEYS '31 days'");
     }
 
     @Test
@@ -179,23 +232,36 @@ final class SummariesTest {
         settle(2, january);
         group.pass(32 * DAY_MILLIS);
         SummarizeCommand command = group.due(group.wallMillis()).get(0);
-        assertThat(alter(SequenceOptions.builder().summarizeAfterSeconds(0L).build())).isEqualTo(Answers.DONE);
+        assertThat(alter(SequenceOptions.builder().summarizeAfterSeconds(0L).build()))
+                .isEqualTo(Answers.DONE);
 
         assertThat(group.apply(command)).isEqualTo(new Answer.Created(0));
         assertThat(group.state().sequences().summarizes()).isFalse();
     }
 
     private Answer alter(SequenceOptions options) {
-        return group.call(ticket -> new AlterSequenceCommand(ticket, "public", NAME, false, options, false, null));
+        return group.call(
+                ticket ->
+                        new AlterSequenceCommand(
+                                ticket, "public", NAME, false, options, false, null));
     }
 
     private Answer restore(AccountEntry entry) {
-        String packed = new AccountBatch(false, new CounterChoice(ACME, january), List.of(entry)).pack().get(0);
+        String packed =
+                new AccountBatch(false, new CounterChoice(ACME, january), List.of(entry))
+                        .pack()
+                        .get(0);
         return group.call(ticket -> new RestoreAccountsCommand(ticket, "public", NAME, packed));
     }
 
     private Answer endNumber(long number, @Nullable String reason) {
-        return group.call(ticket -> new OnCounterCommand(new CounterChoice(ACME, january), false, new EndNumbersCommand(ticket, "public", NAME, List.of(number), reason)));
+        return group.call(
+                ticket ->
+                        new OnCounterCommand(
+                                new CounterChoice(ACME, january),
+                                false,
+                                new EndNumbersCommand(
+                                        ticket, "public", NAME, List.of(number), reason)));
     }
 
     private String draw(int day) {
@@ -205,7 +271,8 @@ final class SummariesTest {
     }
 
     private void end(String key, @Nullable String reason) {
-        assertThat(group.end(List.of(new Document(new CounterChoice(ACME, 0), key)), reason)).isInstanceOf(Answer.Granted.class);
+        assertThat(group.end(List.of(new Document(new CounterChoice(ACME, 0), key)), reason))
+                .isInstanceOf(Answer.Granted.class);
     }
 
     private void settle(int count, int day) {
@@ -221,7 +288,12 @@ final class SummariesTest {
 
     private List<String> accounts() {
         return group.accounts(ACME, january).stream()
-                .map(each -> each.number() + (each.count() == 1 ? "" : "-" + each.last()) + " " + each.state().word())
+                .map(
+                        each ->
+                                each.number()
+                                        + (each.count() == 1 ? "" : "-" + each.last())
+                                        + " "
+                                        + each.state().word())
                 .toList();
     }
 }

@@ -3,18 +3,20 @@ package io.nextval.server.cluster.directory;
 import io.nextval.server.config.TimingProfile;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.consensus.raft.RaftNode;
+import io.nextval.server.consensus.raft.SnapshotRequest;
 
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Takes a periodic snapshot of every group, so that the logs of idle groups are compacted too.
- * Called by the maintenance thread; blocks while a snapshot is taken.
+ * Periodically offers every group a snapshot, so that the logs of idle groups are compacted too,
+ * and has Ratis purge the logs of busy groups, which save their state unasked. Called by the
+ * maintenance thread; blocks while a snapshot is taken.
  *
  * <p>The first snapshot of a process loads so much code that its group pauses for about 100 ms, and
  * it does so on all nodes at once, because all snapshot a group at the same entry. So soon after it
  * starts, each node takes warm-up snapshots of the catalog and of the groups that it does not lead,
- * where no client waits for a value.
+ * where no client waits for a value. Only the catalog gets one that is not due.
  */
 public final class SnapshotScheduler {
     private static final long PERIOD_NANOS =
@@ -22,6 +24,9 @@ public final class SnapshotScheduler {
                     Long.getLong("nextval.raft.snapshotPeriodMillis", 600_000));
     private static final long WARM_UP_DELAY_NANOS =
             TimingProfile.shortened(TimeUnit.SECONDS.toNanos(3));
+
+    /** Until so many entries can be purged, they stay for followers that lag. */
+    private static final long PURGED_ENTRIES_MIN = 100_000;
 
     private final RaftNode raft;
     private final BooleanSupplier bootstrapped;
@@ -51,9 +56,14 @@ public final class SnapshotScheduler {
         long now = System.nanoTime();
         if (now - snapshotNotBefore >= 0) {
             snapshotNotBefore = now + PERIOD_NANOS;
-            raft.replicas().forEach(raft::snapshot);
+            raft.replicas().forEach(replica -> raft.snapshot(replica, SnapshotRequest.IF_DUE));
         } else if (!warmedUp) {
             warmUp(now);
+        }
+        for (GroupReplica replica : raft.replicas()) {
+            if (raft.replacedEntries(replica) >= PURGED_ENTRIES_MIN) {
+                raft.snapshot(replica, SnapshotRequest.PURGE);
+            }
         }
     }
 
@@ -62,9 +72,13 @@ public final class SnapshotScheduler {
             warmUpNotBefore = now + WARM_UP_DELAY_NANOS;
         } else if (now - warmUpNotBefore >= 0) {
             warmedUp = true;
-            raft.replicas().stream()
-                    .filter(replica -> replica.group() == 0 || !replica.leading())
-                    .forEach(raft::snapshot);
+            for (GroupReplica replica : raft.replicas()) {
+                if (replica.group() == 0) {
+                    raft.snapshot(replica, SnapshotRequest.ALWAYS);
+                } else if (!replica.leading()) {
+                    raft.snapshot(replica, SnapshotRequest.IF_DUE);
+                }
+            }
             onWarmedUp.run();
         }
     }

@@ -139,7 +139,7 @@ final class GroupDirectory {
         }
         if (snapshot != null) {
             if (log.shrinks()) {
-                var unused = SnapshotFiles.verified(snapshot); // before its entries are deleted
+                SnapshotFiles.verify(snapshot); // before its entries are deleted
             }
             install(snapshot.getFile().getPath());
         }

@@ -49,6 +49,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -65,15 +66,8 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint, Dive
     private static final Logger LOG = LoggerFactory.getLogger(GroupStateMachine.class);
     private static final long SAVE_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /**
-     * The most entries that a restarting node should have to replay: about 0.3 seconds of work.
-     * Each new sequence counts as an entry, because one entry may create hundreds, and a long entry
-     * counts as several. A large state takes long to write, and is saved less often.
-     */
-    private static final long ENTRIES_UNSAVED_MAX = 10_000;
-
-    private static final int LOG_BYTES_PER_ENTRY = 200;
-    private static final int STATE_BYTES_PER_ENTRY = 400;
+    /** Freeing so many bytes of data weighs as much as one byte of log. */
+    private static final int FREED_BYTES_PER_LOG_BYTE = 4;
 
     /**
      * The pause after a snapshot, as a multiple of its duration. It limits the cost at full load.
@@ -94,7 +88,8 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint, Dive
     private final SnapshotFiles snapshots = new SnapshotFiles();
     private final SegmentNames segmentNames = new SegmentNames();
     private final AtomicBoolean saving = new AtomicBoolean();
-    private final AtomicBoolean snapshotRequested = new AtomicBoolean();
+    private final AtomicReference<@Nullable SnapshotRequest> snapshotRequest =
+            new AtomicReference<>();
     private final int group;
     private final GroupReplica replica;
     private final ExecutorService saver;
@@ -120,28 +115,27 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint, Dive
      */
     private final AtomicLong snapshotIndex = new AtomicLong(RaftLog.INVALID_LOG_INDEX);
 
-    /** The number of sequences in that snapshot. */
-    private volatile int savedSequences;
+    /** The length of that snapshot's file, and the number of sequences and the data in it. */
+    private record Saved(long bytes, int sequences, long dataBytes) {}
 
-    /** The length of the entries since the last snapshot, counted in entries. Apply thread only. */
-    private long unsavedLength;
+    private volatile Saved saved = new Saved(0, 0, 0);
 
-    /** Delays the retry of a failed snapshot, which Ratis requests at each entry of a long log. */
+    /** The length of the entries since the last snapshot. Apply thread only. */
+    private long unsavedBytes;
+
+    /** Delays the retry of a failed snapshot, which is due again at each entry. */
     private volatile long saveNotBefore = System.nanoTime();
 
     /** The end of the pause after a snapshot. Only {@link #requestSnapshot} overrides it. */
     private volatile long pauseUntil = System.nanoTime();
 
-    /** The snapshot index that was last reported to Ratis. Apply thread only. */
-    private long reportedIndex = RaftLog.INVALID_LOG_INDEX;
-
-    /** After so many entries the state is saved, whether or not Ratis asks. */
-    private volatile long saveAfterEntries = ENTRIES_UNSAVED_MAX;
+    /** The snapshot index that was last reported to Ratis. */
+    private volatile long reportedIndex = RaftLog.INVALID_LOG_INDEX;
 
     /** Set if a configuration exists only in the log, so no snapshot may replace the log. */
     private volatile boolean configurationUnsaved;
 
-    /** Before this time, {@link #saveAfterEntries} causes no snapshot. */
+    /** Before this time, no entry causes a snapshot. */
     private long startedNanos = System.nanoTime();
 
     GroupStateMachine(
@@ -185,7 +179,8 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint, Dive
             setLastAppliedTermIndex(TermIndex.INITIAL_VALUE);
         } else {
             state = loaded.state();
-            savedSequences = state.size().sequences();
+            saved = new Saved(loaded.bytes(), state.size().sequences(), state.memory().dataBytes());
+            unsavedBytes = 0;
             setLastAppliedTermIndex(loaded.at());
             reportedIndex = snapshotIndex.accumulateAndGet(loaded.at().getIndex(), Math::max);
             startedNanos = System.nanoTime() + STARTING_NANOS;
@@ -325,9 +320,8 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint, Dive
         }
 
         replica.applied(batch, state);
-        unsavedLength += data.size() / LOG_BYTES_PER_ENTRY;
-        if (unsaved(entry.getIndex()) >= saveAfterEntries
-                && System.nanoTime() - startedNanos >= 0) {
+        unsavedBytes += data.size();
+        if (isSnapshotDue(entry.getIndex(), false) && System.nanoTime() - startedNanos >= 0) {
             saveIfPossible(false);
         }
         if (transaction.getStateMachineContext() instanceof PendingBatch pending) {
@@ -344,11 +338,18 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint, Dive
     }
 
     /**
-     * The work to replay up to this entry, counted in entries; see {@link #ENTRIES_UNSAVED_MAX}.
+     * Asks {@link SnapshotPolicy} about the log up to this entry. A short entry can be much work to
+     * replay, so each new sequence weighs as much as an entry, and freed data counts too. A state
+     * that has shrunk by much is therefore saved, and a restart does not load the larger one.
      */
-    private long unsaved(long index) {
-        int created = state.size().sequences() - savedSequences;
-        return index - snapshotIndex.get() + Math.max(created, unsavedLength);
+    private boolean isSnapshotDue(long index, boolean periodic) {
+        Saved last = saved;
+        long created = state.size().sequences() - last.sequences();
+        long freed = last.dataBytes() - state.memory().dataBytes();
+        long work =
+                Math.max(created * SnapshotPolicy.ENTRY_BYTES, freed / FREED_BYTES_PER_LOG_BYTE);
+        return SnapshotPolicy.isDue(
+                index - snapshotIndex.get(), Math.max(unsavedBytes, work), last.bytes(), periodic);
     }
 
     private void recordTimes(long index, EntryTimes entry, long from) {
@@ -415,20 +416,31 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint, Dive
     /**
      * Captures the state on the apply thread, and writes it on another. Ratis may purge its log up
      * to the returned index, so that is always the index of a snapshot that is already durable.
-     * Once the log is long, Ratis calls this at each entry until it gets a newer index; if there is
-     * one, this only reports it. After {@link #requestSnapshot}, Ratis calls only once, so that
-     * call always tries to save.
+     * Ratis calls this once after {@link #requestSnapshot}. With {@link
+     * RaftSettings#snapshotThreshold}, it also calls at each entry of a long log until it gets a
+     * newer index; if there is one, this only reports it.
      */
     @Override
     public long takeSnapshot() {
         long durable = snapshotIndex.get();
         boolean unreported = durable > reportedIndex;
         reportedIndex = durable;
-        boolean requested = snapshotRequested.getAndSet(false);
-        if (requested || !unreported) {
-            saveIfPossible(requested);
+        SnapshotRequest request = snapshotRequest.getAndSet(null);
+        if (request == null ? !unreported : isWanted(request)) {
+            saveIfPossible(request != null);
         }
         return durable;
+    }
+
+    private boolean isWanted(SnapshotRequest request) {
+        TermIndex at = getLastAppliedTermIndex();
+        return switch (request) {
+            case ALWAYS -> true;
+            case IF_DUE ->
+                    RaftSettings.snapshotThreshold() != null
+                            || (at != null && isSnapshotDue(at.getIndex(), true));
+            case PURGE -> false;
+        };
     }
 
     private void saveIfPossible(boolean requested) {
@@ -449,16 +461,20 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint, Dive
             }
             long pause = System.nanoTime() - from;
             int sequences = state.size().sequences();
-            unsavedLength = 0;
-            saver.execute(() -> save(snapshot, at, sequences, from, pause));
+            long dataBytes = state.memory().dataBytes();
+            unsavedBytes = 0;
+            saver.execute(() -> save(snapshot, at, sequences, dataBytes, from, pause));
         }
     }
 
-    /**
-     * Makes the next {@link #takeSnapshot} save the state, even if it has a new index to report.
-     */
-    void requestSnapshot() {
-        snapshotRequested.set(true);
+    /** Tells the next {@link #takeSnapshot} what to do. */
+    void requestSnapshot(SnapshotRequest request) {
+        snapshotRequest.set(request);
+    }
+
+    /** How many entries a snapshot has replaced that Ratis does not know of yet. */
+    long unreportedEntries() {
+        return snapshotIndex.get() - reportedIndex;
     }
 
     /** Whether a snapshot is being written. */
@@ -466,11 +482,16 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint, Dive
         return saving.get();
     }
 
-    private void save(SnapshotWriter snapshot, TermIndex at, int sequences, long from, long pause) {
+    private void save(
+            SnapshotWriter snapshot,
+            TermIndex at,
+            int sequences,
+            long dataBytes,
+            long from,
+            long pause) {
         try {
             long bytes = snapshots.write(snapshot, at);
-            saveAfterEntries = Math.max(ENTRIES_UNSAVED_MAX, bytes / STATE_BYTES_PER_ENTRY);
-            savedSequences = sequences;
+            saved = new Saved(bytes, sequences, dataBytes);
             snapshotIndex.accumulateAndGet(at.getIndex(), Math::max);
             replica.meters().saved(bytes, pause, System.nanoTime() - from);
             pauseUntil = System.nanoTime() + PAUSE_FACTOR * (System.nanoTime() - from);

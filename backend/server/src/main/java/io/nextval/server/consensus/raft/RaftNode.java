@@ -322,11 +322,17 @@ public final class RaftNode implements AutoCloseable {
         return transfers.transfer(server, replica, target);
     }
 
+    /** How many entries of a group's log a {@link SnapshotRequest#PURGE} would release. */
+    public long replacedEntries(GroupReplica replica) {
+        GroupStateMachine machine = replica.machine();
+        return machine == null ? 0 : machine.unreportedEntries();
+    }
+
     /** Requests a snapshot of a group now, so that even a slowly growing log is purged. */
-    public void snapshot(GroupReplica replica) {
+    public void snapshot(GroupReplica replica, SnapshotRequest request) {
         GroupStateMachine machine = replica.machine();
         if (machine != null) {
-            machine.requestSnapshot();
+            machine.requestSnapshot(request);
         }
         try {
             server.snapshotManagement(

@@ -8,10 +8,12 @@ import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
+import org.jspecify.annotations.Nullable;
 
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The configuration of Ratis. {@code docs/internals/ratis-settings.md} gives the reason for each
@@ -97,10 +99,15 @@ final class RaftSettings {
         RaftServerConfigKeys.Log.setPurgeGap(p, 1);
     }
 
+    /** The number of entries that forces a snapshot; null if {@link SnapshotPolicy} decides. */
+    static @Nullable Long snapshotThreshold() {
+        return Long.getLong("nextval.raft.snapshotThreshold");
+    }
+
     private static void snapshots(RaftProperties p) {
         RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(p, true);
         RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(
-                p, Long.getLong("nextval.raft.snapshotThreshold", 100_000));
+                p, Objects.requireNonNullElse(snapshotThreshold(), Long.MAX_VALUE));
         RaftServerConfigKeys.Snapshot.setCreationGap(p, 1);
         RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(p, false);
         RaftServerConfigKeys.Snapshot.setRetentionFileNum(p, SNAPSHOTS_KEPT);

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -43,9 +44,6 @@ import java.util.stream.Stream;
  * indicate a damaged directory, and the node would refuse to start.
  */
 final class SnapshotFiles extends SimpleStateMachineStorage {
-    /** A larger snapshot is memory-mapped instead of being read into the heap. */
-    private static final long READ_BYTES_MAX = 16 << 20;
-
     private final ReentrantLock changing = new ReentrantLock();
     private @Nullable Path installed;
     private @Nullable Path received;
@@ -158,8 +156,8 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
         }
     }
 
-    /** A state as of a log position. */
-    record Loaded(GroupState state, TermIndex at) {}
+    /** A state as of a log position, and the size of its snapshot. */
+    record Loaded(GroupState state, TermIndex at, long bytes) {}
 
     /**
      * The newest snapshot in a directory, preferring those with a checksum; null if there is none.
@@ -191,7 +189,7 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
     static @Nullable SingleFileSnapshotInfo newestIfIntact(Path directory) throws IOException {
         SingleFileSnapshotInfo newest = newest(directory);
         return newest != null
-                        && digest(contents(newest.getFile().getPath()))
+                        && digest(newest.getFile().getPath())
                                 .equals(newest.getFile().getFileDigest())
                 ? newest
                 : null;
@@ -224,22 +222,33 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
      * @throws IOException if it cannot be read or does not match its checksum
      */
     static Loaded read(SingleFileSnapshotInfo info) throws IOException {
-        return new Loaded(GroupState.restore(verified(info)), info.getTermIndex());
+        verify(info);
+        try (FileWindows file =
+                new FileWindows(info.getFile().getPath(), FileWindows.WINDOW_BYTES)) {
+            return new Loaded(
+                    GroupState.restore(file, file.size()), info.getTermIndex(), file.size());
+        } catch (UncheckedIOException e) {
+            throw new IOException(
+                    "the snapshot "
+                            + info.getFile().getPath()
+                            + " cannot be read: "
+                            + e.getMessage(),
+                    e);
+        }
     }
 
     /**
-     * The contents of a snapshot.
+     * Compares a snapshot with its checksum file.
      *
      * @throws IOException if it cannot be read or does not match its checksum
      */
-    static ByteBuffer verified(SingleFileSnapshotInfo info) throws IOException {
+    static void verify(SingleFileSnapshotInfo info) throws IOException {
         File file = info.getFile().getPath().toFile();
         MD5Hash digest = info.getFile().getFileDigest();
         if (digest == null) {
             throw new IOException("the snapshot " + file + " has no checksum file");
         }
-        ByteBuffer snapshot = contents(file.toPath());
-        MD5Hash found = digest(snapshot.duplicate());
+        MD5Hash found = digest(file.toPath());
         if (!found.equals(digest)) {
             throw new IOException(
                     "the snapshot "
@@ -248,20 +257,6 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
                             + found
                             + ", but its checksum file contains "
                             + digest);
-        }
-        return snapshot;
-    }
-
-    /**
-     * Memory-maps a large file, because the state that is restored from it needs the heap. Not on
-     * Windows, which could not delete the file until the mapping is garbage-collected.
-     */
-    private static ByteBuffer contents(Path file) throws IOException {
-        if (Files.size(file) <= READ_BYTES_MAX || !Fsync.isPosix(file)) {
-            return ByteBuffer.wrap(Files.readAllBytes(file));
-        }
-        try (FileChannel in = FileChannel.open(file, StandardOpenOption.READ)) {
-            return in.map(FileChannel.MapMode.READ_ONLY, 0, in.size());
         }
     }
 
@@ -286,9 +281,15 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
         Fsync.parentOf(Objects.requireNonNull(installed, "not opened"));
     }
 
-    private static MD5Hash digest(ByteBuffer snapshot) {
+    private static MD5Hash digest(Path snapshot) throws IOException {
         MessageDigest md5 = MD5FileUtil.newMD5();
-        md5.update(snapshot);
+        try (FileWindows file = new FileWindows(snapshot, FileWindows.WINDOW_BYTES)) {
+            for (long at = 0; at < file.size(); ) {
+                ByteBuffer window = file.read(at, 1);
+                at += window.limit();
+                md5.update(window);
+            }
+        }
         return MD5Hash.newInstance(md5.digest());
     }
 }

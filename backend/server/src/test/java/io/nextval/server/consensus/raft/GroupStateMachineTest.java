@@ -95,7 +95,7 @@ class GroupStateMachineTest {
         assertThat(fatal).isEmpty();
     }
 
-    /** Ratis asks much later, and a node that starts again applies all that was not saved. */
+    /** Ratis does not ask, and a node that starts again applies all that was not saved. */
     @Test
     void savesTheStateUnaskedAfterTenThousandEntries() throws Exception {
         long saved =
@@ -144,6 +144,38 @@ class GroupStateMachineTest {
         assertThat(saved).isBetween(entries * 9L / 10, entries + 1L);
     }
 
+    /** The size of the snapshot is also known after a restart. */
+    @Test
+    void aPeriodicSnapshotWaitsUntilTheLogIsAShareOfTheLastOne() throws Exception {
+        CreateStepCommand step = thousandSequences(1);
+        long first =
+                savedAfter(
+                        machine -> {
+                            apply(machine, 1, new AdoptSlotsCommand(0, 4095));
+                            apply(machine, 2, step, step.finished());
+                            askPeriodically(machine);
+                        });
+        assertThat(first).isEqualTo(2);
+
+        long second =
+                savedAfter(
+                        RaftStorage.StartupOption.RECOVER,
+                        machine -> {
+                            apply(machine, 3);
+                            askPeriodically(machine);
+                            assertThat(machine.saving()).isFalse();
+                            assertThat(machine.unreportedEntries()).isZero();
+                            apply(machine, 100);
+                            askPeriodically(machine);
+                        });
+        assertThat(second).isEqualTo(100);
+    }
+
+    private static void askPeriodically(GroupStateMachine machine) {
+        machine.requestSnapshot(SnapshotRequest.IF_DUE);
+        machine.takeSnapshot();
+    }
+
     private static CreateStepCommand thousandSequences(int task) {
         List<NewSequence> sequences = new ArrayList<>();
         for (int i = 0; i < 1_000; i++) {
@@ -154,12 +186,17 @@ class GroupStateMachineTest {
 
     /** The last entry in the snapshot that a new group saves when it is given this log. */
     private long savedAfter(Consumer<GroupStateMachine> log) throws Exception {
+        return savedAfter(RaftStorage.StartupOption.FORMAT, log);
+    }
+
+    private long savedAfter(RaftStorage.StartupOption start, Consumer<GroupStateMachine> log)
+            throws Exception {
         ExecutorService saver = Executors.newSingleThreadExecutor();
         RaftGroupId id = RaftGroupId.randomId();
         try (GroupReplica replica =
                         new GroupReplica(
                                 GROUP, id, List::of, new PeerVersions(List.of()), ServerTls.OFF);
-                RaftStorage storage = storage();
+                RaftStorage storage = storage(start);
                 GroupStateMachine machine =
                         new GroupStateMachine(GROUP, replica, saver, failure -> {})) {
             machine.initialize(noServer(), id, storage);
@@ -227,10 +264,14 @@ class GroupStateMachineTest {
     }
 
     private RaftStorage storage() throws Exception {
+        return storage(RaftStorage.StartupOption.FORMAT);
+    }
+
+    private RaftStorage storage(RaftStorage.StartupOption start) throws Exception {
         RaftStorage storage =
                 RaftStorage.newBuilder()
                         .setDirectory(directory.resolve("group").toFile())
-                        .setOption(RaftStorage.StartupOption.FORMAT)
+                        .setOption(start)
                         .setStorageFreeSpaceMin(SizeInBytes.valueOf(0))
                         .setLogCorruptionPolicy(CorruptionPolicy.EXCEPTION)
                         .build();

@@ -3,7 +3,6 @@ package io.nextval.server.state.snapshot;
 import io.nextval.server.state.SnapshotReader;
 import io.nextval.server.state.SnapshotWriter;
 
-import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
@@ -130,12 +129,8 @@ public final class SnapshotFormat {
     private SnapshotFormat() {}
 
     public static int checksum(byte[] bytes, int length) {
-        return checksum(ByteBuffer.wrap(bytes, 0, length));
-    }
-
-    public static int checksum(ByteBuffer bytes) {
         CRC32C crc = new CRC32C();
-        crc.update(bytes);
+        crc.update(bytes, 0, length);
         return (int) crc.getValue();
     }
 }

@@ -1,19 +1,15 @@
 package io.nextval.server.state.model;
 
-import io.nextval.server.command.EndDocumentsCommand;
-import io.nextval.server.command.AlterSequenceCommand;
-import io.nextval.sql.SequenceOptions;
-import io.nextval.sql.Interval;
-import io.nextval.wire.Ticket;
-import java.util.function.Function;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.command.AdvanceCountersCommand;
+import io.nextval.server.command.AlterSequenceCommand;
 import io.nextval.server.command.AsUserCommand;
 import io.nextval.server.command.BeginTaskCommand;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.command.CounterKeyCommand;
+import io.nextval.server.command.EndDocumentsCommand;
 import io.nextval.server.command.NewSequence;
 import io.nextval.server.command.NumberForCommand;
 import io.nextval.server.command.OnCounterCommand;
@@ -26,13 +22,17 @@ import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.DataType;
 import io.nextval.sql.Days;
+import io.nextval.sql.Interval;
 import io.nextval.sql.Numbering;
 import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.SequenceOptions;
 import io.nextval.sql.statement.AdvanceCounters;
+import io.nextval.wire.Ticket;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -52,7 +52,7 @@ public final class History {
 
     private static final long SUMMARIZE_SECONDS = 4;
 
-private final long seed;
+    private final long seed;
     private final Kind kind;
     private final SplittableRandom random;
     private final Choices choose;
@@ -63,7 +63,7 @@ private final long seed;
     private final List<String> names = new ArrayList<>();
     private final List<Supplier<String>> steps = new ArrayList<>();
     private int renames;
-private int oldKeys;
+    private int oldKeys;
 
     /** Starts a history of so many sequences. */
     public History(long seed, Kind kind, int sequences) {
@@ -173,11 +173,11 @@ private int oldKeys;
         cluster.pass(choose.oneIn(12) ? 2_500 : 3);
         int event = random.nextInt(100);
         SequenceInfo info = cluster.info(name);
-if (event < 4 && kind != Kind.RELEASED && info != null && info.definition().accounts()) {
-summarize(name, info.definition());
-} else if (event < 86) {
-call(name);
-} else if (event < 89) {
+        if (event < 4 && kind != Kind.RELEASED && info != null && info.definition().accounts()) {
+            summarize(name, info.definition());
+        } else if (event < 86) {
+            call(name);
+        } else if (event < 89) {
             restart(cluster.owner(name));
         } else if (event < 91) {
             steps.add(() -> "move the slot of " + name);
@@ -216,41 +216,68 @@ call(name);
     }
 
     /** Draws and settles some numbers, lets them grow old, and has them summarized. */
-private void summarize(String name, SequenceDefinition definition) {
-if (definition.summarizeAfterSeconds() != SUMMARIZE_SECONDS) {
-keepDetail(name, SUMMARIZE_SECONDS, SUMMARIZE_SECONDS);
-}
-CounterChoice counter = choose.counter(definition.numbering());
-for (int left = random.nextInt(6); left > 0; left--) {
-String key = "old " + oldKeys++;
-call(name, ticket -> new CounterKeyCommand(counter, false, new NumberForCommand(0, false, "public", name, key, false)));
-cluster.pass(random.nextInt(1_500));
-if (!choose.oneIn(5)) {
-model.expectDocument(counter, key, 0);
-List<EndDocumentsCommand.Document> one = List.of(new EndDocumentsCommand.Document(counter, key));
-call(name, ticket -> new EndDocumentsCommand(ticket, "public", name, EndDocumentsCommand.By.KEY, one, choose.oneIn(6) ? "cancelled" : null));
-}
-}
-cluster.pass(random.nextInt(15_000));
-steps.add(() -> "summarize " + name);
-model.summarize(name);
-if (kind == Kind.STORED) {
-// A real node must neither summarize more nor let keys expire.
-keepDetail(name, SequenceDefinition.KEEP_KEYS_SECONDS, choose.oneIn(2) ? 0 : Interval.SECONDS_MAX);
-}
-}
+    private void summarize(String name, SequenceDefinition definition) {
+        if (definition.summarizeAfterSeconds() != SUMMARIZE_SECONDS) {
+            keepDetail(name, SUMMARIZE_SECONDS, SUMMARIZE_SECONDS);
+        }
+        CounterChoice counter = choose.counter(definition.numbering());
+        for (int left = random.nextInt(6); left > 0; left--) {
+            String key = "old " + oldKeys++;
+            call(
+                    name,
+                    ticket ->
+                            new CounterKeyCommand(
+                                    counter,
+                                    false,
+                                    new NumberForCommand(0, false, "public", name, key, false)));
+            cluster.pass(random.nextInt(1_500));
+            if (!choose.oneIn(5)) {
+                model.expectDocument(counter, key, 0);
+                List<EndDocumentsCommand.Document> one =
+                        List.of(new EndDocumentsCommand.Document(counter, key));
+                call(
+                        name,
+                        ticket ->
+                                new EndDocumentsCommand(
+                                        ticket,
+                                        "public",
+                                        name,
+                                        EndDocumentsCommand.By.KEY,
+                                        one,
+                                        choose.oneIn(6) ? "cancelled" : null));
+            }
+        }
+        cluster.pass(random.nextInt(15_000));
+        steps.add(() -> "summarize " + name);
+        model.summarize(name);
+        if (kind == Kind.STORED) {
+            // A real node must neither summarize more nor let keys expire.
+            keepDetail(
+                    name,
+                    SequenceDefinition.KEEP_KEYS_SECONDS,
+                    choose.oneIn(2) ? 0 : Interval.SECONDS_MAX);
+        }
+    }
 
-private void keepDetail(String name, long keySeconds, long accountSeconds) {
-SequenceOptions options = SequenceOptions.builder().keepKeysSeconds(keySeconds).summarizeAfterSeconds(accountSeconds).build();
-call(name, ticket -> new AlterSequenceCommand(ticket, "public", name, false, options, false, null));
-}
+    private void keepDetail(String name, long keySeconds, long accountSeconds) {
+        SequenceOptions options =
+                SequenceOptions.builder()
+                        .keepKeysSeconds(keySeconds)
+                        .summarizeAfterSeconds(accountSeconds)
+                        .build();
+        call(
+                name,
+                ticket ->
+                        new AlterSequenceCommand(
+                                ticket, "public", name, false, options, false, null));
+    }
 
-private void call(String name) {
-call(name, ticket -> sequenceCalls.next(name, ticket));
-}
+    private void call(String name) {
+        call(name, ticket -> sequenceCalls.next(name, ticket));
+    }
 
-private void call(String name, Function<Ticket, Command> generator) {
-int group = cluster.owner(name);
+    private void call(String name, Function<Ticket, Command> generator) {
+        int group = cluster.owner(name);
         SequenceInfo before = cluster.info(name);
         boolean hadAccounts =
                 before != null

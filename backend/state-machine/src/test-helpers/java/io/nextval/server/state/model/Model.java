@@ -1,6 +1,5 @@
 package io.nextval.server.state.model;
 
-import java.util.HashMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.Objects.requireNonNull;
@@ -45,6 +44,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +69,7 @@ public final class Model {
     private final StateComparison state;
     private final Map<String, ModelSequence> sequences = new TreeMap<>();
     private @Nullable ExpectedKey expectedKey;
-private List<Account> replaced = List.of();
+    private List<Account> replaced = List.of();
     private final List<ExpectedKey> expectedDocuments = new ArrayList<>();
 
     Model(ModelCluster cluster) {
@@ -150,20 +150,25 @@ private List<Account> replaced = List.of();
     }
 
     /** Has the due accounts of a sequence summarized, and checks which they were. */
-void summarize(String name) {
-ModelSequence s = requireNonNull(sequences.get(name));
-Map<CounterId, List<Account>> before = new HashMap<>();
-s.tracks.keySet().forEach(id -> before.put(id, SummaryModel.all(state.accounts(name, id))));
-cluster.summarize(name);
-before.forEach((id, accounts) -> SummaryModel.summarized(s, id, accounts, state.accounts(name, id), cluster));
-}
+    void summarize(String name) {
+        ModelSequence s = requireNonNull(sequences.get(name));
+        Map<CounterId, List<Account>> before = new HashMap<>();
+        s.tracks.keySet().forEach(id -> before.put(id, SummaryModel.all(state.accounts(name, id))));
+        cluster.summarize(name);
+        before.forEach(
+                (id, accounts) ->
+                        SummaryModel.summarized(
+                                s, id, accounts, state.accounts(name, id), cluster));
+    }
 
-/** The next command restores a summary over these accounts of a counter. */
-void expectSummary(String name, CounterChoice counter) {
-replaced = SummaryModel.all(state.accounts(name, requireNonNull(sequences.get(name)).id(counter)));
-}
+    /** The next command restores a summary over these accounts of a counter. */
+    void expectSummary(String name, CounterChoice counter) {
+        replaced =
+                SummaryModel.all(
+                        state.accounts(name, requireNonNull(sequences.get(name)).id(counter)));
+    }
 
-void renamed(String from, String to) {
+    void renamed(String from, String to) {
         assertThat(sequences.put(to, requireNonNull(sequences.remove(from)))).isNull();
     }
 
@@ -209,7 +214,9 @@ void renamed(String from, String to) {
         } else if (command instanceof DropSequenceCommand && !refused) {
             dropped(name);
         } else if (command instanceof AddKeysCommand
-                && added != null && answer.equals(Answers.DONE) && !s.peek(s.id(added.counter())).summarized.containsKey(added.number())) {
+                && added != null
+                && answer.equals(Answers.DONE)
+                && !s.peek(s.id(added.counter())).summarized.containsKey(added.number())) {
             addKey(s, added.counter(), added.key(), added.number());
         } else if (command instanceof EndDocumentsCommand end) {
             ended(s, end, documents, sent, answer);
@@ -424,7 +431,9 @@ void renamed(String from, String to) {
                         ? Collections.emptyIterator()
                         : list.between(Long.MIN_VALUE, Long.MAX_VALUE, false, true);
         Account last = latest.hasNext() ? latest.next() : null;
-return last == null ? Days.NONE : last.summary() == null ? last.day() : last.summary().lastDay();
+        return last == null
+                ? Days.NONE
+                : last.summary() == null ? last.day() : last.summary().lastDay();
     }
 
     private static void altered(
@@ -451,7 +460,7 @@ return last == null ? Days.NONE : last.summary() == null ? last.day() : last.sum
             if (!to.accounts()) {
                 track.accounts.clear();
                 track.accounted.clear();
-track.summarized.clear();
+                track.summarized.clear();
             }
         }
     }
@@ -488,12 +497,18 @@ track.summarized.clear();
                                                     && s.order(number, forget.upTo()) <= 0)
                                     .isFalse());
             // A range that reaches beyond the number stays whole.
-AccountList left = state.accounts(forget.name(), s.id(choice));
-Account around = left == null ? null : left.find(forget.upTo());
-boolean stays = around != null && around.summary() != null && around.last() != forget.upTo();
-long first = around == null ? 0 : around.number();
-accounts.keySet().removeIf(number -> stays ? s.order(number, first) < 0 : s.order(number, forget.upTo()) <= 0);
-s.peek(s.id(choice)).summarized.keySet().retainAll(accounts.keySet());
+            AccountList left = state.accounts(forget.name(), s.id(choice));
+            Account around = left == null ? null : left.find(forget.upTo());
+            boolean stays =
+                    around != null && around.summary() != null && around.last() != forget.upTo();
+            long first = around == null ? 0 : around.number();
+            accounts.keySet()
+                    .removeIf(
+                            number ->
+                                    stays
+                                            ? s.order(number, first) < 0
+                                            : s.order(number, forget.upTo()) <= 0);
+            s.peek(s.id(choice)).summarized.keySet().retainAll(accounts.keySet());
         } else if (command instanceof RestoreAccountsCommand restore) {
             restored(s, restore, ((Answer.Created) answer).count() > 0);
         }
@@ -529,8 +544,8 @@ s.peek(s.id(choice)).summarized.keySet().retainAll(accounts.keySet());
         AccountEntry entry = batch.entries().get(0);
         Track track = s.track(s.id(batch.counter()));
         if (changed && entry.summary() != null) {
-SummaryModel.restored(s, s.id(batch.counter()), entry, replaced);
-} else if (changed && !entry.key().isEmpty()) {
+            SummaryModel.restored(s, s.id(batch.counter()), entry, replaced);
+        } else if (changed && !entry.key().isEmpty()) {
             addKey(s, batch.counter(), entry.key(), entry.number());
         }
         AccountList now = state.accounts(restore.name(), s.id(batch.counter()));

@@ -1,6 +1,5 @@
 package io.nextval.server.state.model;
 
-import io.nextval.server.state.sequences.DueSummaries;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.Objects.requireNonNull;
@@ -33,6 +32,7 @@ import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.TransferProtocol;
+import io.nextval.server.state.sequences.DueSummaries;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Slots;
 import io.nextval.server.state.view.CounterInfo;
@@ -67,7 +67,7 @@ public final class ModelCluster implements TransferProtocol.Groups<RuntimeExcept
     private final long[] registrations = new long[GROUPS + 1];
     private final Set<CommandTag> tags = EnumSet.noneOf(CommandTag.class);
     private long calls;
-private int transfers;
+    private int transfers;
     private long nowMillis = 1_000;
 
     ModelCluster() {
@@ -123,15 +123,15 @@ private int transfers;
     }
 
     long wallMillis() {
-return WALL_MILLIS + nowMillis;
-}
+        return WALL_MILLIS + nowMillis;
+    }
 
-/** How many renames and slot moves were begun. */
-int transfers() {
-return transfers;
-}
+    /** How many renames and slot moves were begun. */
+    int transfers() {
+        return transfers;
+    }
 
-void pass(long millis) {
+    void pass(long millis) {
         nowMillis += millis;
     }
 
@@ -154,9 +154,7 @@ void pass(long millis) {
         }
         byte[] entry =
                 BatchCodec.encode(
-                        new Batch(
-                                nowMillis + group * 7_777_777L,
-                                wallMillis(), List.of(command)));
+                        new Batch(nowMillis + group * 7_777_777L, wallMillis(), List.of(command)));
         Answer answer = groups[group].apply(BatchCodec.decode(ByteBuffer.wrap(entry))).get(0);
         return answer instanceof Answer.Held held ? held.answer() : answer;
     }
@@ -200,15 +198,16 @@ void pass(long millis) {
     }
 
     /** Applies the summaries that a leader finds due for a sequence. */
-void summarize(String name) {
-long id = requireNonNull(info(name)).id();
-int group = owner(name);
-new DueSummaries().find(groups[group].sequences().view(), wallMillis()).stream()
-.filter(command -> command.sequenceId() == id)
-.forEach(command -> submit(group, command));
-}
+    void summarize(String name) {
+        long id = requireNonNull(info(name)).id();
+        int group = owner(name);
+        new DueSummaries()
+                .find(groups[group].sequences().view(), wallMillis()).stream()
+                        .filter(command -> command.sequenceId() == id)
+                        .forEach(command -> submit(group, command));
+    }
 
-/** Moves the slot of a name to the other group; returns whether that was committed. */
+    /** Moves the slot of a name to the other group; returns whether that was committed. */
     public boolean move(String name) {
         int slot = Slots.of("public", name);
         int from = owner(name);
@@ -260,7 +259,7 @@ new DueSummaries().find(groups[group].sequences().view(), wallMillis()).stream()
      */
     private Command prepareTransfer(TaskInfo task) {
         transfers++;
-var protocol = new TransferProtocol<>(this, task, groups[0].slots());
+        var protocol = new TransferProtocol<>(this, task, groups[0].slots());
         DecideTaskCommand decide = protocol.prepare(calls, CHUNK_BYTES);
         assertThat(String.valueOf(decide)).doesNotContain("cannot read the copy");
         return decide == null ? protocol.abort("a timeout") : decide;

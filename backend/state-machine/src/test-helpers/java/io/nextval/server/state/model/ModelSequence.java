@@ -39,9 +39,9 @@ final class ModelSequence {
         final Map<Long, Account.State> accounts = new HashMap<>();
 
         /** The accounts that summaries have replaced. In {@link #accounts} they are settled. */
-final Map<Long, Account> summarized = new HashMap<>();
+        final Map<Long, Account> summarized = new HashMap<>();
 
-/** Every number that has or had an account. */
+        /** Every number that has or had an account. */
         final Set<Long> accounted = new HashSet<>();
     }
 

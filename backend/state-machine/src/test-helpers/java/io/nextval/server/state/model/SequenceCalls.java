@@ -1,6 +1,5 @@
 package io.nextval.server.state.model;
 
-import io.nextval.server.command.Summary;
 import static java.util.Objects.requireNonNull;
 
 import io.nextval.server.command.AccountBatch;
@@ -33,6 +32,7 @@ import io.nextval.server.command.RestoreAccountsCommand;
 import io.nextval.server.command.SetQuotaCommand;
 import io.nextval.server.command.SetSequenceOwnerCommand;
 import io.nextval.server.command.SetValueCommand;
+import io.nextval.server.command.Summary;
 import io.nextval.server.command.UseSequenceCommand;
 import io.nextval.server.state.value.CounterKeys;
 import io.nextval.server.state.value.KeyId;
@@ -342,12 +342,13 @@ final class SequenceCalls {
         String key = keyFor(number);
         int day = d.numbering().needsDate() ? counter.day() : Days.NONE;
         long first = number - d.increment();
-if (mayLoad && choose.oneIn(4) && AccountEntry.isRange(first, number, d.increment())) {
-model.expectSummary(name, counter);
-Summary summary = Summary.of(number, Days.NONE, null);
-return add(ticket, AccountEntry.summarized(first, number, d.increment(), 9, 13, summary));
-}
-AccountEntry entry =
+        if (mayLoad && choose.oneIn(4) && AccountEntry.isRange(first, number, d.increment())) {
+            model.expectSummary(name, counter);
+            Summary summary = Summary.of(number, Days.NONE, null);
+            return add(
+                    ticket, AccountEntry.summarized(first, number, d.increment(), 9, 13, summary));
+        }
+        AccountEntry entry =
                 switch (random.nextInt(key.isEmpty() ? 4 : 7)) {
                     case 0 -> AccountEntry.margin(number, "restored");
                     case 1 -> AccountEntry.forgotten(number);
@@ -392,10 +393,10 @@ AccountEntry entry =
                     default -> AccountEntry.stored(number, key).on(day);
                 };
         return add(ticket, entry);
-}
+    }
 
-private Command add(Ticket ticket, AccountEntry entry) {
-return new RestoreAccountsCommand(
+    private Command add(Ticket ticket, AccountEntry entry) {
+        return new RestoreAccountsCommand(
                 ticket,
                 "public",
                 name,

@@ -88,7 +88,8 @@ final class StateComparison {
                         .accounts(info.id(), new CounterChoice(id.series(), day));
     }
 
-    private static Map<Long, Account.State> singles(ModelSequence s, ModelSequence.Track track, @Nullable AccountList list) {
+    private static Map<Long, Account.State> singles(
+            ModelSequence s, ModelSequence.Track track, @Nullable AccountList list) {
         Map<Long, Account.State> singles = new HashMap<>();
         Long last = list == null ? null : list.forgotten();
         Iterator<Account> all =
@@ -103,13 +104,13 @@ final class StateComparison {
             last = account.last();
             if (account.span() == null) {
                 assertThat(track.summarized).doesNotContainKey(account.number());
-singles.put(account.number(), account.state());
-} else if (account.summary() != null) {
-SummaryModel.verify(track, account);
-for (long number : SummaryModel.numbers(account)) {
-singles.put(number, Account.State.SETTLED);
-}
-}
+                singles.put(account.number(), account.state());
+            } else if (account.summary() != null) {
+                SummaryModel.verify(track, account);
+                for (long number : SummaryModel.numbers(account)) {
+                    singles.put(number, Account.State.SETTLED);
+                }
+            }
         }
         return singles;
     }

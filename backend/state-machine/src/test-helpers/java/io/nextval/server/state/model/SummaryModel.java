@@ -40,8 +40,15 @@ final class SummaryModel {
         return LongStream.range(0, range.count()).map(i -> range.number() + i * step).toArray();
     }
 
-    /** Checks which accounts of a counter the leader's commands have summarized, and records them. */
-    static void summarized(ModelSequence s, CounterId id, List<Account> before, @Nullable AccountList after, ModelCluster cluster) {
+    /**
+     * Checks which accounts of a counter the leader's commands have summarized, and records them.
+     */
+    static void summarized(
+            ModelSequence s,
+            CounterId id,
+            List<Account> before,
+            @Nullable AccountList after,
+            ModelCluster cluster) {
         long ageMillis = s.definition.summarizeAfterSeconds() * 1_000;
         long keepMillis = s.definition.keepKeysSeconds() * 1_000;
         for (Account account : before) {
@@ -51,10 +58,15 @@ final class SummaryModel {
             List<String> keyId = List.of(id.series(), String.valueOf(account.key()));
             KeptKey key = s.keys.get(keyId);
             boolean hasKey = key != null && key.number == account.number();
-            long keyMillis = key != null && hasKey ? cluster.nowMillis() - key.sinceMillis : Long.MAX_VALUE;
+            long keyMillis =
+                    key != null && hasKey ? cluster.nowMillis() - key.sinceMillis : Long.MAX_VALUE;
             long settledMillis = cluster.wallMillis() - account.endedMillis();
-            boolean may = account.state() == Account.State.SETTLED && ageMillis != 0 && !s.definition.loading()
-                    && settledMillis >= ageMillis && keyMillis > keepMillis;
+            boolean may =
+                    account.state() == Account.State.SETTLED
+                            && ageMillis != 0
+                            && !s.definition.loading()
+                            && settledMillis >= ageMillis
+                            && keyMillis > keepMillis;
             if (requireNonNull(requireNonNull(after).find(account.number())).summary() != null) {
                 assertThat(may).as("%s may be summarized", account).isTrue();
                 s.track(id).summarized.put(account.number(), account);
@@ -63,8 +75,13 @@ final class SummaryModel {
                 }
             } else {
                 // Each transfer may make a key up to two seconds younger.
-                assertThat(may && settledMillis > 2 * ageMillis && keyMillis > keepMillis + 2_000L * (cluster.transfers() + 1))
-                        .as("%s must be summarized", account).isFalse();
+                assertThat(
+                                may
+                                        && settledMillis > 2 * ageMillis
+                                        && keyMillis
+                                                > keepMillis + 2_000L * (cluster.transfers() + 1))
+                        .as("%s must be summarized", account)
+                        .isFalse();
             }
         }
     }
@@ -73,11 +90,25 @@ final class SummaryModel {
     static void restored(ModelSequence s, CounterId id, AccountEntry range, List<Account> before) {
         Track track = s.track(id);
         for (long number : new long[] {range.number(), range.last()}) {
-            assertThat(track.accounts.put(number, Account.State.SETTLED)).isNotEqualTo(Account.State.VOID);
+            assertThat(track.accounts.put(number, Account.State.SETTLED))
+                    .isNotEqualTo(Account.State.VOID);
             track.accounted.add(number);
             track.summarized.put(number, Account.drawn(number, 0, 0, null));
-            before.stream().filter(account -> account.number() == number && account.key() != null)
-                    .forEach(account -> s.keys.entrySet().removeIf(key -> key.getValue().number == number && key.getKey().equals(List.of(id.series(), account.key()))));
+            before.stream()
+                    .filter(account -> account.number() == number && account.key() != null)
+                    .forEach(
+                            account ->
+                                    s.keys.entrySet()
+                                            .removeIf(
+                                                    key ->
+                                                            key.getValue().number == number
+                                                                    && key.getKey()
+                                                                            .equals(
+                                                                                    List.of(
+                                                                                            id
+                                                                                                    .series(),
+                                                                                            account
+                                                                                                    .key()))));
         }
     }
 
@@ -89,7 +120,9 @@ final class SummaryModel {
         List<Integer> days = new ArrayList<>();
         Account account = range;
         for (long number : numbers(range)) {
-            account = requireNonNull(track.summarized.get(number), "a number that was not summarized");
+            account =
+                    requireNonNull(
+                            track.summarized.get(number), "a number that was not summarized");
             assertThat(account.key() != null).isEqualTo(summary.keyDigest() != null);
             days.add(account.day());
             keys = keys.add(hash(number + "," + account.key()));
@@ -97,7 +130,9 @@ final class SummaryModel {
                 dates = dates.add(hash(number + "," + Days.date(account.day())));
             }
         }
-        assertThat(days).contains(summary.firstDay(), summary.lastDay()).allMatch(day -> day >= summary.firstDay() && day <= summary.lastDay());
+        assertThat(days)
+                .contains(summary.firstDay(), summary.lastDay())
+                .allMatch(day -> day >= summary.firstDay() && day <= summary.lastDay());
         assertThat(summary.dateDigest()).isEqualTo(dates.longValue());
         assertThat(summary.keyDigest()).isIn(null, keys.longValue());
         assertThat(summary.lastKey()).isIn("", account.key());
@@ -105,7 +140,11 @@ final class SummaryModel {
 
     private static BigInteger hash(String text) {
         try {
-            return new BigInteger(1, MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8))).shiftRight(192);
+            return new BigInteger(
+                            1,
+                            MessageDigest.getInstance("SHA-256")
+                                    .digest(text.getBytes(StandardCharsets.UTF_8)))
+                    .shiftRight(192);
         } catch (NoSuchAlgorithmException e) {
             throw new AssertionError(e);
         }

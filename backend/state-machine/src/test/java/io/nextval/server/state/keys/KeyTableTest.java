@@ -1,6 +1,5 @@
 package io.nextval.server.state.keys;
 
-import java.util.Objects;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.state.value.KeyId;
@@ -12,6 +11,7 @@ import net.jqwik.api.Tag;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
@@ -45,10 +45,10 @@ class KeyTableTest {
             KeyId id = id(random, spread);
             int action = random.nextInt(1_000);
             if (action < 990 && random.nextInt(10) < (i / 1_000 % 2 == 0 ? 1 : 9)) {
-KeyId gone = Objects.requireNonNullElse(tree.ceilingKey(id), id);
-table.remove(gone);
-tree.remove(gone);
-} else if (action < 990) {
+                KeyId gone = Objects.requireNonNullElse(tree.ceilingKey(id), id);
+                table.remove(gone);
+                tree.remove(gone);
+            } else if (action < 990) {
                 Entry entry = new Entry(id, i, random.nextInt(50));
                 table.put(id.high(), id.low(), entry.value(), entry.mark());
                 tree.put(id, entry);

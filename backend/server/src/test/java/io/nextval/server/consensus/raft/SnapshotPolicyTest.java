@@ -1,0 +1,49 @@
+package io.nextval.server.consensus.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Timeout(30)
+final class SnapshotPolicyTest {
+    private static final int ENTRY_BYTES = 90;
+    private static final int STATE_BYTES_PER_ENTRY = 55;
+
+    /** A state grows to 1 GB, and the timer asks after so many entries. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 1_000, Integer.MAX_VALUE})
+    void neitherTheWritesPerEntryNorTheShareOfTheLogGrowWithTheState(int entriesPerPeriod) {
+        long snapshot = 1_000_000;
+        long entries = 0;
+        long mostWrittenPerEntry = 0;
+        long mostExcessLog = 0;
+        for (int index = 1; snapshot < 1_000_000_000; index++) {
+            entries++;
+            mostExcessLog = Math.max(mostExcessLog, entries * ENTRY_BYTES - snapshot / 8);
+            if (SnapshotPolicy.isDue(
+                    entries, entries * ENTRY_BYTES, snapshot, index % entriesPerPeriod == 0)) {
+                snapshot += entries * STATE_BYTES_PER_ENTRY;
+                mostWrittenPerEntry = Math.max(mostWrittenPerEntry, snapshot / entries);
+                entries = 0;
+            }
+        }
+        assertThat(mostWrittenPerEntry).isLessThan(1_700);
+        assertThat(mostExcessLog).isLessThan(2_000_000);
+    }
+
+    @Test
+    void onlyTheTimerCompactsAShortLog() {
+        assertThat(SnapshotPolicy.isDue(1, 50, 16_000, true)).isTrue();
+        assertThat(SnapshotPolicy.isDue(0, 0, 0, true)).isFalse();
+        assertThat(SnapshotPolicy.isDue(9_999, 50, 0, false)).isFalse();
+    }
+
+    @Test
+    void longEntriesCountByTheirLength() {
+        assertThat(SnapshotPolicy.isDue(50, 49_000_000, 400_000_000, false)).isFalse();
+        assertThat(SnapshotPolicy.isDue(50, 50_000_000, 400_000_000, false)).isTrue();
+    }
+}
