@@ -2,6 +2,7 @@ package io.nextval.server.cli.documents;
 
 import io.nextval.server.cli.spill.Codec;
 import io.nextval.server.cli.spill.SortedSpill;
+import io.nextval.server.command.Summary;
 import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.server.state.view.Account;
 import io.nextval.sql.Numbering;
@@ -41,6 +42,7 @@ public final class DocumentJoin implements Closeable {
                     Codec.writeText(out, account.endedBy());
                     out.putLong(account.endedMillis());
                     Codec.writeText(out, account.reason());
+                    writeSummary(out, account.summary());
                 }
 
                 @Override
@@ -59,7 +61,8 @@ public final class DocumentJoin implements Closeable {
                             in.getLong(),
                             Codec.readText(in),
                             in.getLong(),
-                            Codec.readText(in));
+                            Codec.readText(in),
+                            readSummary(in));
                 }
             };
 
@@ -86,7 +89,7 @@ public final class DocumentJoin implements Closeable {
         /**
          * Takes the first document with a number.
          *
-         * @param account that of the number, or the skipped range around it; null if there is none
+         * @param account that of the number, or the range around it; null if there is none
          */
         void document(Document document, @Nullable ReportedAccount account);
 
@@ -122,6 +125,25 @@ public final class DocumentJoin implements Closeable {
                                                 0,
                                                 b.number())
                                         : compare(a, b.series(), period(b), b.number()));
+    }
+
+    private static void writeSummary(ByteBuffer out, @Nullable Summary summary) {
+        out.put((byte) (summary == null ? 0 : 1));
+        if (summary != null) {
+            out.putInt(summary.firstDay());
+            out.putInt(summary.lastDay());
+            out.putLong(summary.dateDigest());
+            Long keys = summary.keyDigest();
+            out.put((byte) (keys == null ? 0 : 1));
+            if (keys != null) {
+                out.putLong(keys);
+            }
+            Codec.writeText(out, summary.lastKey());
+        }
+    }
+
+    private static @Nullable Summary readSummary(ByteBuffer in) {
+        return in.get() == 0 ? null : new Summary(in.getInt(), in.getInt(), in.getLong(), in.get() == 0 ? null : (Long) in.getLong(), Codec.readText(in));
     }
 
     public void add(ReportedAccount account) {

@@ -316,7 +316,7 @@ final class AccountStatements {
          * drawn.
          */
         List<Notice> notices() {
-            return last == null || last.span() == null
+            return last == null || last.state() != Account.State.SKIPPED
                     ? List.of()
                     : List.of(
                             new Notice(

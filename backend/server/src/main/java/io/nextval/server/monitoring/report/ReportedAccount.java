@@ -1,5 +1,6 @@
 package io.nextval.server.monitoring.report;
 
+import io.nextval.server.command.Summary;
 import io.nextval.server.state.view.Account;
 import io.nextval.server.state.view.CounterInfo;
 import io.nextval.sql.Numbering;
@@ -12,8 +13,9 @@ import java.util.function.LongFunction;
  * One account as {@code nextval.numbers} shows it. An absent text is empty, an unknown time is 0,
  * and dates are those of {@code Days}.
  *
- * @param last the last number of a skipped range; otherwise {@code number}
+ * @param last the last number of a skipped or summarized range; otherwise {@code number}
  * @param day the date of the document
+ * @param summary the digests of a summarized range; otherwise null
  */
 public record ReportedAccount(
         String series,
@@ -29,7 +31,13 @@ public record ReportedAccount(
         long drawnMillis,
         String endedBy,
         long endedMillis,
-        String reason) {
+        String reason,
+        @Nullable Summary summary) {
+    /** An account that is not a summarized range. */
+    public ReportedAccount(String series, int period, long number, long last, long count, Account.State state, String key, String code, int day, String drawnBy, long drawnMillis, String endedBy, long endedMillis, String reason) {
+        this(series, period, number, last, count, state, key, code, day, drawnBy, drawnMillis, endedBy, endedMillis, reason, null);
+    }
+
     /**
      * Describes an account of a counter.
      *
@@ -56,7 +64,7 @@ public record ReportedAccount(
                 account.drawnMillis(),
                 account.open() ? "" : users.apply(account.ender()),
                 account.endedMillis(),
-                text(account.reason()));
+                text(account.reason()), account.summary());
     }
 
     private static String text(@Nullable String text) {

@@ -21,6 +21,10 @@ import java.util.function.Predicate;
  * also ends before the first date of a later month, so that an audit of a month or a quarter finds
  * whole ranges. A back-dated document does not end it: otherwise the number of ranges would follow
  * the number of documents.
+ *
+ * <p>Either all accounts of a range had the time of their draw, or none had. An account without one
+ * was restored from a document, and may have only the first date that fits its text. An audit must
+ * know that, or it would take the true date for a changed one.
  */
 public final class Summaries {
     private static final long DAY_MILLIS = 86_400_000;
@@ -124,6 +128,7 @@ public final class Summaries {
         long step = requireNonNull(range.span()).step();
         return requireNonNull(next.span()).step() == step
                 && next.number() - range.last() == step
+                && (range.drawnMillis() == 0) == (next.drawnMillis() == 0)
                 && range.count() + next.count() <= Summary.NUMBERS_MAX
                 && month(next, after) <= month(range, before);
     }
