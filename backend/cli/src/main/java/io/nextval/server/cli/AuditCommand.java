@@ -161,6 +161,8 @@ final class AuditCommand implements Callable<Integer> {
                 write(report, audit.now());
                 if (!report.passed()) {
                     streams.warn("nextval: " + report.findings());
+                } else if (!report.summaries().leftOut().isEmpty()) {
+                    streams.warn("nextval: warning: " + report.summaries().leftOut());
                 }
                 return report.passed() ? 0 : StartupException.EXIT_FAILURE;
             }

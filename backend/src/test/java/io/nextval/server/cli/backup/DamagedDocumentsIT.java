@@ -1,6 +1,7 @@
 package io.nextval.server.cli.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.nextval.server.cli.backup.GeneratedBooks.Row;
 import io.nextval.testkit.Sql;
@@ -14,7 +15,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -39,6 +42,9 @@ final class DamagedDocumentsIT {
     private final long seed = Long.getLong("nextval.seed", 1);
     private final Map<String, Integer> outcomes = new TreeMap<>();
 
+    /** The exit code of the audit for each file of the current history. */
+    private final Map<String, Integer> audits = new LinkedHashMap<>();
+
     @TempDir private Path directory = Path.of("");
 
     @Test
@@ -59,6 +65,9 @@ final class DamagedDocumentsIT {
                     check(books, damage, random, "seed " + history + ", " + damage);
                 }
             }
+            if (books.accounts) {
+                checkSummarized("seed " + history);
+            }
             Sql.execute(SOURCE, "DROP SEQUENCE s");
         }
         outcomes.forEach(
@@ -68,11 +77,34 @@ final class DamagedDocumentsIT {
                 .containsKeys(
                         "harmless damage: exact",
                         "other damage: refused",
-                        "audit of other damage: exit 1");
+                        "audit of other damage: exit 1",
+                        "audit of summaries: exit 0",
+                        "audit of summaries: exit 1");
+    }
+
+    /** Summaries must not change the exit code of any audit. */
+    private void checkSummarized(String what) throws Exception {
+        Sql.execute(SOURCE, "ALTER SEQUENCE s KEEP KEYS '1 second' SUMMARIZE AFTER '1 second'");
+        await().atMost(Duration.ofSeconds(60))
+                .until(
+                        () ->
+                                Sql.rows(
+                                                SOURCE,
+                                                "SELECT number FROM nextval.numbers WHERE state = 'settled'")
+                                        .isEmpty());
+        for (Map.Entry<String, Integer> whole : audits.entrySet()) {
+            Files.writeString(directory.resolve("s.csv"), whole.getKey());
+            Run run = audit();
+            count("audit of summaries: exit " + run.exitCode());
+            assertThat(run.exitCode())
+                    .as(what + "\n" + whole.getKey() + run.out() + run.err())
+                    .isEqualTo(whole.getValue());
+        }
+        audits.clear();
     }
 
     private void checkUndamaged(GeneratedBooks books, String what) throws Exception {
-        write(books.table(books.rows));
+        String csv = write(books.table(books.rows));
         String outcome = restore(books, false);
         count("undamaged: " + outcome);
         // A year without any document counts as archived.
@@ -80,7 +112,7 @@ final class DamagedDocumentsIT {
                 .as(what)
                 .isIn(books.endInAGap.isEmpty() ? List.of("exact") : List.of("refused", "margin"));
         if (books.accounts) {
-            audit().done();
+            audits.put(csv, audit().done().exitCode());
         }
     }
 
@@ -89,7 +121,8 @@ final class DamagedDocumentsIT {
         List<Row> kept = damage.keep(books.rows, random);
         List<List<String>> table = books.table(kept);
         damage.apply(table, random);
-        String file = what + "\n" + write(table);
+        String csv = write(table);
+        String file = what + "\n" + csv;
         String outcome = restore(books, damage.isHarmless() && !books.endInAGap.isEmpty());
         if (damage.isHarmless()) {
             count("harmless damage: " + outcome);
@@ -102,6 +135,7 @@ final class DamagedDocumentsIT {
         }
         if (books.accounts) {
             Run run = audit();
+            audits.put(csv, run.exitCode());
             count(
                     "audit of "
                             + (damage.isHarmless() ? "harmless" : "other")

@@ -21,7 +21,8 @@ import java.security.NoSuchAlgorithmException;
  * @param firstDay the earliest date of a document, see {@link Days}; none if they have no dates
  * @param lastDay the latest one
  * @param dateDigest of the texts {@code 42,2026-04-01}; 0 if the documents have no dates
- * @param keyDigest of the texts {@code 42,key}, see {@link #hashOfKey}; null if the numbers had no keys
+ * @param keyDigest of the texts {@code 42,key}, see {@link #hashOfKey}; null if the numbers had no
+ *     keys
  * @param lastKey the key of the last number, which shows to which table the range belongs; empty if
  *     there is none, or if a later range shows one
  */

@@ -3,6 +3,7 @@ package io.nextval.server.cli.audit;
 import static java.util.Objects.requireNonNull;
 
 import io.nextval.server.cli.backup.DumpPages;
+import io.nextval.server.command.Summary;
 import io.nextval.server.monitoring.report.ReportScope;
 import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.server.state.value.Grid;
@@ -19,9 +20,12 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -38,8 +42,10 @@ import java.util.stream.Stream;
 final class AccountReader {
     private static final int BATCH_ACCOUNTS = 10_000;
     private static final String OF_SEQUENCE = " WHERE sequence_schema = ? AND sequence_name = ?";
-    private static final String SELECT =
-            "SELECT series, period_start, number, last_number, count, state, key, code, on_date, drawn_by, drawn_at, ended_by, ended_at, reason FROM nextval.numbers";
+    private static final String COLUMNS =
+            "series, period_start, number, last_number, count, state, key, code, on_date, drawn_by, drawn_at, ended_by, ended_at, reason";
+    private static final String SUMMARY_COLUMNS =
+            ", first_date, last_date, date_digest, key_digest, last_key";
 
     private final Connection cluster;
     private final DumpPages pages;
@@ -57,6 +63,13 @@ final class AccountReader {
     private final Map<String, Integer> days = new HashMap<>();
 
     private int closedBefore = Days.NONE;
+
+    /** False once a node has answered that is older than release 0.5.0. */
+    private boolean knowsSummaries = true;
+
+    private interface AccountQuery {
+        List<ReportedAccount> run() throws SQLException;
+    }
 
     private record Counter(String series, long accounts, @Nullable Long forgotten) {}
 
@@ -176,14 +189,16 @@ final class AccountReader {
         List<ReportedAccount> accounts;
         try {
             accounts =
-                    query(
-                            SELECT
-                                    + OF_SEQUENCE
-                                    + inPeriod(period)
-                                    + " AND series >= ? AND series <= ?",
-                            this::account,
-                            counters.get(0).series(),
-                            counters.get(counters.size() - 1).series());
+                    ofAnyRelease(
+                            () ->
+                                    query(
+                                            select()
+                                                    + OF_SEQUENCE
+                                                    + inPeriod(period)
+                                                    + " AND series >= ? AND series <= ?",
+                                            this::account,
+                                            counters.get(0).series(),
+                                            counters.get(counters.size() - 1).series()));
         } catch (SQLException e) {
             if (!SqlState.PROGRAM_LIMIT.equals(e.getSQLState())) {
                 throw e;
@@ -195,29 +210,68 @@ final class AccountReader {
         accounts.forEach(to);
     }
 
+    /**
+     * Reads a counter page by page. The cluster may summarize meanwhile, so a page can begin with a
+     * range that covers the last accounts of earlier pages. These are held back, and it replaces
+     * them.
+     */
     private void readCounter(String series, int period) throws SQLException {
-        boolean up = definition.increment() > 0;
-        String sql =
-                SELECT
-                        + OF_SEQUENCE
-                        + inPeriod(period)
-                        + isSeries(series)
-                        + (up
-                                ? " AND number >= ? ORDER BY number"
-                                : " AND number <= ? ORDER BY number DESC")
-                        + " LIMIT ?";
-        Long from = up ? Long.MIN_VALUE : Long.MAX_VALUE;
+        int direction = Long.signum(definition.increment());
+        Deque<ReportedAccount> held = new ArrayDeque<>();
+        Long from = direction > 0 ? Long.MIN_VALUE : Long.MAX_VALUE;
         while (from != null) {
-            List<ReportedAccount> page =
-                    pages.page(
-                            sql,
-                            this::account,
-                            series.isEmpty() ? arguments(from) : arguments(series, from));
-            page.forEach(to);
+            long start = from;
+            List<ReportedAccount> page = ofAnyRelease(() -> page(series, period, start));
+            while (!page.isEmpty()
+                    && !held.isEmpty()
+                    && direction * Long.compare(held.getLast().number(), page.get(0).number())
+                            >= 0) {
+                held.removeLast();
+            }
+            held.addAll(page);
+            while (held.size() > Summary.NUMBERS_MAX) {
+                to.accept(held.removeFirst());
+            }
             from =
                     page.size() < pages.rowsMax()
                             ? null
-                            : new Grid(from, up ? 1 : -1).after(page.get(page.size() - 1).last());
+                            : new Grid(from, direction).after(page.get(page.size() - 1).last());
+        }
+        held.forEach(to);
+    }
+
+    private List<ReportedAccount> page(String series, int period, long from) throws SQLException {
+        return pages.page(
+                select()
+                        + OF_SEQUENCE
+                        + inPeriod(period)
+                        + isSeries(series)
+                        + (knowsSummaries ? " AND last_number" : " AND number")
+                        + (definition.increment() > 0
+                                ? " >= ? ORDER BY number"
+                                : " <= ? ORDER BY number DESC")
+                        + " LIMIT ?",
+                this::account,
+                series.isEmpty() ? arguments(from) : arguments(series, from));
+    }
+
+    private String select() {
+        return "SELECT "
+                + COLUMNS
+                + (knowsSummaries ? SUMMARY_COLUMNS : "")
+                + " FROM nextval.numbers";
+    }
+
+    /** Runs a query, and again without the columns of summaries if the node is too old for them. */
+    private List<ReportedAccount> ofAnyRelease(AccountQuery query) throws SQLException {
+        try {
+            return query.run();
+        } catch (SQLException e) {
+            if (!knowsSummaries || !SqlState.UNDEFINED_COLUMN.equals(e.getSQLState())) {
+                throw e;
+            }
+            knowsSummaries = false;
+            return query.run();
         }
     }
 
@@ -255,13 +309,14 @@ final class AccountReader {
     }
 
     private ReportedAccount account(ResultSet row) throws SQLException {
+        Account.State state = Account.State.valueOf(row.getString(6).toUpperCase(Locale.ROOT));
         return new ReportedAccount(
                 text(row, 1),
                 day(row, 2),
                 row.getLong(3),
                 row.getLong(4),
                 row.getLong(5),
-                Account.State.valueOf(row.getString(6).toUpperCase(Locale.ROOT)),
+                state,
                 text(row, 7),
                 text(row, 8),
                 day(row, 9),
@@ -269,7 +324,24 @@ final class AccountReader {
                 millis(row, 11),
                 text(row, 12),
                 millis(row, 13),
-                text(row, 14));
+                text(row, 14),
+                state == Account.State.SUMMARIZED ? summary(row) : null);
+    }
+
+    private Summary summary(ResultSet row) throws SQLException {
+        if (!knowsSummaries) {
+            throw new SQLException(
+                    "the cluster was upgraded during the audit; run the command again",
+                    SqlState.UNDEFINED_COLUMN);
+        }
+        String dates = text(row, 17);
+        String keys = text(row, 18);
+        return new Summary(
+                day(row, 15),
+                day(row, 16),
+                dates.isEmpty() ? 0 : HexFormat.fromHexDigitsToLong(dates),
+                keys.isEmpty() ? null : (Long) HexFormat.fromHexDigitsToLong(keys),
+                text(row, 19));
     }
 
     private static String text(ResultSet row, int column) throws SQLException {

@@ -12,6 +12,7 @@ import io.nextval.server.cli.documents.Purpose;
 import io.nextval.server.cli.spill.Codec;
 import io.nextval.server.cli.spill.SpillFile;
 import io.nextval.server.cli.terminal.Streams;
+import io.nextval.server.command.Summary;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.monitoring.report.AuditReport;
 import io.nextval.server.monitoring.report.ReportScope;
@@ -113,7 +114,10 @@ public final class Audit implements Closeable {
                         scope,
                         account -> {
                             join.add(account);
-                            known.add(account.series(), account.key());
+                            Summary summary = account.summary();
+                            known.add(
+                                    account.series(),
+                                    summary == null ? account.key() : summary.lastKey());
                             bar.update(++accounts);
                         });
         try {
@@ -142,9 +146,10 @@ public final class Audit implements Closeable {
 
                     @Override
                     public void account(ReportedAccount account, boolean hasDocument) {
-                        report.add(account);
                         compared.update(++done);
-                        if (!sources.isEmpty()) {
+                        if (sources.isEmpty()) {
+                            report.add(account);
+                        } else {
                             comparison.account(account, hasDocument);
                         }
                     }

@@ -17,10 +17,17 @@ import java.util.Locale;
 import java.util.Objects;
 
 /**
- * Decides which accounts and documents are discrepancies, and adds them to a report. One thread.
+ * Decides which accounts and documents are discrepancies, and adds them and the accounts to a
+ * report. One thread.
  */
 final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
-    private static final String NO_ACCOUNT = "document without an account";
+    static final String NO_ACCOUNT = "document without an account";
+    static final String NO_DOCUMENT = "settled number without a document";
+    static final String DIFFERENT_DATE = "different date";
+    static final String DIFFERENT_KEY = "different key";
+
+    private static final String NOT_DRAWN =
+            "the number was not drawn since the sequence keeps accounts";
 
     private final AuditReport report;
     private final ReportScope scope;
@@ -33,7 +40,11 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
     /** Whether the latest document is void; an account follows its document. */
     private boolean documentIsVoid;
 
+    /** The summarized range whose documents are arriving. */
+    private @Nullable SummarizedRange range;
+
     private @Nullable Document previous;
+    private long wrongDocuments;
     private long documents;
     private long outside;
     private long texts;
@@ -96,16 +107,19 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
 
     @Override
     public void account(ReportedAccount account, boolean hasDocument) {
+        if (account.summary() != null) {
+            compare(range(account));
+            range = null;
+            return;
+        }
+        report.add(account);
         if (!scope.includes(account)) {
             return;
         }
         if (account.state() == Account.State.SETTLED
                 && !hasDocument
                 && account.endedMillis() < beganMillis) {
-            add(
-                    "settled number without a document",
-                    account,
-                    "settled" + at(account.endedMillis(), account.endedBy()));
+            add(NO_DOCUMENT, account, "settled" + at(account.endedMillis(), account.endedBy()));
         } else if (account.state() == Account.State.OPEN
                 && account.drawnMillis() <= oldBeforeMillis) {
             add(
@@ -121,6 +135,53 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
         }
     }
 
+    private SummarizedRange range(ReportedAccount account) {
+        if (range == null) {
+            range = new SummarizedRange(account);
+        }
+        return range;
+    }
+
+    private void compare(SummarizedRange summarized) {
+        if (scope.includes(summarized.account())
+                || summarized
+                        .documents()
+                        .anyMatch(
+                                document ->
+                                        document.statedDay() != Days.NONE
+                                                && scope.includes(document.statedDay()))) {
+            new RangeComparison(this, report, scope, summarized, beganMillis).run();
+        } else {
+            report.add(summarized.account());
+            countOutside(summarized.documents().count());
+        }
+    }
+
+    /** Compares a document in the scope with the account that was rebuilt from a summary. */
+    boolean agrees(Document document, ReportedAccount rebuilt) {
+        documentIsVoid = document.state() == Account.State.VOID;
+        documents++;
+        long before = wrongDocuments;
+        compare(document, rebuilt);
+        boolean agrees = wrongDocuments == before;
+        checkOrder(document);
+        return agrees;
+    }
+
+    void countOutside(long rows) {
+        outside += rows;
+    }
+
+    /** Counts dates that were compared through a digest only. */
+    void countDates(long count) {
+        dates += count;
+    }
+
+    /** Counts keys that were compared through a digest. */
+    void countKeys(long count) {
+        keys += count;
+    }
+
     private String at(long millis, String user) {
         return (millis == 0 ? "" : " at " + report.time(millis))
                 + (user.isEmpty() ? "" : " by " + user);
@@ -128,6 +189,12 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
 
     @Override
     public void document(Document document, @Nullable ReportedAccount account) {
+        if (account != null && account.summary() != null) {
+            if (!range(account).add(document)) {
+                addBetweenSteps(document);
+            }
+            return;
+        }
         documentIsVoid = document.state() == Account.State.VOID;
         // Without a date of its own, a document may be of any day in its period.
         boolean dated = document.statedDay() != Days.NONE;
@@ -153,15 +220,26 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
                     document,
                     reader.mayBeFreed(document.series(), join.period(document))
                             ? "the closed period has no such counter: it issued no numbers, or all of its accounts were forgotten"
-                            : "the number was not drawn since the sequence keeps accounts");
+                            : NOT_DRAWN);
         }
         checkOrder(document);
     }
 
+    /** Takes a document whose number lies between two numbers of a summarized range. */
+    private void addBetweenSteps(Document document) {
+        if (scope.includes(document.statedDay()) || document.dateContradictsText()) {
+            documents++;
+            add(NO_ACCOUNT, document, NOT_DRAWN);
+        } else {
+            outside++;
+        }
+    }
+
     private void compare(Document document, ReportedAccount account) {
-        texts += document.code().isEmpty() ? 0 : 1;
+        boolean whole = account.state() != Account.State.SUMMARIZED;
+        texts += document.code().isEmpty() || (!whole && account.code().isEmpty()) ? 0 : 1;
         dates += document.hasDateToCompare(account) ? 1 : 0;
-        keys += document.key().isEmpty() ? 0 : 1;
+        keys += whole && !document.key().isEmpty() ? 1 : 0;
         if (account.state() == Account.State.SKIPPED) {
             add(
                     NO_ACCOUNT,
@@ -182,22 +260,24 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
                             + at(account.endedMillis(), account.endedBy())
                             + ": "
                             + account.reason());
-        } else if (account.state() == Account.State.SETTLED
-                && document.state() == Account.State.VOID) {
+        } else if (account.isSettled() && document.state() == Account.State.VOID) {
             add(
                     "settled number on a void document",
                     document,
                     "settled" + at(account.endedMillis(), account.endedBy()));
         } else if (document.hasOtherKeyThan(account)) {
-            add("different key", document, "the number was drawn with the key " + account.key());
-        } else if (!document.key().isEmpty() && account.key().isEmpty() && !documentIsVoid) {
+            add(DIFFERENT_KEY, document, "the number was drawn with the key " + account.key());
+        } else if (whole
+                && !document.key().isEmpty()
+                && account.key().isEmpty()
+                && !documentIsVoid) {
             add(
                     "unknown key",
                     document,
                     "the account has no key, so a retry would get a second number; nextval reconcile adds it");
         } else if (document.hasOtherDateThan(account)) {
             add(
-                    "different date",
+                    DIFFERENT_DATE,
                     document,
                     "it is dated "
                             + Days.text(document.statedDay())
@@ -210,7 +290,7 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
 
     private void addContradiction(Document document) {
         add(
-                "different date",
+                DIFFERENT_DATE,
                 document,
                 "it is dated " + Days.text(document.statedDay()) + ", which does not fit its text");
     }
@@ -286,7 +366,7 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
         }
     }
 
-    private void add(String problem, ReportedAccount account, String detail) {
+    void add(String problem, ReportedAccount account, String detail) {
         report.addDiscrepancy(
                 new Finding(
                         problem,
@@ -298,7 +378,8 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
                         detail));
     }
 
-    private void add(String problem, Document document, String detail) {
+    void add(String problem, Document document, String detail) {
+        wrongDocuments++;
         report.addDiscrepancy(finding(problem, document, detail));
     }
 

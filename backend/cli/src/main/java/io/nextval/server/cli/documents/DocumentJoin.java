@@ -143,7 +143,14 @@ public final class DocumentJoin implements Closeable {
     }
 
     private static @Nullable Summary readSummary(ByteBuffer in) {
-        return in.get() == 0 ? null : new Summary(in.getInt(), in.getInt(), in.getLong(), in.get() == 0 ? null : (Long) in.getLong(), Codec.readText(in));
+        return in.get() == 0
+                ? null
+                : new Summary(
+                        in.getInt(),
+                        in.getInt(),
+                        in.getLong(),
+                        in.get() == 0 ? null : (Long) in.getLong(),
+                        Codec.readText(in));
     }
 
     public void add(ReportedAccount account) {

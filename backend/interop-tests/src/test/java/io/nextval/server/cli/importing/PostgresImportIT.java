@@ -1,6 +1,7 @@
 package io.nextval.server.cli.importing;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
@@ -11,10 +12,13 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -66,6 +70,60 @@ final class PostgresImportIT {
     void readsDocuments(@TempDir Path directory) throws SQLException {
         Sql.run(source, "CREATE SCHEMA books");
         DatabaseDocuments.assertReads(from + "&currentSchema=books", "UUID", directory);
+    }
+
+    @Test
+    void theQueryOfTheManualGivesTheDigestsOfASummary() throws Exception {
+        Sql.run(
+                source,
+                "CREATE SCHEMA audited",
+                "CREATE TABLE audited.invoice AS SELECT 'acme' AS tenant, n::bigint AS number, DATE '2026-04-01' + n / 20 AS issued, 'Auftrag für ' || n AS order_id FROM generate_series(1, 500) AS n");
+        Sql.run(
+                cluster,
+                "CREATE SCHEMA audited",
+                "CREATE SEQUENCE audited.inv WITH ACCOUNTS WITH SERIES PER YEAR STARTING MONTH 4 KEEP KEYS '1 second' SUMMARIZE AFTER '1 second'");
+        for (int n = 1; n <= 500; n++) {
+            String key =
+                    "series => 'acme', key => 'Auftrag für " + n + (n == 7 ? " [attempt 2]'" : "'");
+            Sql.run(
+                    cluster,
+                    "SELECT nextcode('audited.inv', on_date => '"
+                            + LocalDate.of(2026, 4, 1).plusDays(n / 20)
+                            + "', "
+                            + key
+                            + ")",
+                    "SELECT settle('audited.inv', " + key + ")");
+        }
+        String manual =
+                Files.readString(
+                        Path.of(System.getProperty("basedir", ""), "../../docs/operate/audit.md"));
+        int start = manual.indexOf("WITH terms AS");
+        String database = from + "&currentSchema=audited";
+        List<String> computed =
+                io.nextval.testkit.Sql.rows(
+                        database, manual.substring(start, manual.indexOf(';', start)));
+
+        await().atMost(Duration.ofSeconds(60))
+                .untilAsserted(
+                        () ->
+                                assertThat(
+                                                io.nextval.testkit.Sql.rows(
+                                                        TO,
+                                                        "SELECT count, date_digest, key_digest FROM nextval.numbers WHERE sequence_schema = 'audited'"))
+                                        .isEqualTo(computed));
+        Sql.run(source, "UPDATE audited.invoice SET issued = '2026-04-20' WHERE number = 100");
+        ImportRun audit =
+                ImportRun.command(
+                        "audit",
+                        TO,
+                        "--documents=audited.inv=" + database,
+                        "--query=SELECT tenant AS series, number, issued AS on_date, order_id AS key FROM invoice");
+        assertThat(audit.out())
+                .as(audit.err())
+                .contains(
+                        "discrepancies: 1.",
+                        "keys: 500.",
+                        "dated 2026-04-20, but the number was drawn for 2026-04-06");
     }
 
     @Test

@@ -4,8 +4,8 @@ import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.cluster.reads.GroupReads;
 import io.nextval.server.command.AccountBatch;
 import io.nextval.server.command.AccountEntry;
-import io.nextval.server.command.Summary;
 import io.nextval.server.command.CounterChoice;
+import io.nextval.server.command.Summary;
 import io.nextval.server.execution.errors.FailureFrames;
 import io.nextval.server.query.run.Actor;
 import io.nextval.server.state.value.SequenceName;
@@ -203,7 +203,13 @@ final class CounterParts {
         Account.Span span = account.span();
         Summary summary = account.summary();
         if (span != null && summary != null) {
-            return AccountEntry.summarized(account.number(), span.last(), span.step(), account.drawnMillis(), account.endedMillis(), summary);
+            return AccountEntry.summarized(
+                    account.number(),
+                    span.last(),
+                    span.step(),
+                    account.drawnMillis(),
+                    account.endedMillis(),
+                    summary);
         }
         return new AccountEntry(
                 AccountEntry.Kind.valueOf(account.state().name()),

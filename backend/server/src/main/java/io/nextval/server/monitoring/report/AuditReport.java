@@ -1,5 +1,6 @@
 package io.nextval.server.monitoring.report;
 
+import io.nextval.server.command.Summary;
 import io.nextval.server.state.view.Account;
 import io.nextval.sql.Days;
 
@@ -15,7 +16,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -29,11 +29,20 @@ public final class AuditReport {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ssxxx", Locale.ROOT);
 
+    /** The states that a report counts, in the order of its verdict. Summarized is settled. */
+    private static final List<Account.State> COUNTED =
+            List.of(
+                    Account.State.SETTLED,
+                    Account.State.VOID,
+                    Account.State.SKIPPED,
+                    Account.State.OPEN);
+
     private final ReportScope scope;
     private final ReportTable summary;
     private final ReportTable numbers;
     private final ReportTable discrepancies;
     private final ReportTable unchecked;
+    private final ReportedSummaries summaries;
     private final long increment;
     private final Map<Account.State, BigInteger> overall = new EnumMap<>(Account.State.class);
     private final List<String> notes = new ArrayList<>();
@@ -88,6 +97,7 @@ public final class AuditReport {
         discrepancies = new ReportTable("discrepancy", "Discrepancies", stores.get());
         unchecked =
                 new ReportTable("unchecked", "Documents that could not be checked", stores.get());
+        summaries = new ReportedSummaries(scope, stores.get());
     }
 
     public void add(ReportedAccount account) {
@@ -115,15 +125,21 @@ public final class AuditReport {
         sums.last = account;
         sums.between = sums.between.add(sums.after);
         sums.after = BigInteger.ZERO;
-        sums.counts.merge(account.state(), BigInteger.valueOf(account.count()), BigInteger::add);
-        if (scope.listsAll() || account.state() != Account.State.SETTLED) {
+        sums.counts.merge(
+                account.isSettled() ? Account.State.SETTLED : account.state(),
+                BigInteger.valueOf(account.count()),
+                BigInteger::add);
+        if (account.state() == Account.State.SUMMARIZED) {
+            summaries.count(account);
+        }
+        if (scope.listsAll() || !account.isSettled()) {
             list(account);
         }
     }
 
     private void listJump(ReportedAccount before, ReportedAccount after) {
         unrecorded++;
-        Map<Column, String> row = counter(after.series(), after.period());
+        Map<Column, String> row = counter(scope, after.series(), after.period());
         row.put(Column.NUMBER, Long.toString(before.last() + increment));
         row.put(Column.STATE, "unrecorded");
         row.put(Column.REASON, "no account between " + before.last() + " and " + after.number());
@@ -131,13 +147,18 @@ public final class AuditReport {
     }
 
     private void list(ReportedAccount account) {
-        Map<Column, String> row = counter(account.series(), account.period());
-        row.put(Column.CODE, code(account.code()));
+        Map<Column, String> row = counter(scope, account.series(), account.period());
+        row.put(Column.CODE, code(account.firstCode(scope.numbering())));
         row.put(Column.NUMBER, Long.toString(account.number()));
-        if (account.state() == Account.State.SKIPPED) {
+        Summary digests = account.summary();
+        if (digests != null) {
+            row.put(Column.DRAWN_AT, time(account.drawnMillis()));
+            row.put(Column.DETAIL, ReportedSummaries.describe(account, digests));
+        }
+        if (digests != null || account.state() == Account.State.SKIPPED) {
             row.put(Column.LAST_NUMBER, Long.toString(account.last()));
             row.put(Column.COUNT, Long.toString(account.count()));
-        } else {
+        } else if (account.state() != Account.State.SUMMARIZED) {
             row.put(Column.DRAWN_BY, account.drawnBy());
             row.put(Column.DRAWN_AT, time(account.drawnMillis()));
         }
@@ -156,11 +177,11 @@ public final class AuditReport {
         if (sums == null) {
             return;
         }
-        Map<Column, String> row = counter(sums.first.series(), sums.first.period());
+        Map<Column, String> row = counter(scope, sums.first.series(), sums.first.period());
         row.put(Column.NUMBER, Long.toString(sums.first.number()));
         row.put(Column.FIRST_NUMBER, Long.toString(sums.first.number()));
         row.put(Column.LAST_NUMBER, Long.toString(sums.last.last()));
-        row.put(Column.FIRST_TEXT, code(sums.first.code()));
+        row.put(Column.FIRST_TEXT, code(sums.first.firstCode(scope.numbering())));
         row.put(Column.LAST_TEXT, code(lastText(sums.last)));
         putCounts(sums.counts, row);
         sums.counts.forEach((state, count) -> overall.merge(state, count, BigInteger::add));
@@ -169,23 +190,13 @@ public final class AuditReport {
     }
 
     private String lastText(ReportedAccount account) {
-        if (account.last() == account.number()) {
-            return account.code();
-        }
-        return scope.numbering().lacksSecret()
-                ? ""
-                : Objects.requireNonNullElse(
-                        scope.numbering()
-                                .codeIfKnown(
-                                        account.series(),
-                                        account.period(),
-                                        account.day(),
-                                        account.last()),
-                        "");
+        return account.last() == account.number()
+                ? account.firstCode(scope.numbering())
+                : account.codeOf(scope.numbering(), account.last());
     }
 
     private static void putCounts(Map<Account.State, BigInteger> counts, Map<Column, String> row) {
-        for (Account.State state : Account.State.values()) {
+        for (Account.State state : COUNTED) {
             row.put(
                     Column.valueOf(state.name()),
                     counts.getOrDefault(state, BigInteger.ZERO).toString());
@@ -207,7 +218,11 @@ public final class AuditReport {
     }
 
     public List<String> notes() {
-        return notes;
+        return Stream.concat(notes.stream(), summaries.notes().stream()).toList();
+    }
+
+    public ReportedSummaries summaries() {
+        return summaries;
     }
 
     public void addDiscrepancy(Finding finding) {
@@ -220,7 +235,7 @@ public final class AuditReport {
     }
 
     private Map<Column, String> row(Finding finding) {
-        Map<Column, String> row = counter(finding.series(), finding.period());
+        Map<Column, String> row = counter(scope, finding.series(), finding.period());
         Long number = finding.number();
         row.put(Column.PROBLEM, finding.problem());
         row.put(Column.CODE, number == null ? finding.code() : code(finding.code()));
@@ -245,7 +260,10 @@ public final class AuditReport {
     }
 
     private boolean isPending() {
-        return overall.isEmpty() || unrecorded > 0 || overall.containsKey(Account.State.OPEN);
+        return overall.isEmpty()
+                || unrecorded > 0
+                || overall.containsKey(Account.State.OPEN)
+                || !summaries.leftOut().isEmpty();
     }
 
     private String verdict() {
@@ -255,11 +273,7 @@ public final class AuditReport {
             return "There are no numbers in the scope.";
         }
         String counts =
-                Stream.of(
-                                Account.State.SETTLED,
-                                Account.State.VOID,
-                                Account.State.SKIPPED,
-                                Account.State.OPEN)
+                COUNTED.stream()
                         .filter(overall::containsKey)
                         .map(
                                 state ->
@@ -277,9 +291,13 @@ public final class AuditReport {
                 + ": "
                 + counts
                 + (unrecorded == 0 ? "" : "; unrecorded jumps: " + unrecorded)
-                + (compared
-                        ? ". The documents agree with the accounts."
-                        : ". No documents were compared.");
+                + "."
+                + summaries.cut()
+                + (!compared
+                        ? " No documents were compared."
+                        : summaries.leftOut().isEmpty()
+                                ? " The documents agree with the accounts."
+                                : " No discrepancy was found, but " + summaries.leftOut() + ".");
     }
 
     /** Writes the report, after the last account. */
@@ -290,7 +308,7 @@ public final class AuditReport {
                         List.of(
                                 "Scope: " + scope.describe() + ".",
                                 "States as of " + time(now.toEpochMilli()) + "."));
-        lines.addAll(notes);
+        lines.addAll(notes());
         if (summary.size() > 1) {
             Map<Column, String> total =
                     new EnumMap<>(Map.of(summary.usedColumns().get(0), "total"));
@@ -299,19 +317,27 @@ public final class AuditReport {
         }
         List<ReportTable> tables =
                 new ArrayList<>(compared ? List.of(summary, discrepancies) : List.of(summary));
-        tables.addAll(unchecked.size() > 0 ? List.of(unchecked, numbers) : List.of(numbers));
+        Stream.of(unchecked, summaries.undecided())
+                .filter(table -> table.size() > 0)
+                .forEach(tables::add);
+        tables.add(numbers);
         ReportText.Grade grade =
                 !passed()
                         ? ReportText.Grade.FAILED
                         : isPending() ? ReportText.Grade.PENDING : ReportText.Grade.PASSED;
         format.write(
                 new ReportText(
-                        "Audit of sequence " + scope.sequence().toSql(), grade, verdict(), lines),
+                        "Audit of sequence " + scope.sequence().toSql(),
+                        grade,
+                        verdict(),
+                        lines,
+                        !summaries.isEmpty()),
                 tables,
                 out);
     }
 
-    private Map<Column, String> counter(String series, int period) {
+    /** A new row with the cells that name a counter. */
+    static Map<Column, String> counter(ReportScope scope, String series, int period) {
         return new EnumMap<>(
                 Map.of(
                         Column.SERIES,

@@ -156,7 +156,7 @@ public enum ReportFormat {
             }
         }
         out.write("<h2>Legend</h2>\n<dl>\n");
-        for (Map.Entry<String, String> term : ReportText.LEGEND) {
+        for (Map.Entry<String, String> term : text.legend()) {
             out.write("<dt>" + term.getKey() + "</dt><dd>" + term.getValue() + "</dd>\n");
         }
         out.write("</dl>\n</html>\n");

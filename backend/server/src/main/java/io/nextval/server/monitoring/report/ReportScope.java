@@ -1,5 +1,6 @@
 package io.nextval.server.monitoring.report;
 
+import io.nextval.server.command.Summary;
 import io.nextval.sql.Days;
 import io.nextval.sql.Numbering;
 import io.nextval.sql.QualifiedName;
@@ -7,6 +8,7 @@ import io.nextval.sql.QualifiedName;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 
 /**
  * What a report covers. Dates are those of {@link Days}.
@@ -32,23 +34,66 @@ public record ReportScope(
 
     /**
      * Whether an account is in the range. Each one has a single date, so it is in one of two
-     * adjacent ranges.
+     * adjacent ranges. The exception is a summarized range, which is in each that it overlaps.
      */
     public boolean includes(ReportedAccount account) {
-        long millis = account.drawnMillis() != 0 ? account.drawnMillis() : account.endedMillis();
-        if (account.day() != Days.NONE) {
-            return includes(account.day());
+        int first = firstDay(account);
+        return first == Days.NONE || (lastDay(account) >= from && (to == Days.NONE || first <= to));
+    }
+
+    /** Whether a summarized range may have numbers both inside and outside the scope. */
+    public boolean cuts(ReportedAccount account) {
+        return includes(account) && !(includes(firstDay(account)) && includes(lastDay(account)));
+    }
+
+    private int firstDay(ReportedAccount account) {
+        Summary summary = account.summary();
+        if (summary != null && summary.hasDates()) {
+            return summary.firstDay();
+        } else if (summary != null
+                && account.count() > 1
+                && account.drawnMillis() == 0
+                && account.endedMillis() != 0) {
+            return day(account, monthStart(account.endedMillis(), 0));
         }
+        return account.day() != Days.NONE ? account.day() : day(account, millis(account));
+    }
+
+    /** A range without dates ends with the month of its first draw in UTC, at the latest. */
+    private int lastDay(ReportedAccount account) {
+        Summary summary = account.summary();
+        if (summary == null) {
+            return firstDay(account);
+        } else if (summary.hasDates()) {
+            return summary.lastDay();
+        }
+        long first = millis(account);
+        long last = Math.min(account.endedMillis(), monthStart(first, 1) - 1);
+        return day(account, account.count() == 1 ? first : Math.max(first, last));
+    }
+
+    private static long millis(ReportedAccount account) {
+        return account.drawnMillis() != 0 ? account.drawnMillis() : account.endedMillis();
+    }
+
+    private static long monthStart(long millis, int monthsLater) {
+        return LocalDate.ofInstant(Instant.ofEpochMilli(millis), ZoneOffset.UTC)
+                .withDayOfMonth(1)
+                .plusMonths(monthsLater)
+                .atStartOfDay(ZoneOffset.UTC)
+                .toInstant()
+                .toEpochMilli();
+    }
+
+    /** The day of a time, within the account's period. */
+    private int day(ReportedAccount account, long millis) {
         int day =
                 millis == 0
                         ? Days.NONE
                         : Days.of(LocalDate.ofInstant(Instant.ofEpochMilli(millis), zone));
-        return includes(
-                account.period() == Days.NONE
-                        ? day
-                        : Math.max(
-                                account.period(),
-                                Math.min(day, numbering.periodEnd(account.period()))));
+        return account.period() == Days.NONE
+                ? day
+                : Math.max(account.period(), Math.min(day, numbering.periodEnd(account.period())));
     }
 
     /** Whether a counter can have numbers in the scope. */

@@ -2,6 +2,7 @@ package io.nextval.server.monitoring.report;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The text around a report's tables. CSV omits it.
@@ -9,10 +10,11 @@ import java.util.Map;
  * @param verdict one or two sentences
  * @param notes the scope, and what was compared
  */
-record ReportText(String title, Grade grade, String verdict, List<String> notes) {
+record ReportText(
+        String title, Grade grade, String verdict, List<String> notes, boolean hasSummaries) {
 
     /** The terms of the tables, with their meanings. */
-    static final List<Map.Entry<String, String>> LEGEND =
+    private static final List<Map.Entry<String, String>> LEGEND =
             List.of(
                     Map.entry(
                             "settled",
@@ -40,6 +42,18 @@ record ReportText(String title, Grade grade, String verdict, List<String> notes)
                     Map.entry(
                             "discrepancy",
                             "A document that disagrees with its account, or one that is missing or repeated."));
+
+    private static final Map.Entry<String, String> SUMMARIZED =
+            Map.entry(
+                    "summarized",
+                    "Old settled numbers whose accounts were replaced by a range, with digests of their dates and keys. Its times are those of the first draw and the last settle.");
+
+    /** The terms that this report may use, with their meanings. */
+    List<Map.Entry<String, String>> legend() {
+        return hasSummaries
+                ? Stream.concat(LEGEND.stream(), Stream.of(SUMMARIZED)).toList()
+                : LEGEND;
+    }
 
     /** Decides the colour of the verdict. */
     enum Grade {

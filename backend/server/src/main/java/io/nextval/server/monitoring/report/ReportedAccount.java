@@ -3,10 +3,12 @@ package io.nextval.server.monitoring.report;
 import io.nextval.server.command.Summary;
 import io.nextval.server.state.view.Account;
 import io.nextval.server.state.view.CounterInfo;
+import io.nextval.sql.Days;
 import io.nextval.sql.Numbering;
 
 import org.jspecify.annotations.Nullable;
 
+import java.time.YearMonth;
 import java.util.function.LongFunction;
 
 /**
@@ -34,8 +36,37 @@ public record ReportedAccount(
         String reason,
         @Nullable Summary summary) {
     /** An account that is not a summarized range. */
-    public ReportedAccount(String series, int period, long number, long last, long count, Account.State state, String key, String code, int day, String drawnBy, long drawnMillis, String endedBy, long endedMillis, String reason) {
-        this(series, period, number, last, count, state, key, code, day, drawnBy, drawnMillis, endedBy, endedMillis, reason, null);
+    public ReportedAccount(
+            String series,
+            int period,
+            long number,
+            long last,
+            long count,
+            Account.State state,
+            String key,
+            String code,
+            int day,
+            String drawnBy,
+            long drawnMillis,
+            String endedBy,
+            long endedMillis,
+            String reason) {
+        this(
+                series,
+                period,
+                number,
+                last,
+                count,
+                state,
+                key,
+                code,
+                day,
+                drawnBy,
+                drawnMillis,
+                endedBy,
+                endedMillis,
+                reason,
+                null);
     }
 
     /**
@@ -64,7 +95,51 @@ public record ReportedAccount(
                 account.drawnMillis(),
                 account.open() ? "" : users.apply(account.ender()),
                 account.endedMillis(),
-                text(account.reason()), account.summary());
+                text(account.reason()),
+                account.summary());
+    }
+
+    /** Whether its numbers are settled, with or without a summary. */
+    public boolean isSettled() {
+        return state == Account.State.SETTLED || state == Account.State.SUMMARIZED;
+    }
+
+    /** The dates of a summarized range, as in "2026-04-01 to 2026-04-30"; empty if it has none. */
+    public String dates() {
+        if (summary == null || !summary.hasDates()) {
+            return "";
+        }
+        return Days.text(summary.firstDay())
+                + (summary.firstDay() == summary.lastDay()
+                        ? ""
+                        : " to " + Days.text(summary.lastDay()));
+    }
+
+    /** The text of its first number; empty if that is unknown. */
+    public String firstCode(Numbering numbering) {
+        return summary == null || !code.isEmpty() ? code : codeOf(numbering, number);
+    }
+
+    /**
+     * The text of a number of this range; empty if that needs a date or a secret that is unknown.
+     */
+    public String codeOf(Numbering numbering, long of) {
+        if (numbering.lacksSecret()) {
+            return "";
+        }
+        String known = numbering.codeIfKnown(series, period, day, of);
+        if (known != null
+                || summary == null
+                || !summary.hasDates()
+                || !YearMonth.from(Days.date(summary.firstDay()))
+                        .equals(YearMonth.from(Days.date(summary.lastDay())))) {
+            return text(known);
+        }
+        // Within a month, no field of a format returns to an earlier value.
+        String first = text(numbering.codeIfKnown(series, period, summary.firstDay(), of));
+        return first.equals(numbering.codeIfKnown(series, period, summary.lastDay(), of))
+                ? first
+                : "";
     }
 
     private static String text(@Nullable String text) {
