@@ -109,9 +109,10 @@ final class PageAccountsIT {
         }
     }
 
-    private static HttpResponse<String> getAsAnna(String uri) throws Exception {
+    private static HttpResponse<String> get(String user, String uri) throws Exception {
         String login =
-                Base64.getEncoder().encodeToString("anna:sesame".getBytes(StandardCharsets.UTF_8));
+                Base64.getEncoder()
+                        .encodeToString((user + ":sesame").getBytes(StandardCharsets.UTF_8));
         return HttpClient.newHttpClient()
                 .send(
                         HttpRequest.newBuilder(URI.create(uri))
@@ -163,19 +164,77 @@ final class PageAccountsIT {
                     .isEqualTo("0");
 
             String link = browser.run("return document.querySelector('#counter-report a').href");
-            HttpResponse<String> report = getAsAnna(link);
+            HttpResponse<String> report = get("anna", link);
             assertThat(report.headers().firstValue("Content-Disposition"))
                     .contains("attachment; filename=\"audit-inv.html\"");
             assertThat(report.body()).contains("INV-2", "&lt;img");
             for (String path : List.of("api/report", "api/numbers")) {
                 assertThat(
-                                getAsAnna(
+                                get(
+                                                "anna",
                                                 link.replace("name=inv", "name=secret")
                                                         .replace("api/report", path))
                                         .statusCode())
                         .isEqualTo(403);
             }
             assertThat(browser.complaints()).isEqualTo("[]");
+        }
+    }
+
+    @Test
+    @Tag("nightly")
+    void showsSummarizedNumbersAsSettledRanges() throws Exception {
+        Assumptions.assumeTrue(Browser.isHere(), "PAGE NOT TESTED IN A BROWSER");
+        run(
+                "boss",
+                "CREATE SEQUENCE old WITH ACCOUNTS PER YEAR FORMAT 'OLD{YY}{MM}-{N}' KEEP KEYS '1 second' SUMMARIZE AFTER '1 second'");
+        for (int i = 1; i <= 3; i++) {
+            run(
+                    "boss",
+                    "SELECT nextcode('old', on_date => '2026-03-0"
+                            + i
+                            + "', key => 'old "
+                            + i
+                            + "')",
+                    "SELECT settle('old', key => 'old " + i + "')");
+        }
+        await().atMost(LIMIT)
+                .until(
+                        () ->
+                                Sql.rows(
+                                                url("boss"),
+                                                "SELECT count FROM nextval.numbers WHERE state = 'summarized'")
+                                        .equals(List.of("3")));
+        try (Browser browser = new Browser(directory.resolve("profile of boss"))) {
+            browser.open("http://boss:sesame@127.0.0.1:" + node.httpAddress().port() + "/");
+            awaitText(browser, "#sequences", "OLD{YY}");
+            for (String text : List.of("OLD2604-2", "old 2", "OLD2603-2")) {
+                browser.run(
+                        "const find = document.getElementById('find'); find.value = ''; find.focus(); document.getElementById('matched').textContent = ''");
+                browser.press(text + ENTER);
+                awaitText(
+                        browser,
+                        "#matched",
+                        text.equals("OLD2603-2") ? "1 found" : "keys of summarized numbers");
+            }
+            assertThat(browser.text("#matches"))
+                    .contains(
+                            "OLD2603-1 to OLD2603-3",
+                            "3 numbers",
+                            "summarized",
+                            "2026-03-01 to 2026-03-03");
+
+            browser.run(
+                    "[...document.querySelectorAll('#sequences tr')].find(row => row.textContent.includes('OLD{YY}')).querySelector('button').click()");
+            awaitText(browser, "#counters", "0 open, 0 void, 0 skipped, 3 summarized");
+            browser.run("document.querySelector('#counters tbody button').click()");
+            awaitText(browser, "#listed", "All numbers are settled");
+            String link = browser.run("return document.querySelector('#counter-report a').href");
+            assertThat(get("boss", link).body())
+                    .contains("No gaps: 3 settled.", "OLD2603-3", "which count as settled: 3.");
+            assertThat(browser.complaints()).isEqualTo("[]");
+        } finally {
+            run("boss", "DROP SEQUENCE old");
         }
     }
 

@@ -19,6 +19,7 @@ import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.UserInfo;
 import io.nextval.sql.Days;
+import io.nextval.sql.Numbering;
 import io.nextval.sql.SqlException;
 
 import java.io.IOException;
@@ -100,7 +101,7 @@ final class AccountData {
                             accounts.between(Long.MIN_VALUE, Long.MAX_VALUE, false, true);
                     each.hasNext() && found.size() <= ROWS; ) {
                 Account account = each.next();
-                if (account.state() != Account.State.SETTLED) {
+                if (account.state() != Account.State.SETTLED && account.summary() == null) {
                     found.add(found(list, counter, account));
                 }
             }
@@ -142,16 +143,28 @@ final class AccountData {
                         }));
     }
 
+    /** The text of an account, or else its number. A summarized range is named by both ends. */
+    private static String name(ReportedAccount account, Numbering numbering) {
+        String first = account.firstCode(numbering);
+        if (account.summary() == null || account.count() == 1) {
+            return first.isEmpty() ? Long.toString(account.number()) : first;
+        }
+        String last = account.codeOf(numbering, account.last());
+        return first.isEmpty() || last.isEmpty()
+                ? account.number() + " to " + account.last()
+                : first + " to " + last;
+    }
+
     private static void write(JsonGenerator json, SequenceInfo sequence, ReportedAccount account)
             throws IOException {
         json.writeStartObject();
         json.writeStringField("sequence", sequence.schema() + '.' + sequence.name());
         json.writeStringField("series", account.series());
-        json.writeStringField(
-                "code",
-                account.code().isEmpty() ? Long.toString(account.number()) : account.code());
+        json.writeStringField("code", name(account, sequence.definition().numbering()));
         json.writeStringField("count", Long.toString(account.count()));
-        json.writeStringField("date", CounterData.text(account.day()));
+        json.writeStringField(
+                "date",
+                account.summary() == null ? CounterData.text(account.day()) : account.dates());
         json.writeStringField("state", account.state().word());
         json.writeStringField("key", account.key());
         json.writeStringField("drawnBy", account.drawnBy());

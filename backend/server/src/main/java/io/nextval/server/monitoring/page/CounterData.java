@@ -116,6 +116,8 @@ final class CounterData {
             json.writeStringField(
                     "last", counter.isCalled() ? String.valueOf(counter.lastValue()) : "");
             writeUnsettled(json, List.of(counter).iterator());
+            AccountList accounts = counter.accounts();
+            json.writeNumberField("summarized", accounts == null ? 0 : accounts.summarizedCount());
             json.writeNumberField(
                     "used", NumbersLeft.used(definition, counter.lastValue(), counter.isCalled()));
             json.writeEndObject();

@@ -1,5 +1,6 @@
 package io.nextval.server.query.run;
 
+import io.nextval.server.command.Summary;
 import io.nextval.server.state.value.Grid;
 import io.nextval.server.state.view.Account;
 import io.nextval.server.state.view.AccountList;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -21,6 +23,9 @@ import java.util.stream.Stream;
  * It parses the code once, and reads only the counters whose series and period fit. Immutable.
  */
 public final class CodeLookup {
+    /** A summarized range with more dates than this matches by the number alone. */
+    private static final int DAYS_TRIED_MAX = 366;
+
     private final Numbering numbering;
     private final boolean scrambles;
     private final String code;
@@ -73,6 +78,7 @@ public final class CodeLookup {
         Account.Span span = account.span();
         return span != null
                 ? new Grid(account.number(), span.step()).has(reading.number())
+                        && fitsDates(reading, counter, account.summary())
                 : Objects.equals(
                         reading.text(),
                         numbering.codeIfKnown(
@@ -80,5 +86,22 @@ public final class CodeLookup {
                                 counter.periodStart(),
                                 account.day(),
                                 account.number()));
+    }
+
+    /** Whether a date of a summarized range can give the code. True for any other range. */
+    private boolean fitsDates(CodeReading reading, CounterInfo counter, @Nullable Summary summary) {
+        return summary == null
+                || !summary.hasDates()
+                || summary.lastDay() - summary.firstDay() >= DAYS_TRIED_MAX
+                || IntStream.rangeClosed(summary.firstDay(), summary.lastDay())
+                        .anyMatch(
+                                day ->
+                                        reading.text()
+                                                .equals(
+                                                        numbering.codeIfKnown(
+                                                                counter.series(),
+                                                                counter.periodStart(),
+                                                                day,
+                                                                reading.number())));
     }
 }

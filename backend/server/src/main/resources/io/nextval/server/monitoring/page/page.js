@@ -543,7 +543,7 @@ function showCounters({found, series, accounts, zone, closedBefore, rows}) {
     const td = cell(row, 4, '');
     td.hidden = !accounts;
     if (!td.children.length) td.append(make('button'));
-    set(td.children[0], unsettled(counter));
+    set(td.children[0], unsettled(counter) + (counter.summarized ? `, ${digits(counter.summarized)} summarized` : ''));
     td.children[0].onclick = () => openCounter(counter, period);
   });
 }
@@ -586,17 +586,19 @@ async function showAccounts(table, output, none, path) {
   fill(table.tBodies[0], rows, () => make('tr'), (row, account) => {
     parts(cell(row, 0, 'name'), {b: account.code, span: account.count === '1' ? '' : ` (${digits(account.count)} numbers)`,
       small: [account.sequence, account.series].filter(Boolean).join(' · ')});
-    cell(row, 1, `text ${account.state}`, account.state + (account.reason && `: ${account.reason}`));
-    cell(row, 2, 'text', account.key || '–', 'key ');
+    const summarized = account.state === 'summarized';
+    const time = (which, millis, user) => (summarized && millis && account.count !== '1' ? `${which}: ` : '') + byWhom(millis, user);
+    cell(row, 1, `text ${account.state}`, summarized ? 'settled and summarized' : account.state + (account.reason && `: ${account.reason}`));
+    cell(row, 2, 'text', account.key || (summarized ? 'no longer known' : '–'), 'key ');
     cell(row, 3, '', account.date || '–', 'dated ');
-    cell(row, 4, 'text', byWhom(account.drawnAt, account.drawnBy), 'drawn ');
-    cell(row, 5, 'text', byWhom(account.endedAt, account.endedBy), `${account.state} `);
+    cell(row, 4, 'text', time('first', account.drawnAt, account.drawnBy), 'drawn ');
+    cell(row, 5, 'text', time('last', account.endedAt, account.endedBy), summarized ? 'settled ' : `${account.state} `);
   });
 }
 
 $('find-form').addEventListener('submit', event => {
   event.preventDefault();
-  showAccounts($('matches'), $('matched'), 'No account that you may read has exactly this text or key',
+  showAccounts($('matches'), $('matched'), 'No account that you may read has exactly this text or key; the keys of summarized numbers are unknown',
       `api/find?${new URLSearchParams({text: $('find').value})}`);
 });
 

@@ -185,6 +185,17 @@ public final class Accounts implements AccountList {
     }
 
     @Override
+    public long summarizedCount() {
+        return IntStream.range(0, pageCount)
+                .mapToObj(this::page)
+                .filter(AccountPage::hasSummaries)
+                .flatMap(page -> Arrays.stream(page.accounts()))
+                .filter(account -> account.summary() != null)
+                .mapToLong(Account::count)
+                .sum();
+    }
+
+    @Override
     public @Nullable Account firstOpen() {
         if (firstOpen == pageCount) {
             return null;

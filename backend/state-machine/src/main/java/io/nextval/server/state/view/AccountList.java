@@ -40,6 +40,9 @@ public interface AccountList {
     /** How many numbers are skipped. Visits every page. */
     BigInteger skippedCount();
 
+    /** How many numbers are summarized. Unpacks every page that has summaries. */
+    long summarizedCount();
+
     /** The first number that is open; null if there is none. */
     @Nullable Account firstOpen();
 
