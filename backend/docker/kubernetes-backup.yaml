@@ -1,4 +1,4 @@
-# An hourly dump of the cluster of kubernetes.yaml, on a volume of its own. See docs/operate/backup.md.
+# An hourly, compressed dump of the cluster of kubernetes.yaml, on a volume of its own. See docs/operate/backup.md.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
@@ -54,8 +54,14 @@ spec:
                 # More than any sequence issues between the dump and the loss of the cluster.
                 - name: NEXTVAL_BACKUP_MARGIN
                   value: "1000"
+                # The latest dumps, and the last one of each day and month. If the volume is
+                # full, the job deletes some of them early.
                 - name: NEXTVAL_BACKUP_KEEP
-                  value: "168"
+                  value: "48"
+                - name: NEXTVAL_BACKUP_KEEP_DAILY
+                  value: "31"
+                - name: NEXTVAL_BACKUP_KEEP_MONTHLY
+                  value: "120"
               resources:
                 requests:
                   cpu: 250m

@@ -20,6 +20,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -34,6 +36,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 
 /**
  * Runs the commands of the backup unit and of the CronJob against a node with TLS and passwords.
@@ -100,6 +103,12 @@ final class ScheduledBackupIT {
         }
     }
 
+    private static String text(Path dump) throws IOException {
+        try (InputStream in = new GZIPInputStream(Files.newInputStream(dump))) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
     @Test
     void systemdUnderstandsTheUnitAndTheTimer() throws Exception {
         String analyze = "/usr/bin/systemd-analyze";
@@ -154,14 +163,15 @@ final class ScheduledBackupIT {
             Path volume = directory("/var/lib/nextval");
             Files.writeString(volume.resolve(LATER), "");
             ofJob.putAll(Map.of("NEXTVAL_URL", url, "NEXTVAL_BACKUP_KEEP", "1"));
+            ofJob.putAll(
+                    Map.of("NEXTVAL_BACKUP_KEEP_DAILY", "1", "NEXTVAL_BACKUP_KEEP_MONTHLY", "1"));
             List<String> command =
                     job.at(Manifest.CONTAINER).list("command").stream()
                             .map(word -> word.content().toString())
                             .toList();
             assertThat(run(command, ofJob)).startsWith("0 ");
             assertThat(names(volume)).hasSize(1).doesNotContain(LATER);
-            assertThat(volume.resolve(names(volume).get(0)))
-                    .content()
+            assertThat(text(volume.resolve(names(volume).get(0))))
                     .contains("invoices", "START WITH 1018 ");
 
             // The unit.
@@ -191,8 +201,7 @@ final class ScheduledBackupIT {
             Files.writeString(password, "open sesame\n");
             assertThat(run(command, ofUnit)).startsWith("0 ");
             assertThat(names(dumps)).hasSize(3).startsWith(OLD).endsWith("nextval-mine.sql");
-            assertThat(dumps.resolve(names(dumps).get(1)))
-                    .content()
+            assertThat(text(dumps.resolve(names(dumps).get(1))))
                     .contains("invoices", "START WITH 50018 ");
         }
     }

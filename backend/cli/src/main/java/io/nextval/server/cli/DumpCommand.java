@@ -55,7 +55,8 @@ final class DumpCommand implements Callable<Integer> {
             names = {"-o", "--output"},
             paramLabel = "FILE",
             description =
-                    "Write to FILE, readable only by you. An existing file is replaced"
+                    "Write to FILE, readable only by you, and compressed with gzip if its name"
+                            + " ends in .gz. An existing file is replaced"
                             + " only when the dump is complete. Default: standard output.")
     private @Nullable Path output;
 
@@ -85,7 +86,8 @@ final class DumpCommand implements Callable<Integer> {
         String password = passwords.get("Password: ", streams, environment);
         try (Connection cluster = connection.connect(password, environment)) {
             if (file != null) {
-                repeat(() -> PrivateFile.write(file, out -> dump(cluster, out)));
+                boolean compressed = file.toString().endsWith(".gz");
+                repeat(() -> PrivateFile.write(file, compressed, out -> dump(cluster, out)));
             } else {
                 Writer out = new BufferedWriter(streams.out());
                 stream(cluster, out);

@@ -27,7 +27,7 @@ record EncodingDetector(@Nullable Charset charset, int markBytes) {
     /** Signatures (in Latin-1) of archives and compressed files, and how to extract the text. */
     private static final Map<String, String> ARCHIVES =
             Map.of(
-                    "\u001f\u008b", "compressed with gzip; decompress it with gunzip -k %s",
+                    "\u001f\u008b", "compressed twice; decompress it once with gunzip -k %s",
                     "PK\u0003\u0004",
                             "a zip file; extract it with unzip %s. If it is a spreadsheet, save it"
                                     + " as CSV",

@@ -2,6 +2,7 @@ package io.nextval.server.text;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -15,14 +16,15 @@ import java.nio.file.attribute.BasicFileAttributes;
 /**
  * Reads text files in UTF-8 or UTF-16, with or without a byte-order mark. All user-supplied files
  * are read through this class. Any other encoding causes an {@link UnreadableTextException} that
- * names it, unless the caller specifies the encoding.
+ * names it, unless the caller specifies the encoding. A file or a stream that is compressed with
+ * gzip is decompressed, whatever its name; if it is damaged, none of it is returned.
  */
 public final class TextFile {
     private TextFile() {}
 
     /** Opens a file and detects its encoding. */
     public static BufferedReader open(Path file) throws IOException {
-        return buffered(bytes(file), file.toString());
+        return strict(bytes(file), file.toString());
     }
 
     /**
@@ -46,12 +48,25 @@ public final class TextFile {
     /** Opens a file or a pipe; the stream of {@link Files} seeks, which a pipe refuses. */
     public static InputStream bytes(Path file) throws IOException {
         return Files.readAttributes(file, BasicFileAttributes.class).isOther()
-                ? new FileInputStream(file.toFile())
-                : Files.newInputStream(file);
+                ? new GzipInput(new FileInputStream(file.toFile()), null, file.toString())
+                : new GzipInput(Files.newInputStream(file), file, file.toString());
+    }
+
+    /**
+     * Whether a regular file is compressed, so that {@link #bytes} returns other bytes than it has.
+     */
+    public static boolean isCompressed(Path file) throws IOException {
+        try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+            return GzipInput.begins(in);
+        }
     }
 
     /** Opens a text stream that returns the available input without waiting for more. */
     public static BufferedReader buffered(InputStream in, String name) {
+        return strict(new GzipInput(in, null, name), name);
+    }
+
+    private static BufferedReader strict(InputStream in, String name) {
         return new BufferedReader(new TextReader(in, name, null, TextReader.Mode.STRICT));
     }
 

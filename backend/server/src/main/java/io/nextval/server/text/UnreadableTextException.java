@@ -3,7 +3,7 @@ package io.nextval.server.text;
 import java.io.IOException;
 
 /**
- * Thrown if a file is binary, compressed or wrongly encoded. The message says how to convert it.
+ * Thrown if a file is binary, an archive, damaged or wrongly encoded. The message says what to do.
  */
 public final class UnreadableTextException extends IOException {
     private static final long serialVersionUID = 1L;

@@ -11,13 +11,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.Reader;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.zip.GZIPOutputStream;
 
 /** Text files in the encodings that editors and Windows write. */
 @Timeout(60)
@@ -98,6 +102,50 @@ final class TextFileTest {
                     }
                 };
         assertThat(TextFile.buffered(typed, "x").readLine()).isEqualTo("select 1;");
+    }
+
+    private static byte[] gzip(byte[] bytes) throws IOException {
+        ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+        try (OutputStream out = new GZIPOutputStream(compressed)) {
+            out.write(bytes);
+        }
+        return compressed.toByteArray();
+    }
+
+    /** Some tools compress in parts, and join the results. */
+    @Test
+    void decompressesFilesAndStreamsBeforeItDetectsTheirEncoding() throws IOException {
+        ByteArrayOutputStream parts = new ByteArrayOutputStream();
+        parts.write(gzip(TEXT.getBytes(StandardCharsets.UTF_16LE)));
+        parts.write(gzip(TEXT.repeat(20_000).getBytes(StandardCharsets.UTF_16LE)));
+        Path file = Files.write(directory.resolve("a"), parts.toByteArray());
+
+        assertThat(read(TextFile.open(file))).isEqualTo(TEXT.repeat(20_001));
+        assertThat(read(TextFile.buffered(Files.newInputStream(file), "x")))
+                .isEqualTo(TEXT.repeat(20_001));
+    }
+
+    @Test
+    void returnsNothingOfATruncatedOrDamagedGzipFile() throws IOException {
+        byte[] intact = gzip(TEXT.repeat(20_000).getBytes(StandardCharsets.UTF_8));
+        for (int length : new int[] {2, 9, intact.length / 2, intact.length - 1}) {
+            assertRefused(Arrays.copyOf(intact, length), "is a truncated gzip file");
+        }
+        for (int at : new int[] {2, intact.length - 6, intact.length - 1}) {
+            byte[] damaged = intact.clone();
+            damaged[at] ^= 1;
+            assertRefused(damaged, "is a damaged gzip file");
+        }
+    }
+
+    private void assertRefused(byte[] bytes, String cause) throws IOException {
+        Path file = Files.write(directory.resolve("refused"), bytes);
+        assertThatThrownBy(() -> TextFile.firstLine(file))
+                .isInstanceOf(UnreadableTextException.class)
+                .hasMessageContaining(file + " " + cause);
+        assertThatThrownBy(() -> TextFile.buffered(new ByteArrayInputStream(bytes), "x").read())
+                .isInstanceOf(UnreadableTextException.class)
+                .hasMessageContaining("x " + cause);
     }
 
     private static String read(Reader reader) throws IOException {

@@ -15,6 +15,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 
 /**
  * The first and the last line of a dump. The last has the SHA-256 of all lines before it. A dump
@@ -66,12 +67,11 @@ public final class DumpMarks {
     private static boolean check(Path path, String name, @Nullable Charset encoding)
             throws IOException {
         String head;
-        String last;
-        try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "r")) {
-            head = read(file, 0);
-            String end = read(file, Math.max(0, file.length() - BYTES_MAX)).stripTrailing();
-            last = end.substring(end.lastIndexOf('\n') + 1);
+        try (InputStream in = TextFile.bytes(path)) {
+            head = ascii(in.readNBytes(BYTES_MAX));
         }
+        String end = ascii(tail(path)).stripTrailing();
+        String last = end.substring(end.lastIndexOf('\n') + 1);
         boolean hasChecksum = last.startsWith(LAST) && last.contains(CHECKSUM);
         if (!begins(head) && !hasChecksum) {
             return false;
@@ -167,14 +167,29 @@ public final class DumpMarks {
         return copy;
     }
 
-    /** Reads the ASCII characters at an offset, in whatever encoding an editor saved the file. */
-    private static String read(RandomAccessFile file, long from) throws IOException {
-        byte[] read = new byte[(int) Math.min(BYTES_MAX, file.length() - from)];
-        file.seek(from);
-        file.readFully(read);
-        return ascii(read);
+    /** The last bytes of a file. A compressed file is read to its end for them. */
+    private static byte[] tail(Path path) throws IOException {
+        if (!TextFile.isCompressed(path)) {
+            try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "r")) {
+                byte[] tail = new byte[(int) Math.min(BYTES_MAX, file.length())];
+                file.seek(file.length() - tail.length);
+                file.readFully(tail);
+                return tail;
+            }
+        }
+        byte[] block = new byte[1 << 16];
+        int kept = 0;
+        try (InputStream in = TextFile.bytes(path)) {
+            for (int read = 0; read >= 0; read = in.read(block, kept, block.length - kept)) {
+                int filled = kept + read;
+                kept = Math.min(filled, BYTES_MAX);
+                System.arraycopy(block, filled - kept, block, 0, kept);
+            }
+        }
+        return Arrays.copyOf(block, kept);
     }
 
+    /** The ASCII characters, in whatever encoding an editor saved the file. */
     private static String ascii(byte[] bytes) {
         return new String(bytes, StandardCharsets.ISO_8859_1).replace("\0", "");
     }

@@ -7,6 +7,7 @@ import io.nextval.server.cli.importing.script.Dialect;
 import io.nextval.server.cli.importing.script.Dump;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.StartupException;
+import io.nextval.server.text.TextFile;
 
 import org.jspecify.annotations.Nullable;
 
@@ -58,7 +59,8 @@ public record ImportFile(Path path, @Nullable Charset encoding, @Nullable Dialec
     }
 
     public Dump read(InputStream file, boolean columns, Streams streams) throws IOException {
-        long size = Files.isRegularFile(path) ? Files.size(path) : -1;
+        long size =
+                Files.isRegularFile(path) && !TextFile.isCompressed(path) ? Files.size(path) : -1;
         ProgressBar bar =
                 streams.errTerminal()
                         ? new ProgressBar(streams.err(), "MB", size / MEGABYTE)

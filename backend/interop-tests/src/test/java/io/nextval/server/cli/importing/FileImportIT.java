@@ -210,13 +210,14 @@ final class FileImportIT {
     @Test
     void explainsHowToConvertAFileToPlainText() throws Exception {
         Path packed = directory.resolve("dump.sql.gz");
-        try (GZIPOutputStream out = new GZIPOutputStream(Files.newOutputStream(packed))) {
+        try (GZIPOutputStream out =
+                new GZIPOutputStream(new GZIPOutputStream(Files.newOutputStream(packed)))) {
             out.write("CREATE SEQUENCE a;".getBytes(StandardCharsets.UTF_8));
         }
         ImportRun run = ImportRun.of(packed.toString(), TO);
         assertThat(run.exitCode()).isEqualTo(2);
         assertThat(run.err())
-                .contains("is compressed with gzip; decompress it with gunzip -k " + packed);
+                .contains("is compressed twice; decompress it once with gunzip -k " + packed);
         assertThat(ImportRun.of("/nowhere/a.sql", TO).err())
                 .contains("the file /nowhere/a.sql does not exist; --from takes a file, or a URL");
         assertThat(ImportRun.of(directory.toString(), TO).err()).contains("is a directory");
