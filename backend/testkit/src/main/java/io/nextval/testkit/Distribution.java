@@ -89,6 +89,14 @@ public final class Distribution {
                 .map(Distribution::release);
     }
 
+    /** Release 0.4.0, the last one whose nodes cannot store summaries of accounts. */
+    public static Optional<Distribution> releaseWithoutSummaries() {
+        return releasedDirectories()
+                .filter(directory -> directory.endsWith("nextval-0.4.0"))
+                .findFirst()
+                .map(Distribution::release);
+    }
+
     /** The newest of the {@link #releases}. */
     public static Optional<Distribution> released() {
         return releasedDirectories().reduce((older, newer) -> newer).map(Distribution::release);

@@ -72,7 +72,7 @@ final class GeneratedRestoreIT {
 
     private static final List<String> VIEWS =
             List.of(
-                    "name, strictness, cache, data_type, start_value, increment, min_value, max_value, cycle, keep_keys, with_series, per, starting_month, time_zone, format, starting_day, format_changes, dates_in_order, closed_before, new_counters_skip, counters, status FROM nextval.sequences",
+                    "name, strictness, cache, data_type, start_value, increment, min_value, max_value, cycle, keep_keys, summarize_after, with_series, per, starting_month, time_zone, format, starting_day, format_changes, dates_in_order, closed_before, new_counters_skip, counters, status FROM nextval.sequences",
                     "* FROM nextval.series",
                     "* FROM nextval.numbers",
                     "* FROM nextval.sequence_usage");
@@ -87,6 +87,7 @@ final class GeneratedRestoreIT {
     @TempDir private Path own = Path.of("");
 
     private static LocalNode source;
+    private static GeneratedDocuments documents;
     private static Path dump = Path.of("");
     private static List<KnownKey> keys = List.of();
 
@@ -127,6 +128,7 @@ final class GeneratedRestoreIT {
             }
         }
         source = LocalNode.start(shared.resolve("source"));
+        documents = new GeneratedDocuments(source.url(), history.model(), shared);
         dump = dump(0);
         System.out.println(
                 "seed "
@@ -137,6 +139,26 @@ final class GeneratedRestoreIT {
                         + Files.readAllLines(dump).size()
                         + " lines of dump");
         assertThat(keys).hasSizeGreaterThan(SEQUENCES);
+        assertSummariesOfEachKind();
+    }
+
+    private static void assertSummariesOfEachKind() throws SQLException {
+        for (String kind :
+                List.of(
+                        "series <> ''",
+                        "coalesce(series, '') = '' AND period_start IS NULL",
+                        "number < last_number",
+                        "number > last_number",
+                        "date_digest IS NOT NULL",
+                        "key_digest IS NOT NULL")) {
+            assertThat(
+                            Sql.rows(
+                                    source.url(),
+                                    "SELECT number FROM nextval.numbers WHERE state = 'summarized' AND "
+                                            + kind))
+                    .as("summaries with %s; choose another seed, or more sequences", kind)
+                    .isNotEmpty();
+        }
     }
 
     @AfterAll
@@ -184,43 +206,57 @@ final class GeneratedRestoreIT {
         }
     }
 
-    /** Each sequence's own accounts are its documents, so nothing may change. */
     @Test
-    void auditsAndRestoresWithDocuments() throws Exception {
-        List<String> options = new ArrayList<>();
-        for (String name :
-                Sql.rows(source.url(), "SELECT DISTINCT sequence_name FROM nextval.numbers")) {
-            String sequence = Identifier.quoteIfNeeded(name);
-            String query =
-                    "SELECT series, coalesce(on_date, period_start, date '2024-01-01') AS on_date, number, key, state FROM nextval.numbers WHERE state <> 'skipped' AND sequence_name = '"
-                            + name.replace("'", "''")
-                            + "'";
-            Run.of(
-                            "audit",
-                            source.url(),
-                            "--sequence",
-                            sequence,
-                            "--documents",
-                            source.url(),
-                            "--query",
-                            query,
-                            "--open-minutes=" + Integer.MAX_VALUE)
-                    .done();
-            options.addAll(
-                    List.of(
-                            "--documents=" + sequence + "=" + source.url(),
-                            "--query=" + sequence + "=" + query));
+    void auditsTheDocuments() throws Exception {
+        for (String name : documents.sequences()) {
+            List<String> audit =
+                    new ArrayList<>(
+                            List.of(
+                                    "audit",
+                                    source.url(),
+                                    "--sequence",
+                                    Identifier.quoteIfNeeded(name),
+                                    "--open-minutes=" + Integer.MAX_VALUE));
+            audit.addAll(documents.options(name, ""));
+            Run.of(audit.toArray(String[]::new)).done();
         }
-        assertThat(options).isNotEmpty();
+    }
+
+    /** The documents agree with the accounts, so nothing may change. */
+    @Test
+    void restoresWithDocuments() throws Exception {
         try (LocalNode target = LocalNode.start(own)) {
-            options.addAll(
-                    0,
-                    List.of("restore", target.url(), "--from", dump(3).toString(), "--margin=0"));
-            Run.of(options.toArray(String[]::new)).done();
+            runWithDocuments("restore", target.url(), "--from", dump(3).toString(), "--margin=0");
             assertSame(target, "* FROM nextval.numbers");
             assertNoKeyGetsAnotherNumber(target, false);
             assertNextNumbers(target, name -> true);
         }
+    }
+
+    @Test
+    @Tag("nightly")
+    void recoversWithDocuments() throws Exception {
+        Path data = own.resolve("data");
+        copy(shared.resolve("stopped"), data);
+        runWithDocuments("recover", "--data", data.toString(), "--margin=0", "--yes");
+        try (LocalNode target = LocalNode.start(data)) {
+            assertSame(target, "* FROM nextval.numbers");
+            assertNoKeyGetsAnotherNumber(target, false);
+            assertNextNumbers(target, name -> !CACHED.contains(name));
+        }
+    }
+
+    /** A counter whose accounts are all forgotten has no documents, which raises a doubt. */
+    private static void runWithDocuments(String... command) throws SQLException, IOException {
+        List<String> all = new ArrayList<>(List.of(command));
+        for (String name : documents.sequences()) {
+            String prefix = Identifier.quoteIfNeeded(name) + "=";
+            all.addAll(documents.options(name, prefix));
+            all.add("--accept=" + prefix + "missing");
+        }
+        assertThat(all).hasSizeGreaterThan(command.length);
+        Run run = Run.of(all.toArray(String[]::new)).done();
+        assertThat(run.out() + run.err()).doesNotContain("settled numbers without a document");
     }
 
     @ParameterizedTest
@@ -392,13 +428,17 @@ final class GeneratedRestoreIT {
         assertThat(restored).as(view).containsExactlyInAnyOrderElementsOf(expected);
     }
 
-    /** Draws with every key again. While a load is unfinished, the cluster may refuse instead. */
+    /**
+     * Draws with every key again. While a load is unfinished, the cluster may refuse instead, and a
+     * key may still have the date of its account, so only its number is compared.
+     */
     private static void assertNoKeyGetsAnotherNumber(LocalNode target, boolean mayRefuse)
             throws SQLException {
         try (Connection connection = DriverManager.getConnection(target.url())) {
             for (KnownKey key : keys) {
                 String sql =
-                        "SELECT nextcode(?, key => ?, on_date => '2026-06-01'"
+                        (mayRefuse ? "SELECT nextval" : "SELECT nextcode")
+                                + "(?, key => ?, on_date => '2026-06-01'"
                                 + (key.series().isEmpty() ? ")" : ", series => ?)");
                 try (PreparedStatement draw = connection.prepareStatement(sql)) {
                     draw.setString(1, Identifier.quoteIfNeeded(key.sequence()));
@@ -410,7 +450,11 @@ final class GeneratedRestoreIT {
                             .as("%s", key)
                             .isIn(
                                     mayRefuse
-                                            ? List.of(key.code(), "55000", "54000", "42P01")
+                                            ? List.of(
+                                                    Long.toString(key.number()),
+                                                    "55000",
+                                                    "54000",
+                                                    "42P01")
                                             : List.of(key.code()));
                 }
             }

@@ -39,6 +39,9 @@ import java.util.Set;
  *
  * <p>Each sequence is created as LOADING, and its last statement ends that. So an interrupted load
  * leaves no sequence that issues numbers without its counters, keys and accounts.
+ *
+ * <p>Keys are read before accounts, so that every key in the dump has its account there. Those of a
+ * sequence that is summarized are written after its accounts, see {@link KeyPages#followAccounts}.
  */
 public final class ClusterDump {
     private static final int NAMES_SHOWN_MAX = 5;
@@ -50,6 +53,7 @@ public final class ClusterDump {
     private final RecordSink script;
     private final List<AccountPages.Source> withAccounts = new ArrayList<>();
     private final Map<QualifiedName, SequenceDefinition> withCounters = new LinkedHashMap<>();
+    private final Set<QualifiedName> keysLast = new HashSet<>();
     private final Instant begun = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     private final Set<String> users = new HashSet<>();
     private final Set<String> schemas = new HashSet<>();
@@ -146,12 +150,7 @@ public final class ClusterDump {
             writeAll(unwritten("user", users));
             writeAll(newSchemas);
         }
-        writeKeysAndCounters();
-        // After the keys, so that every key in the dump has its account there.
-        AccountPages accounts = new AccountPages(cluster);
-        for (AccountPages.Source source : withAccounts) {
-            accounts.read(source, source.name(), reason(), script);
-        }
+        writeRecords();
         for (QualifiedName name : endLast) {
             alter(name, SequenceOptions.NONE.withLoading(false));
         }
@@ -173,14 +172,16 @@ public final class ClusterDump {
     }
 
     /** After the sequences: a load leaves out a key whose number is beyond its sequence. */
-    private void writeKeysAndCounters() throws SQLException, IOException {
+    private void writeRecords() throws SQLException, IOException {
         CounterDump counters = new CounterDump(cluster, margin, reason());
         try (RecordSpool held = new RecordSpool()) {
             KeyPages.read(
                     cluster,
                     keys -> {
                         boolean ofCounters = PackedKeys.isTagged(keys.packed());
-                        if (ofCounters && withCounters.containsKey(keys.name())) {
+                        if (ofCounters
+                                ? withCounters.containsKey(keys.name())
+                                : keysLast.contains(keys.name())) {
                             held.take(keys);
                         } else if (!ofCounters) {
                             script.take(keys);
@@ -191,6 +192,10 @@ public final class ClusterDump {
                 if (counters.write(name, name, sequence.getValue(), script)) {
                     cut.add(name);
                 }
+            }
+            AccountPages accounts = new AccountPages(cluster);
+            for (AccountPages.Source source : withAccounts) {
+                accounts.read(source, source.name(), reason(), script);
             }
             held.read(script);
             exactPositions.append(counters.exactPositions());
@@ -294,6 +299,9 @@ public final class ClusterDump {
                             + ", '"
                             + reason()
                             + "');\n");
+        }
+        if (KeyPages.followAccounts(definition)) {
+            keysLast.add(new QualifiedName(sequence.schema(), sequence.item().name()));
         }
         if (definition.accounts()) {
             Position now =

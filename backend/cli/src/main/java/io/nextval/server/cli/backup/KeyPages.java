@@ -1,6 +1,7 @@
 package io.nextval.server.cli.backup;
 
 import io.nextval.sql.QualifiedName;
+import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.AddKeys;
 
@@ -21,6 +22,17 @@ public final class KeyPages {
     }
 
     private KeyPages() {}
+
+    /**
+     * Whether the keys of a sequence without counters must be loaded after its accounts. Before
+     * them, an old key would expire at once, and come back from its account as a new one, which
+     * delays its summary. And a key whose account was summarized since it was read would be kept
+     * for ever. Other keys are loaded first, because releases up to 0.4.0 need that order for a key
+     * that has two accounts.
+     */
+    public static boolean followAccounts(SequenceDefinition definition) {
+        return definition.summarizeAfterSeconds() != 0;
+    }
 
     /**
      * Sends all keys to the sink; none if the cluster does not support keys.

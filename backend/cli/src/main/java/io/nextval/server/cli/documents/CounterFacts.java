@@ -21,7 +21,7 @@ final class CounterFacts {
     /** The first number that has an account. */
     @Nullable Long firstAccount;
 
-    /** The last number that is settled or open. */
+    /** The last number that is settled, summarized or open. */
     @Nullable Long lastInUse;
 
     @Nullable Long lastDocument;
@@ -42,5 +42,17 @@ final class CounterFacts {
 
     CounterFacts(Position position) {
         this.position = position;
+    }
+
+    /** Notes a settled number that is on no document. */
+    void lacks(long number) {
+        if (lastDocument != null && hole == null) {
+            hole = number;
+        }
+    }
+
+    /** Keeps the first doubt about a date. */
+    void doubtDate(@Nullable Doubt doubt) {
+        misdated = misdated != null ? misdated : doubt;
     }
 }

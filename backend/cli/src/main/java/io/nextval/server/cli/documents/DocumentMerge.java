@@ -10,6 +10,7 @@ import io.nextval.server.cli.backup.RecordSink;
 import io.nextval.server.command.AccountBatch;
 import io.nextval.server.command.AccountEntry;
 import io.nextval.server.command.CounterChoice;
+import io.nextval.server.command.Summary;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.instruments.LogText;
 import io.nextval.server.monitoring.report.ReportedAccount;
@@ -46,7 +47,8 @@ import java.util.Set;
  * <p>No number is issued twice if every number that anyone has seen is on a document, or among the
  * records: each counter moves past all of these, and never back. {@link Evidence} decides whether
  * the documents can be trusted that far. A reconciliation moves no counter, since clients may draw
- * meanwhile; it refuses a number that lies ahead.
+ * meanwhile; it refuses a number that lies ahead. A summarized number counts as settled, and its
+ * document adds neither an account nor a key.
  */
 public final class DocumentMerge implements RecordSink, Closeable {
 
@@ -58,6 +60,7 @@ public final class DocumentMerge implements RecordSink, Closeable {
     private final String reason;
     private final long nowMillis = System.currentTimeMillis();
     private final DocumentJoin join;
+    private final LatestAccounts accounts;
     private final KeyMerge keys;
     private final Objections objections;
     private final KnownNames known = new KnownNames();
@@ -84,6 +87,7 @@ public final class DocumentMerge implements RecordSink, Closeable {
         this.purpose = purpose;
         this.reason = reason;
         this.join = new DocumentJoin(definition);
+        this.accounts = new LatestAccounts(definition, join);
         this.keys = new KeyMerge(name, definition, purpose);
         this.added = new NewRecords(name);
         this.objections = new Objections(name);
@@ -94,8 +98,8 @@ public final class DocumentMerge implements RecordSink, Closeable {
     public void take(Statement record) {
         if (record instanceof AdvanceCounters advance) {
             advance.positions().forEach(this::position);
-        } else if (record instanceof AddAccounts accounts) {
-            AccountBatch batch = AccountBatch.unpack(accounts.packed());
+        } else if (record instanceof AddAccounts add) {
+            AccountBatch batch = AccountBatch.unpack(add.packed());
             batch.entries().forEach(entry -> account(batch.counter(), entry));
         } else if (record instanceof AddKeys some) {
             summary.hasKeys = true;
@@ -128,22 +132,12 @@ public final class DocumentMerge implements RecordSink, Closeable {
         if (entry.kind() == AccountEntry.Kind.FORGOTTEN) {
             counter.forgotten = entry.number();
         } else if (entry.kind() != AccountEntry.Kind.MARGIN) {
-            join.add(
-                    new ReportedAccount(
-                            of.series(),
-                            numbering.periodStart(of.day()),
-                            entry.number(),
-                            entry.last(),
-                            1,
-                            Account.State.valueOf(entry.kind().name()),
-                            entry.key(),
-                            "",
-                            entry.day(),
-                            "",
-                            entry.drawnMillis(),
-                            "",
-                            entry.endedMillis(),
-                            entry.reason()));
+            accounts.add(of, entry);
+        }
+        Summary range = entry.summary();
+        if (range != null && range.keyDigest() != null) {
+            summary.hasKeys = true;
+            known.add(of.series(), range.lastKey());
         }
     }
 
@@ -165,6 +159,7 @@ public final class DocumentMerge implements RecordSink, Closeable {
                     .forEach(sign -> objections.add(new Doubt(Doubt.Kind.MISSING, sign)));
         }
         Merger merger = new Merger(rule);
+        accounts.flush();
         join.visit(merger);
         merger.unreached.values().forEach(document -> merger.conflict(document, advice(document)));
         summary.newKeys = keys.merge(added::add, objections);
@@ -214,6 +209,11 @@ public final class DocumentMerge implements RecordSink, Closeable {
 
         private int firstDay = Integer.MAX_VALUE;
 
+        /** The range whose documents are being visited, and whether their dates gave its period. */
+        private @Nullable SummarizedRange range;
+
+        private boolean datesSelectPeriod;
+
         Merger(PositionRule rule) {
             this.rule = rule;
             this.evidence = new Evidence(rule, Days.of(LocalDate.now(ZoneOffset.UTC)));
@@ -232,10 +232,65 @@ public final class DocumentMerge implements RecordSink, Closeable {
             } else if (account.state() == Account.State.SETTLED) {
                 counter.lastInUse = account.number();
                 summary.settledWithoutDocument += hasDocument ? 0 : 1;
-                if (!hasDocument && counter.lastDocument != null && counter.hole == null) {
-                    counter.hole = account.number();
+                if (!hasDocument) {
+                    counter.lacks(account.number());
+                }
+            } else if (account.summary() != null) {
+                counter.lastInUse = account.last();
+                endRange(counter, account);
+            }
+        }
+
+        private void addToRange(CounterFacts counter, Document document, ReportedAccount account) {
+            range = range == null ? new SummarizedRange(account) : range;
+            if (!range.has(document.number())) {
+                conflict(document, "lies between two steps of " + range.numbers());
+                return;
+            } else if (document.state() == Account.State.VOID) {
+                conflict(document, "is settled in the sequence, and void here");
+            }
+            Long expected = range.next();
+            if (expected != null && expected != document.number()) {
+                counter.lacks(expected);
+            }
+            if (range.excludesDateOf(document)) {
+                summary.misdated++;
+                counter.doubtDate(evidence.misdated(document, range.dates()));
+            }
+            datesSelectPeriod |= evidence.dateSelectsPeriod(document);
+            range.add(document);
+        }
+
+        private void endRange(CounterFacts counter, ReportedAccount account) {
+            SummarizedRange ended = range == null ? new SummarizedRange(account) : range;
+            summary.settledWithoutDocument += ended.missing();
+            Long next = ended.next();
+            if (next != null) {
+                counter.lacks(next);
+            }
+            if (ended.hasOtherKeys()) {
+                objections.conflict(
+                        shown(ended, account)
+                                + " were drawn with other keys than their documents have; at least one key differs");
+            }
+            if (ended.hasOtherDates()) {
+                summary.misdated++;
+                if (datesSelectPeriod) {
+                    counter.doubtDate(
+                            new Doubt(
+                                    Doubt.Kind.DATES,
+                                    shown(ended, account)
+                                            + " were drawn for other dates than their documents have; at least one date differs"));
                 }
             }
+            range = null;
+            datesSelectPeriod = false;
+        }
+
+        private String shown(SummarizedRange numbers, ReportedAccount account) {
+            return numbers.numbers()
+                    + " of "
+                    + evidence.shown(choice(account.series(), account.period()));
         }
 
         @Override
@@ -276,12 +331,11 @@ public final class DocumentMerge implements RecordSink, Closeable {
             } else if (account == null || account.state() == Account.State.SKIPPED) {
                 summary.misdated += document.dateContradictsText() ? 1 : 0;
                 addNumber(choice, counter, document);
+            } else if (account.summary() != null) {
+                addToRange(counter, document, account);
             } else {
                 summary.misdated += document.hasOtherDateThan(account) ? 1 : 0;
-                counter.misdated =
-                        counter.misdated != null
-                                ? counter.misdated
-                                : evidence.misdated(document, account);
+                counter.doubtDate(evidence.misdated(document, account));
                 complete(choice, document, account);
             }
             if (counter != null) {

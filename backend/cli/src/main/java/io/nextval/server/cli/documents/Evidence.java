@@ -179,18 +179,27 @@ record Evidence(PositionRule rule, int today) {
 
     /** Null unless a date that differs from the account's has selected the document's period. */
     @Nullable Doubt misdated(Document document, ReportedAccount account) {
-        boolean dateDecides =
-                numbering().per() != Numbering.Per.NONE
-                        && (document.code().isEmpty() || numbering().format().isEmpty());
-        return dateDecides && document.hasOtherDateThan(account)
+        return document.hasOtherDateThan(account)
+                ? misdated(document, Days.text(account.day()))
+                : null;
+    }
+
+    /** The doubt about a document whose number was drawn for another date; null if harmless. */
+    @Nullable Doubt misdated(Document document, String drawnFor) {
+        return dateSelectsPeriod(document)
                 ? new Doubt(
                         Doubt.Kind.DATES,
                         document.where()
                                 + " is dated "
                                 + Days.text(document.statedDay())
                                 + ", but its number was drawn for "
-                                + Days.text(account.day()))
+                                + drawnFor)
                 : null;
+    }
+
+    boolean dateSelectsPeriod(Document document) {
+        return numbering().per() != Numbering.Per.NONE
+                && (document.code().isEmpty() || numbering().format().isEmpty());
     }
 
     /** The new series that look like a known one, or like each other. */

@@ -188,12 +188,25 @@ final class ClusterRecords implements Records, AutoCloseable {
     @Override
     public void read(Predicate<QualifiedName> wanted, RecordSink to)
             throws SQLException, IOException {
+        try (RecordSpool lastKeys = new RecordSpool()) {
+            readKeys(wanted, to, lastKeys);
+            new DumpRecords(counterDump).read(wanted, to);
+            readAccounts(wanted, to);
+            lastKeys.read(to);
+        }
+        RenamedException.check(source, start);
+    }
+
+    private void readKeys(Predicate<QualifiedName> wanted, RecordSink first, RecordSink last)
+            throws SQLException, IOException {
         try {
             KeyPages.read(
                     source,
                     keys -> {
                         Pair pair = pairs.get(keys.name());
                         if (pair != null && !pair.hasCounters() && wanted.test(pair.here())) {
+                            RecordSink to =
+                                    KeyPages.followAccounts(pair.definition()) ? last : first;
                             to.take(new AddKeys(pair.here(), keys.packed()));
                         }
                     });
@@ -203,7 +216,10 @@ final class ClusterRecords implements Records, AutoCloseable {
             }
             keysDenied = true;
         }
-        new DumpRecords(counterDump).read(wanted, to);
+    }
+
+    private void readAccounts(Predicate<QualifiedName> wanted, RecordSink to)
+            throws SQLException, IOException {
         AccountPages accounts = new AccountPages(source);
         for (Map.Entry<QualifiedName, Pair> entry : pairs.entrySet()) {
             Pair pair = entry.getValue();
@@ -221,7 +237,6 @@ final class ClusterRecords implements Records, AutoCloseable {
                         to);
             }
         }
-        RenamedException.check(source, start);
     }
 
     private void readQuotas(Map<String, SequenceLoad> loads) throws SQLException {

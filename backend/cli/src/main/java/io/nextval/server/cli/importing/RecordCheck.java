@@ -188,6 +188,7 @@ final class RecordCheck implements RecordSink {
             if (!Set.of(
                             SqlState.UNIQUE_VIOLATION,
                             SqlState.INSUFFICIENT_PRIVILEGE,
+                            SqlState.FEATURE_NOT_SUPPORTED,
                             SqlState.INVALID_PARAMETER_VALUE)
                     .contains(String.valueOf(e.getSQLState()))) {
                 throw e;

@@ -12,7 +12,8 @@ interface Records {
 
     /**
      * Sends the records of the wanted sequences to the sink, by their names in the target cluster.
-     * A sequence's accounts come in order: after its keys, or before them if it has counters.
+     * A sequence's accounts come in order: after its keys, or before them if it has counters or is
+     * summarized.
      */
     void read(Predicate<QualifiedName> wanted, RecordSink to) throws SQLException, IOException;
 }

@@ -18,6 +18,7 @@ import io.nextval.server.state.view.AccountList;
 import io.nextval.server.state.view.CounterInfo;
 import io.nextval.server.state.view.DumpedKeys;
 import io.nextval.server.state.view.SequenceInfo;
+import io.nextval.server.text.ReplicatedTexts;
 import io.nextval.sql.Days;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.statement.AddKeys;
@@ -114,7 +115,8 @@ final class RecoveredDocuments {
                 account.endedMillis(),
                 "",
                 Objects.requireNonNullElse(account.reason(), ""),
-                account.day());
+                account.day(),
+                account.summary());
     }
 
     private void check(Answer answer) {
@@ -124,7 +126,7 @@ final class RecoveredDocuments {
                     "nothing was changed: sequence "
                             + name.toSql()
                             + " rejects its documents: "
-                            + refusal.message()
+                            + ReplicatedTexts.reword(refusal.message())
                             + ". Correct them, or recover it with a margin");
         }
     }

@@ -186,8 +186,11 @@ final class CounterParts {
         if (from == null && forgotten != null) {
             to.add(AccountEntry.forgotten(forgotten));
         }
-        long least = from == null || accounts.downwards() ? Long.MIN_VALUE : from;
-        long greatest = from == null || !accounts.downwards() ? Long.MAX_VALUE : from;
+        // A summarized range may have grown over the end of the previous page.
+        Account around = from == null ? null : accounts.find(from);
+        Long first = around == null ? from : (Long) around.number();
+        long least = first == null || accounts.downwards() ? Long.MIN_VALUE : first;
+        long greatest = first == null || !accounts.downwards() ? Long.MAX_VALUE : first;
         for (Iterator<Account> all = accounts.between(least, greatest, false, false);
                 all.hasNext(); ) {
             Account account = all.next();

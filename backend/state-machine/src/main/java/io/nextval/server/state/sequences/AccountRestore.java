@@ -132,7 +132,7 @@ final class AccountRestore {
         } else if (entry.kind() == Kind.MARGIN) {
             planMargin(entry);
         } else if (!sequence.isBehind(entry.last())
-                && !canFollow(entry.last())
+                && !canFollow(entry)
                 && (entry.kind() == Kind.STORED || !checkOnly)) {
             conflicts.add("number " + entry.last() + " has been neither issued nor skipped");
         } else if (entry.kind() == Kind.FORGOTTEN) {
@@ -180,8 +180,15 @@ final class AccountRestore {
         summaryConflict = summaryConflict == null ? coded : summaryConflict;
     }
 
-    private boolean canFollow(long number) {
-        return positionFollows
+    /** A dump reads the position of a sequence without counters early; a summary may outgrow it. */
+    private boolean canFollow(AccountEntry entry) {
+        long number = entry.last();
+        boolean grew =
+                entry.summary() != null
+                        && sequence.selection() == null
+                        && sequence.definition().loading()
+                        && sequence.isBehind(entry.number());
+        return (positionFollows || grew)
                 && number >= sequence.definition().minValue()
                 && number <= sequence.definition().maxValue();
     }
@@ -404,7 +411,7 @@ final class AccountRestore {
             accounts.restoreForgotten(forgotten);
         }
         Long last = accounts.last();
-        if (positionFollows && last != null && !sequence.isBehind(last)) {
+        if ((positionFollows || !summaries.isEmpty()) && last != null && !sequence.isBehind(last)) {
             sequence.set(last, true);
         }
         newKeys.forEach(

@@ -4,6 +4,7 @@ import io.nextval.server.command.AddKeysCommand;
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.command.NumberForCommand;
 import io.nextval.server.command.PackedKeys;
+import io.nextval.server.command.Summary;
 import io.nextval.server.state.access.AccessRefusals;
 import io.nextval.server.state.access.Caller;
 import io.nextval.server.state.accounts.Accounts;
@@ -178,13 +179,16 @@ public final class KeyCommands {
         for (Added key : added) {
             Long known = table.keys().find(key.hash(), sequence.keyHistory(), nowMillis);
             if (known != null && known != key.number()) {
+                if (reassigns(sequence, key, known)) {
+                    continue;
+                }
                 conflicts.add(
                         "the key of number " + key.number() + " has number " + known + " here");
             } else if (known != null
                     && !sequence.definition().loading()
                     && table.keys().tag(key.hash(), sequence.keyHistory()) != key.tag()) {
                 conflicts.add("the key of number " + key.number() + " has another date here");
-            } else if (known == null) {
+            } else if (known == null && !isSummarized(sequence, key)) {
                 unknown++;
                 Account account = accounts == null ? null : accounts.find(key.number());
                 if (account != null
@@ -221,29 +225,59 @@ public final class KeyCommands {
                         .isYounger(key.hash(), history, nowMillis - key.ageSeconds() * 1_000);
     }
 
-    /** The key of a summarized number would never expire, because its number has an account. */
-    private static boolean isSummarized(Sequence sequence, Added key) {
-        Counters counters = sequence.counters();
-        return counters == null
-                ? isSummarized(sequence.accounts(), key.number())
-                : counters.any(
-                        CounterKeys.keyOfTag(key.tag(), sequence.definition().numbering()),
-                        counter -> isSummarized(counter.accounts(), key.number()));
+    /**
+     * Older versions could give a key two accounts. A load derives it from the first one, and the
+     * key of the dump then decides which number it keeps.
+     */
+    private boolean reassigns(Sequence sequence, Added key, long known) {
+        Accounts accounts = sequence.accounts();
+        if (known == key.number()
+                || accounts == null
+                || !table.knowsSummaries()
+                || !sequence.definition().loading()) {
+            return false;
+        }
+        Account account = accounts.find(key.number());
+        return account != null
+                && account.key() != null
+                && KeyId.hash(account.key()).equals(key.hash());
     }
 
-    private static boolean isSummarized(@Nullable Accounts accounts, long number) {
-        return accounts != null && Summaries.covers(accounts, number);
+    /**
+     * Whether a summary has ended the key, which would never expire here, because its number has an
+     * account. A key that no account recorded outlives the summary, and KEEP KEYS still covers it.
+     */
+    private static boolean isSummarized(Sequence sequence, Added key) {
+        boolean old = key.ageSeconds() > sequence.definition().keepKeysSeconds();
+        Counters counters = sequence.counters();
+        return counters == null
+                ? isSummarized(sequence.accounts(), key.number(), old)
+                : counters.any(
+                        CounterKeys.keyOfTag(key.tag(), sequence.definition().numbering()),
+                        counter -> isSummarized(counter.accounts(), key.number(), old));
+    }
+
+    private static boolean isSummarized(@Nullable Accounts accounts, long number, boolean old) {
+        Account range =
+                accounts != null && Summaries.covers(accounts, number)
+                        ? accounts.find(number)
+                        : null;
+        Summary summary = range == null ? null : range.summary();
+        return summary != null && (old || summary.keyDigest() != null);
     }
 
     private Answer add(Sequence sequence, List<Added> added, long nowMillis) {
         int history = table.keyOwners().historyOf(sequence);
         int ahead = 0;
         for (Added key : added) {
+            Long known = table.keys().find(key.hash(), history, nowMillis);
             if (!Invariants.hasPassedKey(sequence, key.tag(), key.number())) {
                 ahead++;
-            } else if (table.keys().find(key.hash(), history, nowMillis) == null
+            } else if (known == null
                     ? !isSummarized(sequence, key)
-                    : redates(sequence, key, history) || ages(sequence, key, history, nowMillis)) {
+                    : redates(sequence, key, history)
+                            || ages(sequence, key, history, nowMillis)
+                            || reassigns(sequence, key, known)) {
                 table.keys()
                         .put(
                                 key.hash(),

@@ -77,6 +77,28 @@ public final class Model {
         this.state = new StateComparison(cluster);
     }
 
+    /** The account that a summary has replaced, and its counter. */
+    public record Summarized(String series, int period, Account account) {}
+
+    /** What the summaries of a sequence stand for. */
+    public List<Summarized> summarized(String name) {
+        List<Summarized> all = new ArrayList<>();
+        requireNonNull(sequences.get(name))
+                .tracks
+                .forEach(
+                        (id, track) ->
+                                track.summarized
+                                        .values()
+                                        .forEach(
+                                                one ->
+                                                        all.add(
+                                                                new Summarized(
+                                                                        id.series(),
+                                                                        id.period(),
+                                                                        one))));
+        return all;
+    }
+
     /** All keys that cannot have expired. */
     public List<KnownKey> keys() {
         List<KnownKey> known = new ArrayList<>();
@@ -216,7 +238,7 @@ public final class Model {
         } else if (command instanceof AddKeysCommand
                 && added != null
                 && answer.equals(Answers.DONE)
-                && !s.peek(s.id(added.counter())).summarized.containsKey(added.number())) {
+                && !s.peek(s.id(added.counter())).hasSummarizedKey(added.number())) {
             addKey(s, added.counter(), added.key(), added.number());
         } else if (command instanceof EndDocumentsCommand end) {
             ended(s, end, documents, sent, answer);

@@ -43,6 +43,11 @@ final class ModelSequence {
 
         /** Every number that has or had an account. */
         final Set<Long> accounted = new HashSet<>();
+
+        boolean hasSummarizedKey(long number) {
+            Account account = summarized.get(number);
+            return account != null && account.key() != null;
+        }
     }
 
     /** An idempotency key. Once it may have expired, the cluster may or may not know it. */

@@ -89,6 +89,12 @@ final class SummaryModel {
     /** Records a restored range without dates and keys, which has replaced what it covers. */
     static void restored(ModelSequence s, CounterId id, AccountEntry range, List<Account> before) {
         Track track = s.track(id);
+        if (s.definition.loading()
+                && !s.definition.numbering().hasCounters()
+                && !s.hasPassed(track, range.last())) {
+            track.last = range.last();
+            track.called = true;
+        }
         for (long number : new long[] {range.number(), range.last()}) {
             assertThat(track.accounts.put(number, Account.State.SETTLED))
                     .isNotEqualTo(Account.State.VOID);
