@@ -44,14 +44,17 @@ class Demo {
         Runtime.getRuntime().halt(9);
     }
 
-    /** Order 6 has its number without a retry, and order 5 has left no gap. */
+    /** Order 6 gets its number without a retry, and order 5 has left no gap. */
     void secondDay() {
+        print("found", numbered(entities.find(Invoice.class, "order 6")));
         print("committed", issue("order 7", "globex", "2026-04-02"));
-        print("found", entities.find(Invoice.class, "order 6"));
     }
 
     private Invoice issue(String orderId, String tenant, String issuedOn) {
-        Invoice invoice = invoices.issue(orderId, tenant, LocalDate.parse(issuedOn));
+        return numbered(invoices.issue(orderId, tenant, LocalDate.parse(issuedOn)));
+    }
+
+    private Invoice numbered(Invoice invoice) {
         NextvalDocuments.await(entities.getEntityManagerFactory(), invoice, Duration.ofSeconds(30));
         return invoice;
     }
