@@ -130,9 +130,7 @@ final class PackedAccounts {
                 same = same < 0 ? bytes.length : same;
                 out.writeUnsigned(same);
                 out.writeUnsigned(bytes.length - same);
-                for (int at = same; at < bytes.length; at++) {
-                    out.writeByte(bytes[at]);
-                }
+                out.writeBytes(Arrays.copyOfRange(bytes, same, bytes.length));
                 before = bytes;
             }
         }
@@ -258,9 +256,7 @@ final class PackedAccounts {
                     int same = (int) in.readUpTo(before.length, what);
                     int others = in.readCount(TEXT_BYTES_MAX - same, 1, what);
                     byte[] bytes = Arrays.copyOf(before, same + others);
-                    for (int at = same; at < bytes.length; at++) {
-                        bytes[at] = (byte) in.readByte(what);
-                    }
+                    System.arraycopy(in.readBytes(others, what), 0, bytes, same, others);
                     texts[i] = new String(bytes, StandardCharsets.UTF_8);
                     before = bytes;
                 }
