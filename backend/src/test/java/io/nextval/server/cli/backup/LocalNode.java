@@ -9,11 +9,13 @@ import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;
 import io.nextval.server.consensus.raft.StoredGroup;
 import io.nextval.server.node.Node;
+import io.nextval.server.state.GroupState;
 import io.nextval.server.state.model.ModelCluster;
 
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.function.IntFunction;
 
 /** A single node in this JVM, on a data directory. */
 record LocalNode(Node node) implements AutoCloseable {
@@ -29,6 +31,12 @@ record LocalNode(Node node) implements AutoCloseable {
 
     /** Makes a data directory whose groups have the states of a generated cluster. */
     static void store(ModelCluster cluster, Path data) throws InterruptedException {
+        store(cluster, data, cluster::group);
+    }
+
+    /** As {@link #store(ModelCluster, Path)}, with other states for its groups. */
+    static void store(ModelCluster cluster, Path data, IntFunction<GroupState> states)
+            throws InterruptedException {
         start(data).close();
         try (StoppedNode stopped = StoppedNode.open(data)) {
             cluster.submit(
@@ -45,7 +53,7 @@ record LocalNode(Node node) implements AutoCloseable {
                     (raft, clusterId) -> {
                         for (int group = 0; group <= ModelCluster.GROUPS; group++) {
                             new StoredGroup(raft, clusterId, group)
-                                    .create("n1", stopped.address(), cluster.group(group));
+                                    .create("n1", stopped.address(), states.apply(group));
                         }
                         return ModelCluster.GROUPS + 1;
                     });

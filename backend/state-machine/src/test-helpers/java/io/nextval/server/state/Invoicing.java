@@ -49,6 +49,7 @@ public final class Invoicing {
     private long lastCallMillis;
     private long calls;
     private long logBytes;
+    private long entries;
 
     /** Creates the sequence in a group that owns its slot. */
     public Invoicing(GroupState state, long budgetBytes) {
@@ -108,9 +109,15 @@ public final class Invoicing {
         return logBytes;
     }
 
+    /** How many log entries there were so far. */
+    public long entries() {
+        return entries;
+    }
+
     /** Applies one log entry. */
     public List<Answer> apply(List<Command> commands) {
         Batch batch = new Batch(nowMillis, wallMillis(), commands);
+        entries++;
         logBytes += BatchCodec.encode(batch).length;
         return state.apply(batch);
     }

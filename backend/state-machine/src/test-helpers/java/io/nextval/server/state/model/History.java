@@ -6,6 +6,7 @@ import io.nextval.server.command.AdvanceCountersCommand;
 import io.nextval.server.command.AlterSequenceCommand;
 import io.nextval.server.command.AsUserCommand;
 import io.nextval.server.command.BeginTaskCommand;
+import io.nextval.server.command.ClusterVersion;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.command.CounterKeyCommand;
@@ -46,6 +47,8 @@ public final class History {
         ALL,
         /** A state for a real node: no keys that expire soon, no budgets and no other nodes. */
         STORED,
+        /** As {@link #ALL}, with only what release 0.4.0 has. */
+        WITHOUT_SUMMARIES,
         /** The rules of release 0.2.0, which break the invariants. There is no model of those. */
         RELEASED
     }
@@ -71,12 +74,18 @@ public final class History {
         this.kind = kind;
         random = new SplittableRandom(seed);
         choose = new Choices(random, kind != Kind.STORED, kind != Kind.RELEASED);
-        sequenceCalls = new SequenceCalls(random, choose, cluster, model, kind != Kind.RELEASED);
+        sequenceCalls =
+                new SequenceCalls(
+                        random, choose, cluster, model, kind != Kind.RELEASED, summarizes());
         clusterCalls = new ClusterCalls(random, choose, cluster);
         IntStream.range(0, sequences).forEach(i -> names.add("s" + i + "_" + random.nextInt(100)));
         if (kind != Kind.RELEASED) {
-            cluster.check();
+            cluster.check(summarizes() ? ClusterVersion.CURRENT : ClusterVersion.V0_4);
         }
+    }
+
+    private boolean summarizes() {
+        return kind == Kind.ALL || kind == Kind.STORED;
     }
 
     public ModelCluster cluster() {
@@ -173,7 +182,7 @@ public final class History {
         cluster.pass(choose.oneIn(12) ? 2_500 : 3);
         int event = random.nextInt(100);
         SequenceInfo info = cluster.info(name);
-        if (event < 4 && kind != Kind.RELEASED && info != null && info.definition().accounts()) {
+        if (event < 4 && summarizes() && info != null && info.definition().accounts()) {
             summarize(name, info.definition());
         } else if (event < 86) {
             call(name);
@@ -186,7 +195,7 @@ public final class History {
             rename(index);
         } else if (event < 94) {
             task(name);
-        } else if (event < 97 || kind != Kind.ALL) {
+        } else if (event < 97 || kind == Kind.STORED || kind == Kind.RELEASED) {
             steps.add(() -> "change users or privileges");
             clusterCalls.access(names);
         } else {

@@ -66,9 +66,13 @@ public final class ModelCluster implements TransferProtocol.Groups<RuntimeExcept
     private final GroupState[] groups = new GroupState[GROUPS + 1];
     private final long[] registrations = new long[GROUPS + 1];
     private final Set<CommandTag> tags = EnumSet.noneOf(CommandTag.class);
+    private final List<Entry> log = new ArrayList<>();
     private long calls;
     private int transfers;
     private long nowMillis = 1_000;
+
+    /** A log entry of a group. */
+    public record Entry(int group, Batch batch) {}
 
     ModelCluster() {
         for (int group = 0; group <= GROUPS; group++) {
@@ -118,6 +122,11 @@ public final class ModelCluster implements TransferProtocol.Groups<RuntimeExcept
         return tags;
     }
 
+    /** The entries of all groups, in the order in which they were applied. */
+    public List<Entry> log() {
+        return log;
+    }
+
     long nowMillis() {
         return nowMillis;
     }
@@ -152,9 +161,9 @@ public final class ModelCluster implements TransferProtocol.Groups<RuntimeExcept
         for (Command each = command; each != null; each = wrapped(each)) {
             tags.add(each.tag());
         }
-        byte[] entry =
-                BatchCodec.encode(
-                        new Batch(nowMillis + group * 7_777_777L, wallMillis(), List.of(command)));
+        Batch batch = new Batch(nowMillis + group * 7_777_777L, wallMillis(), List.of(command));
+        log.add(new Entry(group, batch));
+        byte[] entry = BatchCodec.encode(batch);
         Answer answer = groups[group].apply(BatchCodec.decode(ByteBuffer.wrap(entry))).get(0);
         return answer instanceof Answer.Held held ? held.answer() : answer;
     }
@@ -178,9 +187,13 @@ public final class ModelCluster implements TransferProtocol.Groups<RuntimeExcept
 
     /** Makes every group enforce the invariants. */
     public void check() {
+        check(ClusterVersion.CURRENT);
+    }
+
+    void check(int version) {
         // Either command does that in a sequencer group.
-        submit(0, new SetClusterVersionCommand(ClusterVersion.CURRENT));
-        submit(1, new SetClusterVersionCommand(ClusterVersion.CURRENT));
+        submit(0, new SetClusterVersionCommand(version));
+        submit(1, new SetClusterVersionCommand(version));
         submit(2, new CheckSequencesCommand());
     }
 

@@ -59,6 +59,7 @@ final class SequenceCalls {
     private final ModelCluster cluster;
     private final Model model;
     private final boolean mayLoad;
+    private final boolean summarizes;
     private int restoredKeys;
 
     // The call that is being generated.
@@ -71,7 +72,9 @@ final class SequenceCalls {
             Choices choose,
             ModelCluster cluster,
             Model model,
-            boolean mayLoad) {
+            boolean mayLoad,
+            boolean summarizes) {
+        this.summarizes = summarizes;
         this.random = random;
         this.choose = choose;
         this.cluster = cluster;
@@ -342,7 +345,7 @@ final class SequenceCalls {
         String key = keyFor(number);
         int day = d.numbering().needsDate() ? counter.day() : Days.NONE;
         long first = number - d.increment();
-        if (mayLoad && choose.oneIn(4) && AccountEntry.isRange(first, number, d.increment())) {
+        if (summarizes && choose.oneIn(4) && AccountEntry.isRange(first, number, d.increment())) {
             model.expectSummary(name, counter);
             Summary summary = Summary.of(number, Days.NONE, null);
             return add(

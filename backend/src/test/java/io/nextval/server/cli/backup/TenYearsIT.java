@@ -1,0 +1,250 @@
+package io.nextval.server.cli.backup;
+
+import static io.nextval.server.state.Invoicing.DAY_MILLIS;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nextval.server.command.AccountBatch;
+import io.nextval.server.command.AccountEntry;
+import io.nextval.server.command.AdvanceCountersCommand;
+import io.nextval.server.command.Command;
+import io.nextval.server.command.CounterChoice;
+import io.nextval.server.command.EndDocumentsCommand.Document;
+import io.nextval.server.command.RestoreAccountsCommand;
+import io.nextval.server.command.Summary;
+import io.nextval.server.config.HeapPlan;
+import io.nextval.server.consensus.raft.SnapshotPolicy;
+import io.nextval.server.state.GroupState;
+import io.nextval.server.state.Invoicing;
+import io.nextval.server.state.model.History;
+import io.nextval.server.state.model.ModelCluster;
+import io.nextval.server.state.value.Answer;
+import io.nextval.sql.Days;
+import io.nextval.sql.statement.AdvanceCounters.Position;
+import io.nextval.testkit.Sql;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+
+/**
+ * Drives the state machine through ten years of invoices in simulated time, with 30 days of detail.
+ * Each tenant has ten invoices a day on average, and one invoice in 100,000 is void. The budget is
+ * the default heap's, scaled by the number of tenants.
+ *
+ * <p>The full size is {@code -Dyears.tenants=10000}; above 10, use a multiple of 10. With {@code
+ * -Dyears.data=DIRECTORY}, the test leaves a node's data directory for the first and the last year
+ * there, and starts no node. With {@code -Dyears.shortcut=true}, it drives only the last 45 days of
+ * those two years, and loads the summaries of all other days as a restore would.
+ */
+@Timeout(value = 6, unit = TimeUnit.HOURS)
+@Tag("thorough")
+final class TenYearsIT {
+    private static final int TENANTS = Integer.getInteger("years.tenants", 4);
+    private static final String DATA = System.getProperty("years.data", "");
+    private static final boolean SHORTCUT = Boolean.getBoolean("years.shortcut");
+    private static final int PER_DAY = 10 * TENANTS;
+    private static final int IN_ENTRY = Math.min(PER_DAY, 100);
+
+    /** The days at the end of a year over which the written bytes are counted. */
+    private static final int MEASURED_DAYS = SHORTCUT ? 12 : 300;
+
+    private static final long BUDGET_BYTES =
+            new HeapPlan(2_045L << 20).dataBytes(2) / 10_000 * TENANTS;
+
+    private final SplittableRandom random = new SplittableRandom(1);
+    private final List<String> tenants =
+            IntStream.range(0, TENANTS).mapToObj(i -> "tenant-" + (10_000 + i)).toList();
+    private final ModelCluster cluster = emptyCluster();
+    private final int owner = cluster.owner(Invoicing.NAME);
+    private final Invoicing group = new Invoicing(cluster.group(owner), BUDGET_BYTES);
+
+    private long invoices;
+    private long entriesAtSnapshot;
+    private long snapshotBytes;
+    private long snapshotsWritten;
+    private long logBytesAtSnapshot;
+
+    /**
+     * The size of the state at the end of a year, and what the log and the snapshots have written.
+     */
+    private record Year(long budgetBytes, long snapshotBytes, double writtenPerInvoice) {}
+
+    @Test
+    void costsFollowTheWorkAndNotTheHistory(@TempDir Path directory) throws Exception {
+        Path data = DATA.isEmpty() ? directory : Path.of(DATA);
+        List<Year> years = new ArrayList<>();
+        for (int year = 1; year <= 10; year++) {
+            if (SHORTCUT && year > 1 && year < 10) {
+                skip(Invoicing.FIRST_DATE.plusYears(year - 1).lengthOfYear());
+            } else {
+                years.add(runYear(year));
+            }
+            if (year == 10 || (year == 1 && !DATA.isEmpty())) {
+                ModelCluster others = emptyCluster();
+                GroupState state = group.state();
+                LocalNode.store(
+                        others,
+                        data.resolve("year-" + year),
+                        each -> each == owner ? state : others.group(each));
+            }
+        }
+
+        Year first = years.get(0);
+        Year last = years.get(years.size() - 1);
+        assertThat(last.budgetBytes()).isLessThan(first.budgetBytes() * 5 / 4);
+        assertThat(last.snapshotBytes()).isLessThan(first.snapshotBytes() * 5 / 4);
+        assertThat(last.writtenPerInvoice()).isLessThan(first.writtenPerInvoice() * 1.1);
+        if (DATA.isEmpty()) {
+            try (LocalNode node = LocalNode.start(data.resolve("year-10"))) {
+                assertThat(Sql.rows(node.url(), "SELECT sum(count) FROM nextval.numbers"))
+                        .containsExactly(Long.toString(invoices));
+            }
+        }
+    }
+
+    private static ModelCluster emptyCluster() {
+        return new History(1, History.Kind.STORED, 0).cluster();
+    }
+
+    private Year runYear(int year) {
+        int length = Invoicing.FIRST_DATE.plusYears(year - 1).lengthOfYear();
+        int skipped = SHORTCUT ? length - 45 : 0;
+        skip(skipped);
+        long invoicesBefore = 0;
+        long writtenBefore = 0;
+        for (int day = skipped; day < length; day++) {
+            // Writing each snapshot would take most of the time, so its size is measured less
+            // often.
+            if (day == length - MEASURED_DAYS || day % 90 == 0) {
+                snapshotBytes = sizeOfSnapshot();
+            }
+            if (day == length - MEASURED_DAYS) {
+                invoicesBefore = invoices;
+                writtenBefore = group.logBytes() + snapshotsWritten;
+            }
+            runDay();
+        }
+        Year result =
+                new Year(
+                        group.state().memory().dataBytes(),
+                        sizeOfSnapshot(),
+                        (double) (group.logBytes() + snapshotsWritten - writtenBefore)
+                                / (invoices - invoicesBefore));
+        System.out.printf(
+                "year %d: %,d invoices, %,d of %,d budget bytes, heap %s, snapshot %,d bytes, %.0f bytes written per invoice%n",
+                year,
+                invoices,
+                result.budgetBytes(),
+                BUDGET_BYTES,
+                DATA.isEmpty() ? "not measured" : heap(),
+                result.snapshotBytes(),
+                result.writtenPerInvoice());
+        return result;
+    }
+
+    private void runDay() {
+        int today = group.today();
+        for (int done = 0; done < PER_DAY; done += IN_ENTRY) {
+            List<Command> draws = new ArrayList<>();
+            List<Document> documents = new ArrayList<>();
+            for (int i = 0; i < IN_ENTRY; i++) {
+                String tenant = tenants.get(random.nextInt(TENANTS));
+                String key = key();
+                draws.add(Invoicing.draw(tenant, today, key));
+                documents.add(new Document(new CounterChoice(tenant, Days.NONE), key));
+            }
+            assertThat(group.apply(draws)).allMatch(Answer.Coded.class::isInstance);
+            if (random.nextInt(100_000 / IN_ENTRY) == 0) {
+                assertThat(group.end(List.of(documents.remove(0)), "the document was deleted"))
+                        .isInstanceOf(Answer.Granted.class);
+            }
+            assertThat(group.end(documents, null)).isInstanceOf(Answer.Granted.class);
+            invoices += IN_ENTRY;
+            group.pass(DAY_MILLIS * IN_ENTRY / PER_DAY);
+            snapshotIfDue();
+        }
+        group.summarize();
+    }
+
+    /**
+     * Passes the first days of a year, and gives each tenant one summary for each month of them.
+     */
+    private void skip(int days) {
+        int first = group.today();
+        long wallMillis = group.wallMillis();
+        group.pass(days * DAY_MILLIS);
+        for (String tenant : days == 0 ? List.<String>of() : tenants) {
+            List<AccountEntry> months = new ArrayList<>();
+            for (int day = 0; day < days; ) {
+                int end = Math.min(days, day + Days.date(first + day).lengthOfMonth());
+                Summary summary =
+                        new Summary(
+                                first + day,
+                                first + end - 1,
+                                random.nextLong(),
+                                random.nextLong(),
+                                end == days ? key() : "");
+                months.add(
+                        AccountEntry.summarized(
+                                10L * day + 1,
+                                10L * end,
+                                1,
+                                wallMillis + day * DAY_MILLIS,
+                                wallMillis + end * DAY_MILLIS,
+                                summary));
+                day = end;
+            }
+            List<Position> position = List.of(new Position(tenant, first, 10L * days, true));
+            group.call(
+                    ticket ->
+                            new AdvanceCountersCommand(ticket, "public", Invoicing.NAME, position));
+            String packed =
+                    new AccountBatch(false, new CounterChoice(tenant, first), months).pack().get(0);
+            assertThat(
+                            group.call(
+                                    ticket ->
+                                            new RestoreAccountsCommand(
+                                                    ticket, "public", Invoicing.NAME, packed)))
+                    .isEqualTo(new Answer.Created(months.size()));
+            invoices += 10L * days;
+        }
+        group.summarize();
+    }
+
+    private String key() {
+        return "invoice.code@3fa94c01be77:" + new UUID(random.nextLong(), random.nextLong());
+    }
+
+    private void snapshotIfDue() {
+        if (SnapshotPolicy.isDue(
+                group.entries() - entriesAtSnapshot,
+                group.logBytes() - logBytesAtSnapshot,
+                snapshotBytes,
+                true)) {
+            entriesAtSnapshot = group.entries();
+            snapshotsWritten += snapshotBytes;
+            logBytesAtSnapshot = group.logBytes();
+        }
+    }
+
+    private long sizeOfSnapshot() {
+        return group.state().beginSnapshot().<RuntimeException>writeTo((bytes, length) -> {});
+    }
+
+    private static String heap() {
+        ManagementFactory.getMemoryMXBean().gc();
+        return "%,d bytes"
+                .formatted(ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
+    }
+}
