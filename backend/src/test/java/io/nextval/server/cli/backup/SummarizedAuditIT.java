@@ -21,6 +21,7 @@ import io.nextval.testkit.Sql;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -263,6 +264,8 @@ final class SummarizedAuditIT {
     }
 
     @Test
+    @Tag("thorough")
+    @Tag("nightly")
     void anyScopeGivesTheResultOfWholeAccountsIfAllDocumentsAreGiven() throws IOException {
         long seed = Long.getLong("nextval.seed", 1);
         Random random = new Random(seed);
