@@ -143,9 +143,11 @@ final class NumberConditions {
             }
         }
         boolean open = false;
+        boolean summarized = false;
         for (Scalar state : states) {
-            boolean isOpen =
-                    Account.State.OPEN.word().equals(state.value(run, new @Nullable Object[0]));
+            Object word = state.value(run, new @Nullable Object[0]);
+            boolean isOpen = Account.State.OPEN.word().equals(word);
+            summarized |= Account.State.SUMMARIZED.word().equals(word);
             open |= isOpen;
             exact &= isOpen;
         }
@@ -160,6 +162,7 @@ final class NumberConditions {
                 numbers,
                 lastNumbers,
                 open,
+                summarized,
                 most,
                 first != null && first.descending,
                 first != null && first.byTime,

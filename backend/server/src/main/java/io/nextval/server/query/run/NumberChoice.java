@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param numbers the bounds of an account's first number
  * @param lastNumbers the bounds of its last number
  * @param openOnly whether only open accounts are needed
+ * @param summarizedOnly whether only summarized ranges are needed
  * @param most the limit on accounts per counter
  * @param greatestFirst whether the limit keeps the greatest numbers instead of the least; with
  *     {@code byTime}, those drawn last
@@ -22,6 +23,7 @@ public record NumberChoice(
         NumberRange numbers,
         NumberRange lastNumbers,
         boolean openOnly,
+        boolean summarizedOnly,
         long most,
         boolean greatestFirst,
         boolean byTime,

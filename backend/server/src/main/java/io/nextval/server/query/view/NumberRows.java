@@ -91,6 +91,9 @@ public final class NumberRows implements Operator.Cursor {
         } else if (key != null) {
             accounts = all.withKey(key).iterator();
             left = Long.MAX_VALUE;
+        } else if (choice.summarizedOnly()) {
+            accounts = all.summaries();
+            left = Long.MAX_VALUE;
         } else {
             boolean latestFirst = choice.greatestFirst() != (all.downwards() && !choice.byTime());
             NumberRange numbers = firstNumbers(all);

@@ -20,6 +20,9 @@ public interface AccountList {
      */
     Iterator<Account> between(long least, long greatest, boolean openOnly, boolean latestFirst);
 
+    /** The summarized ranges in the order of drawing. Unpacks only the pages that have some. */
+    Iterator<Account> summaries();
+
     /**
      * Whether every account has a time, and the times never decrease. May return a false negative.
      */
