@@ -2,6 +2,7 @@ package io.nextval.hibernate;
 
 import io.nextval.jdbc.DocumentNumberer;
 import io.nextval.numbering.SequenceName;
+import io.nextval.numbering.SummaryAge;
 
 import org.hibernate.MappingException;
 import org.jspecify.annotations.Nullable;
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The validated definition of a sequence, from an annotation. */
@@ -23,6 +25,7 @@ record Definition(
         long startWith,
         long incrementBy,
         SeriesOptions options,
+        @Nullable SummaryAge summarizeAfter,
         boolean settle,
         String when,
         boolean afterCommit,
@@ -60,10 +63,28 @@ record Definition(
                 annotation.startWith(),
                 annotation.incrementBy(),
                 SeriesOptions.of(annotation, where),
+                summarizeAfter(annotation, where),
                 annotation.settle(),
                 annotation.when(),
                 annotation.afterCommit(),
                 annotation.listener());
+    }
+
+    private static @Nullable SummaryAge summarizeAfter(NextvalSequence annotation, String where) {
+        if (annotation.summarizeAfter().isEmpty()) {
+            return null;
+        } else if (!annotation.settle() && !annotation.afterCommit()) {
+            throw new MappingException(
+                    where
+                            + ": summarizeAfter requires afterCommit or settle, because only settled accounts are summarized");
+        }
+        SummaryAge age = SummaryAge.parse(annotation.summarizeAfter());
+        if (age == null) {
+            throw new MappingException(
+                    "%s: summarizeAfter is \"%s\", but must be a duration from 1 second to 100 years, such as \"400 days\""
+                            .formatted(where, annotation.summarizeAfter()));
+        }
+        return age;
     }
 
     /** Whether a value of the attribute is no number: null, a blank text, or 0 in a primitive. */
@@ -139,7 +160,8 @@ record Definition(
                 + incrementBy
                 + bound
                 + options.sql()
-                + (keepsAccounts() ? " WITH ACCOUNTS" : "");
+                + (keepsAccounts() ? " WITH ACCOUNTS" : "")
+                + (summarizeAfter == null ? "" : " " + summarizeAfter.clauses());
     }
 
     static String where(Member member) {
@@ -154,7 +176,14 @@ record Definition(
     /** Merges the creation options of two annotations for one sequence; 1 counts as unspecified. */
     Definition and(Definition other) {
         SeriesOptions merged = options.orElse(other.options);
-        List<String> differences = other.options.differences(merged);
+        List<String> differences = new ArrayList<>(other.options.differences(merged));
+        if (summarizeAfter != null
+                && other.summarizeAfter != null
+                && !summarizeAfter.equals(other.summarizeAfter)) {
+            differences.add(
+                    "summarizeAfter is %s in one and %s in the other"
+                            .formatted(summarizeAfter, other.summarizeAfter));
+        }
         if (!differences.isEmpty()) {
             throw new MappingException(
                     where
@@ -176,6 +205,7 @@ record Definition(
                 both("startWith", startWith, other.startWith, other),
                 both("incrementBy", incrementBy, other.incrementBy, other),
                 merged,
+                summarizeAfter != null ? summarizeAfter : other.summarizeAfter,
                 settle || other.settle,
                 when,
                 afterCommit || other.afterCommit,

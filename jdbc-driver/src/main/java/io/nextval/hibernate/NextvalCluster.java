@@ -259,7 +259,18 @@ final class NextvalCluster implements Service, Stoppable {
             }
             if (step(connection, sequence) == null) {
                 wanted.checkCreatable();
-                statement.execute(wanted.createSql(sequence, startWith));
+                try {
+                    statement.execute(wanted.createSql(sequence, startWith));
+                } catch (SQLException e) {
+                    throw wanted.summarizeAfter() != null && "42601".equals(e.getSQLState())
+                            ? new SQLException(
+                                    e.getMessage()
+                                            + ". summarizeAfter requires release 0.5.0 on all nodes; upgrade them, or remove it from "
+                                            + wanted.where(),
+                                    e.getSQLState(),
+                                    e)
+                            : e;
+                }
             }
         }
     }

@@ -172,6 +172,14 @@ public @interface NextvalSequence {
      */
     String timeZone() default "";
 
+    /**
+     * The age at which the cluster replaces settled accounts with summaries, such as {@code 400
+     * days}. Their keys, and who drew each number and when, are then gone for good. It requires
+     * {@link #afterCommit()} or {@link #settle()}, and nodes of release 0.5.0. Used when the
+     * sequence is created or validated; without it, any setting of the sequence is accepted.
+     */
+    String summarizeAfter() default "";
+
     /** The periods that can have a counter each. */
     enum Period {
         /** The annotation specifies no period. */

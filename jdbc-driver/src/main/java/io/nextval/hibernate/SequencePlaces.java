@@ -3,6 +3,7 @@ package io.nextval.hibernate;
 import static java.util.Objects.requireNonNullElse;
 
 import io.nextval.numbering.SequenceName;
+import io.nextval.numbering.SummaryAge;
 
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.tool.schema.spi.SchemaManagementException;
@@ -147,6 +148,7 @@ final class SequencePlaces {
                                 + name.readable()
                                 + " WITH ACCOUNTS, or grant USAGE on it");
             }
+            compareAge(each.definition(), name);
             cluster.advice().compareStep(each.definition(), name, step);
             if (isUnused) {
                 warnOfRepeats(each, actual);
@@ -157,6 +159,25 @@ final class SequencePlaces {
                     Advice.behind(each.definition(), next, used);
                 }
             }
+        }
+    }
+
+    /** The age changes no number, so a difference fails the start, but never a running draw. */
+    private void compareAge(Definition definition, SequenceName name) throws SQLException {
+        SummaryAge wanted = definition.summarizeAfter();
+        SummaryAge actual = wanted == null ? null : cluster.accounts().summarizeAfter(name);
+        if (wanted != null && !wanted.equals(actual)) {
+            throw new SchemaManagementException(
+                    "Schema validation: the sequence [%s] in the Nextval cluster does not match %s: the annotation has SUMMARIZE AFTER '%s', but the sequence has %s. Change the annotation, or run ALTER SEQUENCE %s %s, which requires release 0.5.0 on all nodes"
+                            .formatted(
+                                    name,
+                                    definition.where(),
+                                    wanted,
+                                    actual == null
+                                            ? "NO SUMMARIZE"
+                                            : "SUMMARIZE AFTER '" + actual + "'",
+                                    name.readable(),
+                                    wanted.clauses()));
         }
     }
 

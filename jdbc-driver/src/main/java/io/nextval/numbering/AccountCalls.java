@@ -300,6 +300,11 @@ public final class AccountCalls {
         return seconds.isEmpty() ? 0 : Math.round(Double.parseDouble(seconds) * 1_000);
     }
 
+    /** The sequence's SUMMARIZE AFTER; null if it has none. */
+    public @Nullable SummaryAge summarizeAfter(SequenceName sequence) throws SQLException {
+        return SummaryAge.parse(options(required(sequence)).getOrDefault(SummaryAge.COLUMN, ""));
+    }
+
     /** The row of {@code nextval.sequences}, by column. Older releases have fewer columns. */
     Map<String, String> options(SequenceName sequence) throws SQLException {
         Map<String, String> options = new LinkedHashMap<>();
