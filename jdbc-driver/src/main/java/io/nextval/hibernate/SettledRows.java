@@ -137,10 +137,8 @@ final class SettledRows implements CommittedRows {
         LocalDate day = LocalDate.parse(account.date());
         return cluster
                 .accounts()
-                .find(account.sequence(), account.series(), account.number())
+                .settledDates(account.sequence(), account.series(), account.number())
                 .stream()
-                .filter(other -> other.state().equals("settled") && !other.date().isEmpty())
-                .map(other -> LocalDate.parse(other.date()))
                 .filter(date -> Math.abs(date.getYear() - day.getYear()) <= 1)
                 .anyMatch(
                         date ->

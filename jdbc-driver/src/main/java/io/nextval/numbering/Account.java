@@ -40,6 +40,15 @@ public record Account(
         return state.equals("void");
     }
 
+    boolean isSettled() {
+        return state.equals("settled");
+    }
+
+    /** Whether it stands for a {@link Range}, of which it has the first number and no key. */
+    public boolean isSummarized() {
+        return state.equals("summarized");
+    }
+
     /** What a document stores: the formatted text, or the digits. */
     public String value(boolean asText) {
         return asText && !code.isEmpty() ? code : Long.toString(number);

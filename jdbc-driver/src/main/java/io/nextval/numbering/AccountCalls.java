@@ -8,6 +8,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -22,12 +23,12 @@ public final class AccountCalls {
     /** A commit waits for its numbers, so this is far below the driver's retry timeout. */
     static final int END_SECONDS = 5;
 
-    private static final int READ_SECONDS = 15;
+    static final int READ_SECONDS = 15;
     private static final int NUMBERS_MAX = 1_000;
     private static final int BYTES_MAX = 65_536;
-    private static final int PAGE_ROWS = 10_000;
+    static final int PAGE_ROWS = 10_000;
     private static final String STALE = "01NV2";
-    private static final String OF_SEQUENCE =
+    static final String OF_SEQUENCE =
             " FROM nextval.numbers WHERE sequence_schema = ? AND sequence_name = ?";
     private static final String SELECT =
             "SELECT series, period_start, number, code, key, on_date, state,"
@@ -232,18 +233,43 @@ public final class AccountCalls {
     }
 
     /**
-     * The accounts of a formatted or a bare number in all periods of a series.
+     * The accounts of a formatted or a bare number in all periods of a series. A summarized number
+     * has none.
      *
      * @param sequence with its schema
      */
     public List<Account> find(SequenceName sequence, String series, Object codeOrNumber)
             throws SQLException {
         return select(
-                sequence,
-                series,
-                "",
-                codeOrNumber instanceof String ? " AND code = ?" : " AND number = ?",
-                codeOrNumber);
+                        sequence,
+                        series,
+                        "",
+                        codeOrNumber instanceof String ? " AND code = ?" : " AND number = ?",
+                        codeOrNumber)
+                .stream()
+                .filter(account -> !account.isSummarized())
+                .toList();
+    }
+
+    /**
+     * For each period in which a bare number is settled or summarized, a date of that period.
+     *
+     * @param sequence with its schema
+     */
+    public List<LocalDate> settledDates(SequenceName sequence, String series, long number)
+            throws SQLException {
+        List<LocalDate> dates = new ArrayList<>();
+        for (Account account : find(sequence, series, number)) {
+            if (account.isSettled() && !account.date().isEmpty()) {
+                dates.add(LocalDate.parse(account.date()));
+            }
+        }
+        for (Range range : new RangeCalls(this).ofSeries(sequence, series, null)) {
+            if (range.indexOf(number) >= 0 && range.dates() != null) {
+                dates.add(range.dates().last());
+            }
+        }
+        return dates;
     }
 
     /** An empty series or period stands for any. The condition begins with AND or ORDER BY. */
@@ -296,7 +322,7 @@ public final class AccountCalls {
                 .toList();
     }
 
-    private static long millis(String seconds) {
+    static long millis(String seconds) {
         return seconds.isEmpty() ? 0 : Math.round(Double.parseDouble(seconds) * 1_000);
     }
 
@@ -328,8 +354,7 @@ public final class AccountCalls {
     }
 
     /** Returns the rows as texts, with an empty one for NULL. A stale listing is an error. */
-    private List<List<String>> query(String sql, List<?> values, int timeoutSeconds)
-            throws SQLException {
+    List<List<String>> query(String sql, List<?> values, int timeoutSeconds) throws SQLException {
         try (Connection connection = cluster.open();
                 PreparedStatement statement = connection.prepareStatement(sql)) {
             statement.setQueryTimeout(timeoutSeconds);

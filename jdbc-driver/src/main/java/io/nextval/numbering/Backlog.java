@@ -88,6 +88,7 @@ public final class Backlog {
         long offeredAt;
         boolean wasCommitted;
         boolean wasFinal;
+        boolean wasListed;
 
         Entry(long sinceNanos) {
             this.sinceNanos = sinceNanos;
@@ -162,6 +163,7 @@ public final class Backlog {
         Map<Lane, List<Object>> lanes = new LinkedHashMap<>();
         Set<Object> listed = new HashSet<>();
         for (Document row : due) {
+            entry(row.id()).wasListed = true;
             entry(row.id()).wasFinal |= row.problem() == null;
             if (!listed.add(row.id()) || turns.isUnderWay(row.id())) {
                 continue;
@@ -257,6 +259,21 @@ public final class Backlog {
 
     synchronized boolean wasCommitted(Object id) {
         return entries.containsKey(id) && entry(id).wasCommitted;
+    }
+
+    /**
+     * Whether the application has just committed the row, or waits for one that no search has
+     * listed.
+     */
+    synchronized boolean wasJustReported(Object id) {
+        Entry entry = entries.get(id);
+        return entry != null
+                && (entry.wasCommitted || (entry.offeredAt > 0 && !entry.wasListed))
+                && waitedNanos(id) < KnownKeys.YOUNG_NANOS;
+    }
+
+    synchronized boolean hasWaitedSince(Object id, long nanos) {
+        return entries.containsKey(id) && nanos - entry(id).sinceNanos >= 0;
     }
 
     /** Notes that the row was read as final and without a number. */

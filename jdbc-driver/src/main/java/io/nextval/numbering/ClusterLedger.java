@@ -6,11 +6,16 @@ import io.nextval.numbering.KeyedDraws.Drawn;
 import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** The {@link Ledger} of a cluster, through SQL. Thread-safe. */
 final class ClusterLedger implements Ledger {
@@ -19,11 +24,15 @@ final class ClusterLedger implements Ledger {
     /** Bounds the time of a search by name, which no index serves. */
     private static final int SCANNED_MAX = 200_000;
 
+    private static final Pattern LATER_FORMAT = Pattern.compile("FORMAT '((?:[^']|'')*+)' FROM");
+
     private final AccountCalls accounts;
+    private final RangeCalls ranges;
     private final KeyedDraws draws;
 
     ClusterLedger(AccountCalls accounts, KeyedDraws draws) {
         this.accounts = accounts;
+        this.ranges = new RangeCalls(accounts);
         this.draws = draws;
     }
 
@@ -37,7 +46,33 @@ final class ClusterLedger implements Ledger {
         return new Sequence(
                 found,
                 options.getOrDefault("dates_in_order", "").startsWith("t"),
-                options.containsKey("protected")); // both came with release 0.4.0
+                options.containsKey("protected"), // both came with release 0.4.0
+                formats(options),
+                summaries(options.get(SummaryAge.COLUMN)));
+    }
+
+    private static List<String> formats(Map<String, String> options) {
+        List<String> formats = new ArrayList<>(List.of(options.getOrDefault("format", "")));
+        LATER_FORMAT
+                .matcher(options.getOrDefault("format_changes", ""))
+                .results()
+                .forEach(change -> formats.add(change.group(1).replace("''", "'")));
+        formats.removeIf(String::isEmpty);
+        return formats;
+    }
+
+    /** The age may have been shorter before. One day is for the time zones. */
+    private static @Nullable Summaries summaries(@Nullable String summarizeAfter) {
+        if (summarizeAfter == null) {
+            return null;
+        }
+        SummaryAge age = SummaryAge.parse(summarizeAfter);
+        long seconds =
+                Math.min(
+                        age == null ? Long.MAX_VALUE : age.seconds(),
+                        SummaryAge.KEEP_KEYS.toSeconds());
+        Instant recent = Instant.now().minusSeconds(seconds).plus(Duration.ofDays(1));
+        return new Summaries(LocalDate.ofInstant(recent, ZoneOffset.UTC));
     }
 
     @Override
@@ -124,7 +159,7 @@ final class ClusterLedger implements Ledger {
     @Override
     public List<Account> ofName(SequenceName sequence, String name, boolean open, int count)
             throws SQLException {
-        String literal = name.replaceAll("[\\\\%_]", "\\\\$0");
+        String literal = likeLiteral(name);
         return accounts.selectAmong(
                 sequence,
                 (open ? AccountCalls.OPEN : "") + " LIMIT " + SCANNED_MAX,
@@ -132,5 +167,31 @@ final class ClusterLedger implements Ledger {
                 open ? "open" : "settled",
                 literal + ":%",
                 literal + "~%");
+    }
+
+    private static String likeLiteral(String name) {
+        return name.replaceAll("[\\\\%_]", "\\\\$0");
+    }
+
+    @Override
+    public List<Range> ranges(SequenceName sequence, String series, @Nullable LocalDate from)
+            throws SQLException {
+        return ranges.ofSeries(sequence, series, from);
+    }
+
+    @Override
+    public List<Range> rangesOfName(SequenceName sequence, String name, int count)
+            throws SQLException {
+        String literal = likeLiteral(name);
+        return ranges.select(
+                sequence,
+                " AND (last_key LIKE ? OR last_key LIKE ?) ORDER BY last_key DESC LIMIT " + count,
+                List.of(literal + ":%", literal + "~%"));
+    }
+
+    @Override
+    public @Nullable Long numberOf(SequenceName sequence, String series, String text)
+            throws SQLException {
+        return ranges.numberOf(sequence, series, text);
     }
 }

@@ -3,6 +3,7 @@ package io.nextval.numbering;
 import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -34,6 +35,9 @@ public interface DocumentTable {
 
     /** The columns of the table. */
     record Shape(boolean storesText, boolean hasSeries, Dates dates) {}
+
+    /** The dates from the first to the last, both included. */
+    record Days(LocalDate first, LocalDate last) {}
 
     /** A row as it was when its number was drawn, and as it should become. */
     record Change(Document before, Document after) {}
@@ -89,6 +93,16 @@ public interface DocumentTable {
 
     /** The rows with a number that have the greatest ids, or the greatest below an id. */
     List<Document> numbered(@Nullable Object below, int limit) throws SQLException;
+
+    /**
+     * As {@link #numbered}, but only the rows of this row's tenant and series, by descending id. It
+     * also returns the rows that have a problem.
+     *
+     * @param days null for any date
+     */
+    List<Document> numberedLike(
+            Document row, @Nullable Days days, @Nullable Object below, int limit)
+            throws SQLException;
 
     /** Whether a locking read of the table itself, which waits for locks, finds no such row. */
     boolean isDeleted(Object id) throws SQLException;

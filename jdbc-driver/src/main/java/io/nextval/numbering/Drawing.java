@@ -36,12 +36,17 @@ final class Drawing {
 
     final List<Draw> draws = new ArrayList<>();
     final List<Document> waiting = new ArrayList<>();
+
+    /** New numbers that must not be stored before their rows are checked again. */
+    final List<Draw> withdrawn = new ArrayList<>();
+
     final Map<Document, SQLException> refused = new LinkedHashMap<>();
     final Map<Document, String> held = new LinkedHashMap<>();
 
     private final DocumentTable table;
     private final Ledger ledger;
     private final KnownKeys knownKeys;
+    private final SummarizedKeys summarizedKeys;
     private final Sequence sequence;
     private final Names names;
     private final long passNanos;
@@ -52,12 +57,14 @@ final class Drawing {
             DocumentTable table,
             Ledger ledger,
             KnownKeys knownKeys,
+            SummarizedKeys summarizedKeys,
             Sequence sequence,
             Names names,
             long passNanos) {
         this.table = table;
         this.ledger = ledger;
         this.knownKeys = knownKeys;
+        this.summarizedKeys = summarizedKeys;
         this.sequence = sequence;
         this.names = names;
         this.passNanos = passNanos;
@@ -70,11 +77,13 @@ final class Drawing {
     void run(List<Document> rows, Set<Object> listed) throws SQLException {
         Map<Document, RowKey> keys = new LinkedHashMap<>();
         Map<Object, RowKey> earlier = earlierKeys(rows, listed);
+        Map<Document, Verdict> old = summarizedKeys.judge(sequence, names, rows);
+        Map<Document, RowKey> released = sort(old);
         for (Document row : rows) {
-            keys.put(
-                    row,
-                    earlier.getOrDefault(
-                            row.id(), new RowKey(names.current(), row.id().toString(), 1)));
+            RowKey first = new RowKey(names.current(), row.id().toString(), 1);
+            if (!old.containsKey(row) || released.containsKey(row)) {
+                keys.put(row, released.getOrDefault(row, earlier.getOrDefault(row.id(), first)));
+            }
         }
         boolean inOrder =
                 rows.stream().anyMatch(row -> listed.contains(row.id()))
@@ -92,6 +101,21 @@ final class Drawing {
                                                         + ATTEMPTS_MAX
                                                         + " void numbers; give it another id",
                                                 "22023")));
+        withdrawIfSummarized();
+    }
+
+    /** A key may have been summarized between the check and the draw. */
+    private void withdrawIfSummarized() throws SQLException {
+        List<Document> drawn =
+                draws.stream()
+                        .filter(draw -> draw.source() == Draw.Source.NEW)
+                        .map(Draw::row)
+                        .toList();
+        Map<Document, Verdict> verdicts = summarizedKeys.judge(sequence, names, drawn);
+        verdicts.values().removeIf(KnownKeys.DrawAgain.class::isInstance);
+        draws.stream().filter(draw -> verdicts.containsKey(draw.row())).forEach(withdrawn::add);
+        draws.removeAll(withdrawn);
+        waiting.addAll(verdicts.keySet());
     }
 
     /** The keys that already have numbers for some rows, and that are not their first ones. */

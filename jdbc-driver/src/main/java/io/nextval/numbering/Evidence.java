@@ -1,13 +1,18 @@
 package io.nextval.numbering;
 
+import static java.util.Objects.requireNonNull;
+
 import io.nextval.numbering.DocumentTable.Freshness;
+import io.nextval.numbering.Ledger.Sequence;
 
 import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** Finds the rows that the keys of accounts name. Thread-safe. */
 final class Evidence {
@@ -60,6 +65,64 @@ final class Evidence {
             named.forEach(each -> pairs.add(pair(each.account, each.key, rows.get(each.id))));
         }
         return pairs;
+    }
+
+    /** As {@link #pairs}, for the last numbers of the ranges that show their keys. */
+    List<Pair> pairsOfLastKeys(Ledger ledger, Sequence sequence, List<Range> ranges)
+            throws SQLException {
+        Map<Account, Range> byAccount = new LinkedHashMap<>();
+        ranges.forEach(range -> byAccount.put(lastAccount(range, "", ""), range));
+        List<Pair> pairs = new ArrayList<>();
+        for (Pair pair : pairs(List.copyOf(byAccount.keySet()))) {
+            Range range = requireNonNull(byAccount.get(pair.account));
+            Document row = pair.row;
+            NumberTexts texts =
+                    new NumberTexts(ledger, sequence, range.series(), table.shape().storesText());
+            if (row != null && hasLastNumber(row, range, texts)) {
+                String date = Objects.toString(row.date(), "");
+                pairs.add(
+                        pair(
+                                lastAccount(range, requireNonNull(row.number()), date),
+                                pair.key,
+                                row));
+            } else {
+                pairs.add(new Pair(pair.account, pair.key, row, false));
+            }
+        }
+        return pairs;
+    }
+
+    private static boolean hasLastNumber(Document row, Range range, NumberTexts texts)
+            throws SQLException {
+        String value = row.number();
+        if (value == null || !range.admits(row.date())) {
+            return false;
+        }
+        String expected = texts.valueOf(range, range.last());
+        try {
+            return expected != null
+                    ? expected.stripTrailing().equals(value)
+                    : Objects.equals(texts.numberOf(value), range.last());
+        } catch (SQLException e) {
+            if (!SqlStates.isDenied(e)) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    private static Account lastAccount(Range range, String code, String date) {
+        return new Account(
+                range.sequence(),
+                range.series(),
+                range.periodStart(),
+                range.last(),
+                code,
+                range.lastKey(),
+                date,
+                "settled",
+                range.drawnMillis(),
+                Long.MAX_VALUE);
     }
 
     Pair pair(Account account, RowKey key, @Nullable Document row) {

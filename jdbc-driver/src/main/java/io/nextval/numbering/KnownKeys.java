@@ -40,6 +40,7 @@ final class KnownKeys {
     private final Ledger ledger;
     private final Scheduler clock;
     private final UnstoredDraws unstored;
+    private final SummarizedKeys summarizedKeys;
     private final Evidence evidence;
 
     /**
@@ -51,6 +52,8 @@ final class KnownKeys {
     private final Map<Object, Account> held = new HashMap<>();
 
     private record Seen(NumberRef number, long nanos) {}
+
+    private record Neighbours(boolean lackWholeAccount, boolean haveRanges) {}
 
     /** A row with the account of one of its keys. */
     record Known(Document row, Account account) {
@@ -70,7 +73,13 @@ final class KnownKeys {
 
     record Hold(String reason) implements Verdict {}
 
-    KnownKeys(DocumentTable table, Ledger ledger, Scheduler clock, UnstoredDraws unstored) {
+    KnownKeys(
+            DocumentTable table,
+            Ledger ledger,
+            Scheduler clock,
+            UnstoredDraws unstored,
+            SummarizedKeys summarizedKeys) {
+        this.summarizedKeys = summarizedKeys;
         this.table = table;
         this.ledger = ledger;
         this.clock = clock;
@@ -103,18 +112,18 @@ final class KnownKeys {
             throws SQLException {
         Map<Document, Verdict> verdicts = new LinkedHashMap<>();
         Map<List<Object>, List<Account>> attempts = new HashMap<>();
-        Map<List<Object>, Boolean> losses = new HashMap<>();
+        Map<List<Object>, Neighbours> losses = new HashMap<>();
         for (Known first : rows) {
             Document row = first.row;
             if (first.account.isVoid()) {
                 verdicts.put(row, new DrawAgain(first.key().next()));
             } else if (isOwn(sequence, first, passNanos) && hasSameDate(first)) {
                 verdicts.put(row, store(first, Source.OWN));
-            } else if (mustWait(first)) {
+            } else if (!isReleased(first, names) && mustWait(first)) {
                 verdicts.put(row, new Wait());
             } else {
                 Known last = lastAttempt(first, names, attempts);
-                Verdict verdict = judge(last, names, losses);
+                Verdict verdict = judge(sequence, last, names, losses);
                 if (!last.account.isOpen() || verdict instanceof Hold) {
                     held.put(row.id(), last.account);
                 }
@@ -124,7 +133,8 @@ final class KnownKeys {
         return verdicts;
     }
 
-    private Verdict judge(Known known, Names names, Map<List<Object>, Boolean> losses)
+    private Verdict judge(
+            Sequence sequence, Known known, Names names, Map<List<Object>, Neighbours> losses)
             throws SQLException {
         Account account = known.account;
         boolean isUuid = RowKey.isUuid(known.row.id());
@@ -152,7 +162,13 @@ final class KnownKeys {
                             "which is settled. Either the row has lost its number, or another document had this id, before a failover or in a copy of the database");
         } else if (isReleased(known, names)) {
             return store(known, Source.OWN);
-        } else if (!isUuid && hasLostNeighbours(account, names, losses)) {
+        } else if (isUuid) {
+            return store(known, Source.RESUMED);
+        }
+        Boolean hasLost = hasLostNeighbours(sequence, known, names, losses);
+        if (hasLost == null) {
+            return new Wait();
+        } else if (hasLost) {
             return hold(
                     names,
                     known,
@@ -220,22 +236,36 @@ final class KnownKeys {
         return known.account.isOpen() && known.key().isReleaseAt(names.origin().place());
     }
 
-    /** A database that went back in time, or a copy, lacks the numbers around an open one. */
-    private boolean hasLostNeighbours(
-            Account account, Names names, Map<List<Object>, Boolean> losses) throws SQLException {
+    /**
+     * A database that went back in time, or a copy, lacks the numbers around an open one. Returns
+     * null while the summarized ones are still being compared.
+     */
+    private @Nullable Boolean hasLostNeighbours(
+            Sequence sequence, Known known, Names names, Map<List<Object>, Neighbours> losses)
+            throws SQLException {
+        Account account = known.account;
         List<Object> window =
                 List.of(
                         account.series(),
                         account.periodStart(),
                         account.number() / (NEIGHBOURS / 2));
-        Boolean known = losses.get(window);
-        if (known == null) {
-            known =
-                    evidence.pairs(ledger.around(account, NEIGHBOURS)).stream()
-                            .anyMatch(pair -> names.include(pair.key().name()) && isLost(pair));
-            losses.put(window, known);
+        Neighbours neighbours = losses.get(window);
+        if (neighbours == null) {
+            List<Account> around = ledger.around(account, NEIGHBOURS);
+            neighbours =
+                    new Neighbours(
+                            evidence.pairs(around).stream()
+                                    .anyMatch(
+                                            pair ->
+                                                    names.include(pair.key().name())
+                                                            && isLost(pair)),
+                            around.stream().anyMatch(Account::isSummarized));
+            losses.put(window, neighbours);
         }
-        return known;
+        if (neighbours.lackWholeAccount || !neighbours.haveRanges) {
+            return neighbours.lackWholeAccount;
+        }
+        return summarizedKeys.lacksNeighbours(sequence, names, known.row, account, NEIGHBOURS);
     }
 
     private static boolean isLost(Pair pair) {
@@ -277,16 +307,23 @@ final class KnownKeys {
         String value = account.value(table.shape().storesText());
         LocalDate drawnFor = dateOf(account);
         return new Hold(
-                "it has no number, but its key has %s, %s. If it is the same document, run in the database: %s; If it is another document, run in Nextval: SELECT nextcode(%s, key => %s%s%s); See docs/incidents/held-documents.md"
+                "it has no number, but its key has %s, %s. If it is the same document, run in the database: %s; If it is another document, run in Nextval: %s; See docs/incidents/held-documents.md"
                         .formatted(
                                 value,
                                 finding,
                                 table.updateStatement(
                                         row.numbered(
                                                 value, drawnFor == null ? row.date() : drawnFor)),
-                                literal(account.sequence().readable()),
-                                literal(known.key().release(names.origin().place()).text()),
-                                row.series() == null ? "" : ", series => " + literal(row.series()),
-                                row.date() == null ? "" : ", on_date => '" + row.date() + "'"));
+                                releaseStatement(account.sequence(), row, known.key(), names)));
+    }
+
+    /** The statement with which an operator gives a held row a new number. */
+    static String releaseStatement(SequenceName sequence, Document row, RowKey key, Names names) {
+        return "SELECT nextcode(%s, key => %s%s%s)"
+                .formatted(
+                        literal(sequence.readable()),
+                        literal(key.release(names.origin().place()).text()),
+                        row.series() == null ? "" : ", series => " + literal(row.series()),
+                        row.date() == null ? "" : ", on_date => '" + row.date() + "'");
     }
 }

@@ -6,6 +6,7 @@ import io.nextval.numbering.KeyedDraws.Drawn;
 import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
+import java.time.LocalDate;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -19,8 +20,22 @@ public interface Ledger {
      * A sequence with accounts.
      *
      * @param reportsNewKeys false for nodes before 0.4.0, whose draws never say that a key is new
+     * @param formats its first FORMAT and the later ones
+     * @param summaries null for nodes before 0.5.0, which have none
      */
-    record Sequence(SequenceName name, boolean datesInOrder, boolean reportsNewKeys) {}
+    record Sequence(
+            SequenceName name,
+            boolean datesInOrder,
+            boolean reportsNewKeys,
+            List<String> formats,
+            @Nullable Summaries summaries) {}
+
+    /**
+     * Says that a sequence may have summaries, which outlast its SUMMARIZE AFTER.
+     *
+     * @param recentAfter a document of a later date is too young to be summarized
+     */
+    record Summaries(LocalDate recentAfter) {}
 
     /** Null if the sequence does not exist, keeps no accounts, or is not readable. */
     @Nullable Sequence describe(SequenceName name) throws SQLException;
@@ -63,4 +78,18 @@ public interface Ledger {
      */
     List<Account> ofName(SequenceName sequence, String name, boolean open, int count)
             throws SQLException;
+
+    /**
+     * The summarized ranges of a series, in the order of their periods and draws.
+     *
+     * @param from leaves out the ranges with only earlier dates; null for none
+     */
+    List<Range> ranges(SequenceName sequence, String series, @Nullable LocalDate from)
+            throws SQLException;
+
+    /** As {@link #ofName}, for the ranges that show a last key. */
+    List<Range> rangesOfName(SequenceName sequence, String name, int count) throws SQLException;
+
+    /** The number of a text; null if it has none. It requires SELECT on the sequence. */
+    @Nullable Long numberOf(SequenceName sequence, String series, String text) throws SQLException;
 }

@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
  * committed, with a key that names the row. So every instance gets the same number for it, before
  * and after any crash, and the row stays due until one has stored it. The update requires the
  * series and date of the draw. A number of a new key is on no document yet. For any other, {@link
- * KnownKeys} decides.
+ * KnownKeys} decides, and {@link SummarizedKeys} for a key that may only seem new.
  */
 final class NumberingPass {
     private static final int LANES_MAX = 100_000;
@@ -44,6 +44,8 @@ final class NumberingPass {
     private final DueRows rows;
     private final TableIdentity identity;
     private final UnstoredDraws unstored;
+    private final RangeScans scans;
+    private final SummarizedKeys summarizedKeys;
     private final KnownKeys knownKeys;
 
     /** For each lane with dates in order, the date before which no row is due. */
@@ -63,13 +65,17 @@ final class NumberingPass {
         this.rows = parts.rows();
         this.identity = parts.identity();
         this.unstored = new UnstoredDraws(table, parts.ledger(), parts.clock(), parts.log());
-        this.knownKeys = new KnownKeys(table, parts.ledger(), parts.clock(), unstored);
+        this.scans = new RangeScans(table, parts.ledger(), backlog, parts.clock());
+        this.summarizedKeys = new SummarizedKeys(table, parts.ledger(), backlog, scans);
+        this.knownKeys =
+                new KnownKeys(table, parts.ledger(), parts.clock(), unstored, summarizedKeys);
     }
 
     /** Drops what it remembers of rows that no longer wait. */
     void tidy() {
         unstored.retain(backlog::contains);
         knownKeys.retain(backlog::contains);
+        scans.tidy();
         if (backlog.size() == backlog.troubledCount()) { // another instance has drawn for them
             stopped.clear();
             parts.outages().succeeded(fullAction());
@@ -80,6 +86,7 @@ final class NumberingPass {
     void number(Batch batch) throws SQLException {
         stamp = backlog.stamp();
         passNanos = parts.clock().nanoTime();
+        scans.beginPass();
         List<Object> ids = withoutLocked(batch.all());
         if (ids.isEmpty()) {
             return;
@@ -155,8 +162,17 @@ final class NumberingPass {
             return List.of();
         }
         Names names = identity.forDrawing(sequence.name(), inTurn);
-        Drawing drawing = new Drawing(table, parts.ledger(), knownKeys, sequence, names, passNanos);
+        Drawing drawing =
+                new Drawing(
+                        table,
+                        parts.ledger(),
+                        knownKeys,
+                        summarizedKeys,
+                        sequence,
+                        names,
+                        passNanos);
         drawing.run(inTurn, listed);
+        drawing.withdrawn.forEach(draw -> unstored.failed(unstored.attempt(draw, passNanos)));
         drawing.waiting.forEach(row -> backlog.postpone(row.id()));
         resumeAfter(drawing.draws);
         refuse(drawing.refused);

@@ -64,8 +64,12 @@ public record RowKey(String name, String id, int attempt) {
         return new RowKey(name, id, (attempt / MARKS + 1) * MARKS + mark(place));
     }
 
+    boolean isRelease() {
+        return attempt >= MARKS;
+    }
+
     boolean isReleaseAt(String place) {
-        return attempt >= MARKS && attempt % MARKS == mark(place);
+        return isRelease() && attempt % MARKS == mark(place);
     }
 
     private static int mark(String place) {

@@ -46,9 +46,13 @@ final class Sequences {
 
     /** The name with its schema; null if there is no such sequence with accounts. */
     @Nullable SequenceName find(SequenceName name) throws SQLException {
-        Sequence sequence = checked.get(name);
-        sequence = sequence != null ? sequence : ledger.describe(name);
+        Sequence sequence = describe(name);
         return sequence == null ? null : sequence.name();
+    }
+
+    @Nullable Sequence describe(SequenceName name) throws SQLException {
+        Sequence sequence = checked.get(name);
+        return sequence != null ? sequence : ledger.describe(name);
     }
 
     /** All that may have open numbers of the table. */

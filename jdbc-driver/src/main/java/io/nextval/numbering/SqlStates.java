@@ -28,6 +28,11 @@ public final class SqlStates {
         return of(error).equals("54000");
     }
 
+    /** Whether the user lacks a privilege. */
+    static boolean isDenied(Throwable error) {
+        return of(error).equals("42501");
+    }
+
     /** Whether a sequence does not exist, or the user may not use it. */
     static boolean isOfSequence(Throwable error) {
         return of(error).matches("(42|3F)...");

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.nextval.numbering.DocumentTable.Origin;
 import io.nextval.numbering.Evidence.Pair;
+import io.nextval.numbering.Ledger.Sequence;
 
 import org.jspecify.annotations.Nullable;
 
@@ -146,14 +147,25 @@ final class TableNames {
     }
 
     private List<Pair> latestOnRows(SequenceName name, Document row) throws SQLException {
-        SequenceName sequence = hasCounter(row) ? sequences.find(name) : null;
-        return sequence == null
-                ? List.of()
-                : evidence
-                        .pairs(ledger.latest(sequence, row.seriesOrEmpty(), SAMPLED_ACCOUNTS))
-                        .stream()
-                        .filter(Pair::provesName)
-                        .toList();
+        Sequence sequence = hasCounter(row) ? sequences.describe(name) : null;
+        if (sequence == null) {
+            return List.of();
+        }
+        List<Account> latest =
+                ledger.latest(sequence.name(), row.seriesOrEmpty(), SAMPLED_ACCOUNTS);
+        List<Pair> pairs = new ArrayList<>(evidence.pairs(latest));
+        pairs.removeIf(pair -> !pair.provesName());
+        if (pairs.isEmpty() && sequence.summaries() != null) {
+            List<Range> keyed =
+                    ledger.ranges(sequence.name(), row.seriesOrEmpty(), null).stream()
+                            .filter(range -> !range.lastKey().isEmpty())
+                            .toList();
+            List<Range> last =
+                    keyed.subList(Math.max(0, keyed.size() - SAMPLED_ACCOUNTS), keyed.size());
+            pairs.addAll(evidence.pairsOfLastKeys(ledger, sequence, last));
+            pairs.removeIf(pair -> !pair.provesName());
+        }
+        return pairs;
     }
 
     private boolean hasCounter(Document row) {
@@ -246,6 +258,15 @@ final class TableNames {
 
     private List<Pair> pairsOf(SequenceName sequence, String name, boolean open)
             throws SQLException {
-        return evidence.pairs(ledger.ofName(sequence, name, open, SAMPLED_ACCOUNTS));
+        List<Pair> pairs =
+                new ArrayList<>(
+                        evidence.pairs(ledger.ofName(sequence, name, open, SAMPLED_ACCOUNTS)));
+        Sequence described = open ? null : sequences.describe(sequence);
+        if (described != null && described.summaries() != null) {
+            List<Range> ranges = ledger.rangesOfName(sequence, name, SAMPLED_ACCOUNTS);
+            pairs.addAll(evidence.pairsOfLastKeys(ledger, described, ranges));
+            pairs.sort(Comparator.comparing((Pair pair) -> pair.account().key()).reversed());
+        }
+        return pairs;
     }
 }

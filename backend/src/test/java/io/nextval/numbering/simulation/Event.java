@@ -26,7 +26,9 @@ enum Event {
     /** A copy of the database is used beside it. */
     COPY(false),
     /** Final documents are deleted or redated before they have their numbers. */
-    CHANGE(false);
+    CHANGE(false),
+    /** Settled accounts are summarized within seconds, and a failover may be to an old backup. */
+    SUMMARIES(true);
 
     /** Whether rows and accounts keep agreeing, so that no row may be held. */
     final boolean isHarmless;

@@ -31,9 +31,16 @@ record Events(World world) {
                 }
             }
             case FAILOVER ->
-                    database.restore(database.rowsAgo(world.random.nextLong(World.seconds(8))));
+                    database.restore(
+                            database.rowsAgo(
+                                    world.random.nextLong(
+                                            World.seconds(world.cluster.summarizes() ? 40 : 8))));
             case COPY -> copy(database, numbered.isEmpty());
-            case TWIN, STALE_READS, OLD_DRIVER, CHANGE -> {} // these last for the whole run
+            case TWIN,
+                    STALE_READS,
+                    OLD_DRIVER,
+                    CHANGE,
+                    SUMMARIES -> {} // these last for the whole run
         }
         world.guarantee.lostNumbers(database, before);
     }

@@ -45,6 +45,9 @@ final class Guarantee {
     /** The names of which a table has lost, or hidden, all numbers. */
     private final Set<String> lostNames = new HashSet<>();
 
+    /** The summarized numbers whose loss has left no evidence for a time. */
+    private final Set<String> lostWithoutSign = new HashSet<>();
+
     private final Set<String> voidedAfterAPause = new HashSet<>();
     private final Set<String> excused = new HashSet<>();
     private long progressNanos;
@@ -79,6 +82,8 @@ final class Guarantee {
         if (earlier != null && !earlier.equals(number)) {
             if (lostNames.contains(nameOf(earlier)) || lostNames.contains(nameOf(number))) {
                 excuse("all numbers of a name were lost", number);
+            } else if (lostWithoutSign.contains(earlier)) {
+                excuse("a summarized number was lost with others", number);
             } else {
                 violated("2: " + id + " is announced with " + earlier + " and " + number);
             }
@@ -96,7 +101,8 @@ final class Guarantee {
     }
 
     private String nameOf(String number) {
-        return world.cluster.accounts().stream()
+        return world.cluster
+                .everyAccount()
                 .filter(account -> account.code().equals(number))
                 .map(Guarantee::name)
                 .findFirst()
@@ -115,6 +121,80 @@ final class Guarantee {
                         database.rows().values().stream()
                                 .filter(row -> !database.hidden.contains(row.id()))));
         lostNames.addAll(names);
+        lostKeys(database);
+    }
+
+    /** Call it after a summary. It notes the names of whose numbers no remaining key shows one. */
+    void lostKeys(ModelDatabase database) {
+        if (world.cluster.summarized().isEmpty()) {
+            return;
+        }
+        Set<String> shown =
+                world.cluster
+                        .everyAccount()
+                        .filter(this::showsKey)
+                        .map(Account::code)
+                        .collect(Collectors.toSet());
+        Set<String> names = namesOf(database.rows().values().stream());
+        names.removeAll(namesOf(visible(database).filter(row -> shown.contains(row.number()))));
+        lostNames.addAll(names);
+    }
+
+    private boolean showsKey(Account account) {
+        return !world.cluster.summarized().contains(account)
+                || world.cluster.ranges().stream()
+                        .anyMatch(range -> range.lastKey().equals(account.key()));
+    }
+
+    private static Stream<Row> visible(ModelDatabase database) {
+        return database.rows().values().stream().filter(row -> !database.hidden.contains(row.id()));
+    }
+
+    /** Notes the due rows whose summarized numbers look like those of deleted rows. */
+    private void noteLossesWithoutSign(ModelDatabase database) {
+        for (Row row : database.rows().values()) {
+            String earlier = row.isDue() ? announcedNumbers.get(row.document()) : null;
+            for (Account lost : earlier == null ? List.<Account>of() : world.cluster.summarized()) {
+                if (lost.code().equals(earlier) && leavesNoSign(database, row, lost)) {
+                    lostWithoutSign.add(lost.code());
+                }
+            }
+        }
+    }
+
+    private boolean leavesNoSign(ModelDatabase database, Row row, Account lost) {
+        Map<String, Row> byNumber = new HashMap<>();
+        visible(database)
+                .filter(each -> each.number() != null)
+                .forEach(each -> byNumber.put(each.number(), each));
+        List<Account> others =
+                world.cluster.summarized().stream()
+                        .filter(each -> each.series().equals(lost.series()) && !each.equals(lost))
+                        .toList();
+        List<Account> present =
+                others.stream().filter(each -> byNumber.containsKey(each.code())).toList();
+        boolean digestTells =
+                present.size() == others.size()
+                        && Stream.concat(others.stream(), Stream.of(lost))
+                                .allMatch(
+                                        each ->
+                                                name(each).equals(name(lost))
+                                                        && !each.key().endsWith("]"));
+        boolean isOldest = present.stream().allMatch(each -> each.number() > lost.number());
+        boolean seemsNew =
+                row.id() instanceof Long id
+                        && present.stream()
+                                .allMatch(
+                                        each ->
+                                                (Long)
+                                                                requireNonNull(
+                                                                                byNumber.get(
+                                                                                        each
+                                                                                                .code()))
+                                                                        .id()
+                                                        < id)
+                        && present.stream().anyMatch(each -> each.number() > lost.number());
+        return present.isEmpty() || (!digestTells && (isOldest || seemsNew));
     }
 
     /** A copy without any number cannot know the name that its original takes. */
@@ -136,7 +216,11 @@ final class Guarantee {
         }
         Set<String> numbers =
                 database.rows().values().stream().map(Row::number).collect(Collectors.toSet());
-        List<Account> accounts = world.cluster.select(account -> account.series().equals(series));
+        List<Account> accounts =
+                world.cluster
+                        .everyAccount()
+                        .filter(account -> account.series().equals(series))
+                        .toList();
         Set<String> withSign =
                 accounts.stream()
                         .filter(
@@ -161,6 +245,9 @@ final class Guarantee {
         if (message.contains(" is held: ")) {
             counts.merge(
                     world.isHarmless() ? "held although nothing was wrong" : "held", 1L, Long::sum);
+            if (message.contains("summarized")) {
+                counts.merge("held for a summarized number", 1L, Long::sum);
+            }
             if (world.isHarmless()) {
                 violated("nothing is wrong, but " + message);
             }
@@ -173,6 +260,7 @@ final class Guarantee {
     void checkNumbers() {
         Map<String, Integer> present = new HashMap<>();
         for (ModelDatabase database : world.databases) {
+            noteLossesWithoutSign(database);
             for (Row row : database.rows().values()) {
                 String number = row.number();
                 if (number != null) {
@@ -269,7 +357,7 @@ final class Guarantee {
 
     /** Until a table has a number, instances can disagree on its name, for one row at a time. */
     private void checkGaps(Set<String> numbers) {
-        for (Account account : world.cluster.accounts()) {
+        for (Account account : world.cluster.everyAccount().toList()) {
             if (!numbers.contains(account.code())) {
                 assertThat(world.drawnWithoutAName)
                         .as("%s is a gap", account)

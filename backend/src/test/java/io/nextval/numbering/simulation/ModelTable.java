@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -119,13 +120,35 @@ final class ModelTable implements DocumentTable {
 
     @Override
     public List<Document> numbered(@Nullable Object below, int limit) throws SQLException {
+        return numbered("numbered", row -> true, below, limit);
+    }
+
+    @Override
+    public List<Document> numberedLike(
+            Document like, @Nullable Days days, @Nullable Object below, int limit)
+            throws SQLException {
+        return numbered(
+                "numberedLike " + like.id(),
+                row ->
+                        row.series().equals(like.series())
+                                && (days == null
+                                        || !(row.date().isBefore(days.first())
+                                                || row.date().isAfter(days.last()))),
+                below,
+                limit);
+    }
+
+    private List<Document> numbered(
+            String what, Predicate<Row> condition, @Nullable Object below, int limit)
+            throws SQLException {
         Comparator<Object> order =
                 Comparator.comparingLong(
                         id -> id instanceof UUID uuid ? uuid.getMostSignificantBits() : (Long) id);
         return instance.callDatabase(
-                "numbered",
+                what,
                 () ->
                         visible(database.rows())
+                                .filter(condition)
                                 .filter(
                                         row ->
                                                 row.number() != null

@@ -52,6 +52,8 @@ final class NumberingSimulationTest {
                             "held",
                             "voided",
                             "given back",
+                            "summarized",
+                            "held for a summarized number",
                             "released with a new number",
                             "released with the earlier number");
         }

@@ -8,6 +8,7 @@ import io.nextval.numbering.Account;
 import io.nextval.numbering.KeyedDraws.Call;
 import io.nextval.numbering.KeyedDraws.Drawn;
 import io.nextval.numbering.NumberRef;
+import io.nextval.numbering.Range;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CounterChoice;
@@ -15,8 +16,10 @@ import io.nextval.server.command.CounterKeyCommand;
 import io.nextval.server.command.EndDocumentsCommand;
 import io.nextval.server.command.NumberForCommand;
 import io.nextval.server.command.SetQuotaCommand;
+import io.nextval.server.command.Summary;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.Requests;
+import io.nextval.server.state.sequences.DueSummaries;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.view.AccountList;
 import io.nextval.server.state.view.CounterInfo;
@@ -33,22 +36,36 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Spliterators;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /** The real state machine of one group, with one sequence. Its texts name their series. */
 final class StateMachine {
+    static final String FORMAT = "{series}-{YY}-{N}";
+
     private static final String NAME = StateMachineLedger.SEQUENCE.name();
     private static final Numbering NUMBERING =
-            new Numbering(true, Numbering.Per.YEAR, 1, "", "{series}-{YY}-{N}");
+            new Numbering(true, Numbering.Per.YEAR, 1, "", FORMAT);
     private static final long START_MILLIS = 1_800_000_000_000L;
 
     private final GroupState state = Requests.readyGroup();
     private final VirtualTime time;
+    private final long summarizeAfterSeconds;
+    private final DueSummaries leader = new DueSummaries();
+
+    /** The accounts that ranges have replaced, as they were. */
+    private final List<Account> summarized = new ArrayList<>();
+
+    private List<Range> ranges = List.of();
+    private boolean hasDrawnSummarizedKey;
     private long calls;
     private @Nullable List<Account> accounts;
 
-    StateMachine(VirtualTime time) {
+    StateMachine(VirtualTime time, long summarizeAfterSeconds) {
+        this.summarizeAfterSeconds = summarizeAfterSeconds;
         this.time = time;
         SequenceDefinition definition =
                 new SequenceDefinition(
@@ -60,10 +77,14 @@ final class StateMachine {
                         false,
                         1,
                         true,
-                        SequenceDefinition.KEEP_KEYS_SECONDS,
+                        summarizeAfterSeconds > 0
+                                ? summarizeAfterSeconds
+                                : SequenceDefinition.KEEP_KEYS_SECONDS,
                         true,
                         NUMBERING,
-                        false);
+                        false,
+                        false,
+                        summarizeAfterSeconds);
         assertThat(apply(Requests.createSequence(ticket(), NAME, definition)))
                 .isNotInstanceOf(Answer.Rejected.class);
     }
@@ -96,6 +117,8 @@ final class StateMachine {
         }
         Answer.Coded coded = (Answer.Coded) answer;
         if (coded.value().increment() != 0) {
+            hasDrawnSummarizedKey |=
+                    summarized.stream().anyMatch(it -> it.key().equals(call.key()));
             accounts = null;
         }
         return new Drawn(coded.code(), coded.value().increment() != 0, null);
@@ -103,7 +126,7 @@ final class StateMachine {
 
     /** Returns whether the number was open. */
     boolean end(NumberRef number, @Nullable String reason) {
-        boolean wasOpen = find(number).isOpen();
+        boolean wasOpen = withKey(number).anyMatch(Account::isOpen);
         accounts = null;
         Answer answer =
                 apply(
@@ -127,25 +150,67 @@ final class StateMachine {
                 .isNotInstanceOf(Answer.Rejected.class);
     }
 
+    boolean hasDrawnSummarizedKey() {
+        return hasDrawnSummarizedKey;
+    }
+
+    boolean summarizes() {
+        return summarizeAfterSeconds > 0;
+    }
+
+    /** Applies the commands that the leader would propose, and returns how many accounts went. */
+    int summarize() {
+        List<Account> gone = new ArrayList<>(accounts());
+        for (Command command : leader.find(state.sequences().view(), wallMillis())) {
+            assertThat(apply(command)).isNotInstanceOf(Answer.Rejected.class);
+            accounts = null;
+        }
+        gone.removeAll(accounts());
+        summarized.addAll(gone);
+        return gone.size();
+    }
+
+    List<Account> summarized() {
+        return summarized;
+    }
+
+    List<Range> ranges() {
+        List<Account> unused = accounts();
+        return ranges;
+    }
+
+    /** Also those that are summarized by now. */
+    Stream<Account> everyAccount() {
+        return Stream.concat(accounts().stream(), summarized.stream());
+    }
+
     Account find(NumberRef key) {
-        return accounts().stream()
+        return withKey(key).findFirst().orElseThrow();
+    }
+
+    private Stream<Account> withKey(NumberRef key) {
+        return everyAccount()
                 .filter(
                         account ->
                                 account.key().equals(key.text())
-                                        && account.series().equals(key.series()))
-                .findFirst()
-                .orElseThrow();
+                                        && account.series().equals(key.series()));
     }
 
-    /** All accounts, with the age 0. */
+    /** All whole accounts, with the age 0. */
     List<Account> accounts() {
         List<Account> all = accounts;
         if (all == null) {
             List<Account> read = new ArrayList<>();
+            List<Range> found = new ArrayList<>();
             state.sequenceList()
                     .counters(each -> true)
-                    .forEach(list -> list.from(0).forEachRemaining(counter -> add(counter, read)));
+                    .forEach(
+                            list ->
+                                    list.from(0)
+                                            .forEachRemaining(
+                                                    counter -> add(counter, read, found)));
             read.sort(Comparator.comparing(Account::series).thenComparing(Account::number));
+            ranges = found;
             all = read;
             accounts = all;
         }
@@ -172,11 +237,60 @@ final class StateMachine {
                 .toList();
     }
 
-    private static void add(CounterInfo counter, List<Account> all) {
+    /** As {@link #select}, with a range as the view shows it. */
+    List<Account> selectWithRanges(Predicate<Account> condition) {
+        Stream<Account> ofRanges =
+                ranges().stream()
+                        .map(
+                                it ->
+                                        new Account(
+                                                it.sequence(),
+                                                it.series(),
+                                                it.periodStart(),
+                                                it.first(),
+                                                it.code(),
+                                                "",
+                                                "",
+                                                "summarized",
+                                                it.drawnMillis(),
+                                                0));
+        return Stream.concat(select(condition).stream(), ofRanges.filter(condition)).toList();
+    }
+
+    private static Range range(CounterInfo counter, io.nextval.server.state.view.Account account) {
+        Summary summary = requireNonNull(account.summary());
+        return new Range(
+                StateMachineLedger.SEQUENCE,
+                counter.series(),
+                Days.text(counter.periodStart()),
+                account.number(),
+                account.last(),
+                (int) (account.last() - account.number() + 1),
+                requireNonNull(
+                        NUMBERING.codeIfKnown(
+                                counter.series(),
+                                counter.periodStart(),
+                                Days.NONE,
+                                account.number())),
+                new Range.Dates(
+                        Days.date(summary.firstDay()),
+                        Days.date(summary.lastDay()),
+                        summary.dateDigest()),
+                requireNonNull(summary.keyDigest()),
+                summary.lastKey(),
+                account.drawnMillis());
+    }
+
+    private static void add(CounterInfo counter, List<Account> all, List<Range> ranges) {
         AccountList list = counter.accounts();
         if (list != null) {
-            list.between(Long.MIN_VALUE, Long.MAX_VALUE, false, false)
-                    .forEachRemaining(
+            list.summaries().forEachRemaining(account -> ranges.add(range(counter, account)));
+            StreamSupport.stream(
+                            Spliterators.spliteratorUnknownSize(
+                                    list.between(Long.MIN_VALUE, Long.MAX_VALUE, false, false), 0),
+                            false)
+                    .filter(account -> account.summary() == null)
+                    .forEach(
                             account ->
                                     all.add(
                                             new Account(

@@ -6,11 +6,13 @@ import io.nextval.numbering.KeyedDraws.Call;
 import io.nextval.numbering.KeyedDraws.Drawn;
 import io.nextval.numbering.Ledger;
 import io.nextval.numbering.NumberRef;
+import io.nextval.numbering.Range;
 import io.nextval.numbering.SequenceName;
 
 import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
+import java.time.LocalDate;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -33,7 +35,10 @@ final class StateMachineLedger implements Ledger {
 
     @Override
     public Sequence describe(SequenceName name) throws SQLException {
-        return instance.callCluster("describe", () -> new Sequence(SEQUENCE, false, true));
+        Summaries summaries = cluster.summarizes() ? new Summaries(LocalDate.MAX) : null;
+        return instance.callCluster(
+                "describe",
+                () -> new Sequence(SEQUENCE, false, true, List.of(StateMachine.FORMAT), summaries));
     }
 
     @Override
@@ -116,7 +121,7 @@ final class StateMachineLedger implements Ledger {
                 "around " + center.code(),
                 () -> {
                     guarantee.lookedForLosses(instance.database, center.series());
-                    return cluster.select(
+                    return cluster.selectWithRanges(
                             account ->
                                     account.series().equals(center.series())
                                             && account.number() != center.number()
@@ -138,6 +143,36 @@ final class StateMachineLedger implements Ledger {
                 .sorted(Comparator.comparing(Account::key).reversed())
                 .limit(count)
                 .toList();
+    }
+
+    @Override
+    public List<Range> ranges(SequenceName sequence, String series, @Nullable LocalDate from)
+            throws SQLException {
+        return instance.callCluster(
+                "ranges",
+                () ->
+                        cluster.ranges().stream()
+                                .filter(range -> range.series().equals(series))
+                                .toList());
+    }
+
+    @Override
+    public List<Range> rangesOfName(SequenceName sequence, String name, int count)
+            throws SQLException {
+        return instance.callCluster(
+                "rangesOfName " + name,
+                () ->
+                        cluster.ranges().stream()
+                                .filter(
+                                        range ->
+                                                range.lastKey().startsWith(name + ':')
+                                                        || range.lastKey().startsWith(name + '~'))
+                                .toList());
+    }
+
+    @Override
+    public Long numberOf(SequenceName sequence, String series, String text) {
+        throw new UnsupportedOperationException();
     }
 
     private List<Account> select(String what, Predicate<Account> condition) throws SQLException {

@@ -80,7 +80,9 @@ final class World {
         this.counts = counts;
         this.hasUuids = random.nextInt(3) == 0;
         this.time = new VirtualTime(threads);
-        this.cluster = new StateMachine(time);
+        this.cluster =
+                new StateMachine(
+                        time, events.contains(Event.SUMMARIES) ? 11 + random.nextInt(10) : 0);
         this.guarantee = new Guarantee(this, counts);
     }
 
@@ -88,8 +90,14 @@ final class World {
         return TimeUnit.SECONDS.toNanos(count);
     }
 
+    /**
+     * A range does not say which of two tables has had a number, so either seems to lack some. And
+     * an instance that pauses for longer than the age of summaries draws a number in vain.
+     */
     boolean isHarmless() {
-        return events.stream().allMatch(event -> event.isHarmless);
+        return events.stream().allMatch(event -> event.isHarmless)
+                && !events.containsAll(Set.of(Event.TWIN, Event.SUMMARIES))
+                && !cluster.hasDrawnSummarizedKey();
     }
 
     /** A number below the bound; negative once the faults have ended. */
@@ -184,12 +192,16 @@ final class World {
             open("west");
         }
         if (events.contains(Event.OLD_DRIVER)) {
-            OldDriver old = new OldDriver(this, first, isHarmless());
+            OldDriver old =
+                    new OldDriver(this, first, events.stream().allMatch(event -> event.isHarmless));
             oldDriver = old;
             old.number(insert(first, true));
         }
         for (int i = 0; i < DOCUMENTS; i++) {
             sometime(() -> commitDocuments(any(databases)));
+        }
+        if (cluster.summarizes()) {
+            summarize();
         }
         sometime(() -> outage(seconds(1 + random.nextInt(8))));
         sometime(() -> any(databases).restart());
@@ -198,6 +210,17 @@ final class World {
                 sometime(() -> new Events(this).happen(event, any(databases)));
             }
         }
+    }
+
+    private void summarize() {
+        int count = cluster.summarize();
+        if (count > 0) {
+            trace("the cluster summarizes " + count + " accounts");
+            counts.merge("summarized", (long) count, Long::sum);
+            databases.forEach(guarantee::lostKeys);
+            stepped();
+        }
+        time.after(seconds(1), this::summarize);
     }
 
     ModelDatabase open(String label) {

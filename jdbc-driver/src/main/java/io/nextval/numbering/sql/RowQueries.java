@@ -1,5 +1,6 @@
 package io.nextval.numbering.sql;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import io.nextval.numbering.Batches;
@@ -84,10 +85,20 @@ final class RowQueries {
      */
     List<Document> select(Connection connection, String sql, List<Object> ids, int limit)
             throws SQLException {
+        return select(connection, sql, ids, List.of(), limit);
+    }
+
+    /** As the other, for a statement whose last parameters are dates. */
+    List<Document> select(
+            Connection connection, String sql, List<Object> ids, List<LocalDate> dates, int limit)
+            throws SQLException {
         try (PreparedStatement query = connection.prepareStatement(sql)) {
             query.setMaxRows(limit);
             for (int i = 0; i < ids.size(); i++) {
                 table.id().type().bind(query, i + 1, ids.get(i));
+            }
+            for (int i = 0; i < dates.size(); i++) {
+                requireNonNull(table.date()).type().bind(query, ids.size() + i + 1, dates.get(i));
             }
             List<Document> rows = new ArrayList<>();
             try (ResultSet row = query.executeQuery()) {

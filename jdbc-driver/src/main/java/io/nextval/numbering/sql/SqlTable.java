@@ -15,6 +15,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.LocalDate;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -201,25 +202,20 @@ public final class SqlTable implements DocumentTable {
 
     @Override
     public List<Document> dueBefore(Document row, int limit) throws SQLException {
-        String ofRow = " AND %1$s %2$s (SELECT %1$s FROM %3$s WHERE %4$s = ?)";
         StringBuilder condition =
-                new StringBuilder(
-                        ofRow.formatted(
-                                requireNonNull(table.date()).sql(),
-                                "<",
-                                table.table(),
-                                table.id().sql()));
-        table.laneColumns()
-                .forEach(
-                        column ->
-                                condition.append(
-                                        ofRow.formatted(
-                                                column, "=", table.table(), table.id().sql())));
+                new StringBuilder(comparedWithRow(requireNonNull(table.date()).sql(), "<"));
+        table.laneColumns().forEach(column -> condition.append(comparedWithRow(column, "=")));
         return due(
                 condition.toString(),
                 Collections.nCopies(1 + table.laneColumns().size(), row.id()),
                 oldestFirst(),
                 limit);
+    }
+
+    /** A condition whose parameter is the id of the other row. */
+    private String comparedWithRow(String column, String operator) {
+        return " AND %1$s %2$s (SELECT %1$s FROM %3$s WHERE %4$s = ?)"
+                .formatted(column, operator, table.table(), table.id().sql());
     }
 
     private String oldestFirst() {
@@ -252,22 +248,51 @@ public final class SqlTable implements DocumentTable {
 
     @Override
     public List<Document> numbered(@Nullable Object below, int limit) throws SQLException {
+        return numbered("", List.of(), null, below, limit).stream()
+                .filter(row -> row.problem() == null && row.number() != null)
+                .toList();
+    }
+
+    @Override
+    public List<Document> numberedLike(
+            Document row, @Nullable Days days, @Nullable Object below, int limit)
+            throws SQLException {
+        StringBuilder condition = new StringBuilder();
+        table.laneColumns().forEach(column -> condition.append(comparedWithRow(column, "=")));
+        return numbered(
+                condition.toString(),
+                Collections.nCopies(table.laneColumns().size(), row.id()),
+                days,
+                below,
+                limit);
+    }
+
+    private List<Document> numbered(
+            String condition,
+            List<Object> ofCondition,
+            @Nullable Days days,
+            @Nullable Object below,
+            int limit)
+            throws SQLException {
         String sql =
-                "SELECT %s FROM %s WHERE %s IS NOT NULL AND (%s)%s ORDER BY %s DESC%s"
+                "SELECT %s FROM %s WHERE %s IS NOT NULL AND (%s)%s%s%s ORDER BY %s DESC%s"
                         .formatted(
                                 queries.columns(false),
                                 table.table(),
                                 table.number().sql(),
                                 table.scope(),
+                                condition,
                                 below == null ? "" : " AND " + table.id().sql() + " < ?",
+                                days == null
+                                        ? ""
+                                        : " AND "
+                                                + requireNonNull(table.date()).sql()
+                                                + " BETWEEN ? AND ?",
                                 table.id().sql(),
                                 String.format(Locale.ROOT, database.clauses().limit(), limit));
-        List<Object> ids = below == null ? List.of() : List.of(below);
-        return database
-                .onPrimary(connection -> queries.select(connection, sql, ids, limit))
-                .stream()
-                .filter(row -> row.problem() == null && row.number() != null)
-                .toList();
+        List<Object> ids = Stream.concat(ofCondition.stream(), Stream.ofNullable(below)).toList();
+        List<LocalDate> dates = days == null ? List.of() : List.of(days.first(), days.last());
+        return database.onPrimary(connection -> queries.select(connection, sql, ids, dates, limit));
     }
 
     @Override

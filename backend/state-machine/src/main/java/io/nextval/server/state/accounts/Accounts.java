@@ -431,12 +431,7 @@ public final class Accounts implements AccountList {
 
     @Override
     public Iterator<Account> summaries() {
-        return IntStream.range(0, pageCount())
-                .mapToObj(this::page)
-                .filter(AccountPage::hasSummaries)
-                .flatMap(page -> Arrays.stream(page.accounts(), 0, page.count()))
-                .filter(account -> account.summary() != null)
-                .iterator();
+        return Summaries.rangesOf(this);
     }
 
     /**

@@ -10,8 +10,10 @@ import io.nextval.sql.Days;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * Replaces settled accounts with ranges. Stateless. The result is replicated state, so the rules
@@ -90,6 +92,15 @@ public final class Summaries {
         Account account =
                 at >= 0 && accounts.page(at).hasSummaries() ? accounts.findAdjacent(number) : null;
         return account != null && account.summary() != null && Accounts.isOf(account, number);
+    }
+
+    static Iterator<Account> rangesOf(Accounts accounts) {
+        return IntStream.range(0, accounts.pageCount())
+                .mapToObj(accounts::page)
+                .filter(AccountPage::hasSummaries)
+                .flatMap(page -> Arrays.stream(page.accounts(), 0, page.count()))
+                .filter(account -> account.summary() != null)
+                .iterator();
     }
 
     /** A settled account as a range of one number. */

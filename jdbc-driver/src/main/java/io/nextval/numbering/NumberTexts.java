@@ -1,0 +1,121 @@
+package io.nextval.numbering;
+
+import io.nextval.numbering.Ledger.Sequence;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Reads the numbers in the values that the rows of one series store, because a {@link Range} lists
+ * no texts. Only the cluster can read a scrambled number, with one call for each. Thread-safe.
+ */
+final class NumberTexts {
+    private static final Pattern FIELD = Pattern.compile("\\{([^{}:]+)(?::([0-9]{1,2}))?}");
+
+    private final Ledger ledger;
+    private final SequenceName sequence;
+    private final String series;
+    private final boolean storesText;
+    private final List<Format> formats = new ArrayList<>();
+    private final boolean needsCluster;
+
+    /**
+     * A FORMAT with a plain number.
+     *
+     * @param pattern has the number as its only group
+     */
+    private record Format(Pattern pattern, int width, boolean hasCheckDigits) {}
+
+    NumberTexts(Ledger ledger, Sequence sequence, String series, boolean storesText) {
+        this.ledger = ledger;
+        this.sequence = sequence.name();
+        this.series = series;
+        this.storesText = storesText && !sequence.formats().isEmpty();
+        List<String> all = this.storesText ? sequence.formats() : List.of("{N}");
+        for (String text : all) {
+            Format format = format(text, series);
+            if (format != null) {
+                formats.add(format);
+            }
+        }
+        this.needsCluster = formats.size() < all.size();
+    }
+
+    private static @Nullable Format format(String text, String series) {
+        StringBuilder pattern = new StringBuilder();
+        int width = -1;
+        boolean hasCheckDigits = false;
+        int end = 0;
+        Matcher field = FIELD.matcher(text);
+        while (field.find()) {
+            pattern.append(Pattern.quote(text.substring(end, field.start())));
+            end = field.end();
+            String name = field.group(1).toUpperCase(Locale.ROOT);
+            hasCheckDigits |= name.matches("LUHN|GS1|BE97|MOD97|RF");
+            switch (name) {
+                case "N" -> {
+                    width = field.group(2) == null ? 0 : Integer.parseInt(field.group(2));
+                    pattern.append("(-?0*[0-9]{1,18})");
+                }
+                case "SERIES" -> pattern.append(Pattern.quote(series));
+                case "LUHN", "GS1" -> pattern.append("[0-9]");
+                case "YYYY", "EEEE", "CYYY", "IYYY" -> pattern.append("[0-9]{4}");
+                case "YY", "EE", "CY", "IY", "IW", "MM", "DD", "BE97", "MOD97", "RF" ->
+                        pattern.append("[0-9]{2}");
+                default -> {
+                    return null;
+                }
+            }
+        }
+        pattern.append(Pattern.quote(text.substring(end).stripTrailing()));
+        boolean hasOtherBraces = field.replaceAll("").matches("(?s).*[{}].*");
+        return width < 0 || hasOtherBraces
+                ? null
+                : new Format(Pattern.compile(pattern.toString()), width, hasCheckDigits);
+    }
+
+    /**
+     * Returns null for a value that the sequence cannot have issued, such as a placeholder.
+     *
+     * @throws SQLException 42501 if the user may not read the sequence's scrambled numbers
+     */
+    @Nullable Long numberOf(String value) throws SQLException {
+        for (Format format : formats) {
+            Matcher text = format.pattern.matcher(value);
+            if (text.matches()) {
+                return Long.valueOf(text.group(1));
+            }
+        }
+        return needsCluster ? ledger.numberOf(sequence, series, value) : null;
+    }
+
+    /** The value of a number of a range; null if only the cluster could print it. */
+    @Nullable String valueOf(Range range, long number) {
+        return storesText ? withNumber(range.code(), number) : Long.toString(number);
+    }
+
+    /** What all texts of this one's period have in common; null if that cannot be told. */
+    @Nullable String frameOf(String value) {
+        return storesText ? withNumber(value, 0) : null;
+    }
+
+    private @Nullable String withNumber(String value, long number) {
+        for (Format format : formats) {
+            Matcher text = format.pattern.matcher(value.stripTrailing());
+            if (text.matches() && !format.hasCheckDigits && number >= 0) {
+                String digits = Long.toString(number);
+                return value.substring(0, text.start(1))
+                        + "0".repeat(Math.max(0, format.width - digits.length()))
+                        + digits
+                        + value.substring(text.end(1));
+            }
+        }
+        return null;
+    }
+}
