@@ -3,9 +3,10 @@ package io.nextval.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.state.accounts.Accounts;
+import io.nextval.server.state.accounts.Summaries;
 import io.nextval.server.state.memory.HeapBytes;
 import io.nextval.server.state.memory.MemoryBudget;
-import io.nextval.server.state.value.StateLimits;
+import io.nextval.server.state.view.Account;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.UUID;
 import java.util.function.Function;
 
 /**
@@ -27,33 +29,42 @@ class SizingDocTest {
     private static final Path MODULE = Path.of(System.getProperty("basedir", "."));
     private static final Path PAGE = MODULE.resolve("../docs/operate/sizing.md");
     private static final List<Long> HEAPS_MIB = List.of(384L, 512L, 1_024L, 2_048L, 4_096L);
-    private static final int GROUPS = 4;
+    private static final int GROUPS = 2;
     private static final int NAME_CHARS = 20;
+    private static final long TENANTS = 10_000;
+    private static final long YEARS = 10;
     private static final long ACCOUNT = Accounts.bytesOf(1, null);
 
     @Test
     void documentedSizesMatchTheHeapPlan() throws IOException {
         assertTable(
                 "sizes",
-                "| heap | budget | sequences | counters | keys | open accounts | settled accounts | client sessions |",
+                "| heap | budget | sequences | counters | keys | open accounts | settled accounts | invoices | client sessions |",
                 byHeap(SizingDocTest::sizes));
     }
 
     private static String sizes(HeapPlan plan) {
         long data = plan.dataBytes(GROUPS);
-        long accounts = Math.min(data, StateLimits.ACCOUNT_BYTES_PER_GROUP_MAX);
-        long sequencesMax = (GROUPS - 1L) * StateLimits.SEQUENCES_PER_GROUP_MAX;
         return String.join(
                 " | ",
                 mib(data),
-                about(Math.min(data / (HeapBytes.SEQUENCE + NAME_CHARS), sequencesMax)),
+                about(data / (HeapBytes.SEQUENCE + NAME_CHARS)),
                 about(data / (HeapBytes.COUNTER + HeapBytes.STRING + NAME_CHARS)),
-                about(Math.min(data / HeapBytes.KEY, StateLimits.KEYS_PER_GROUP_MAX)),
-                about(accounts / (ACCOUNT + HeapBytes.PREPAID_REASON)),
-                about(accounts / ACCOUNT),
+                about(data / HeapBytes.KEY),
+                about(data / (ACCOUNT + HeapBytes.PREPAID_REASON)),
+                about(data / ACCOUNT),
+                about(invoices(data)),
                 about(
                         new MemoryBudget(plan.heapBytes(), data, plan.sideBytes(GROUPS), data)
                                 .clientsMax()));
+    }
+
+    /** The default quota gives one sequence 8/9 of the budget. */
+    private static long invoices(long budgetBytes) {
+        String key = "invoice.code@3fa94c01be77:" + new UUID(0, 0);
+        long counter = HeapBytes.COUNTER + HeapBytes.text("tenant-10000") + HeapBytes.ACCOUNT_LIST;
+        return (budgetBytes / 9 * 8 - TENANTS * YEARS * counter)
+                / (Accounts.bytesOf(1, key) + 2L * HeapBytes.KEY);
     }
 
     @Test
@@ -82,6 +93,11 @@ class SizingDocTest {
                                 + " plus its key and reason; "
                                 + HeapBytes.PREPAID_REASON
                                 + " more while it is open |",
+                        "| [summarized range](summarize.md) | "
+                                + Accounts.heapBytesOf(
+                                        Summaries.rangeOf(
+                                                Account.drawn(1, 1, 0, null).ended(null, 1, 0), 1))
+                                + "; the latest range of a counter also keeps one key |",
                         "| comment | " + HeapBytes.STRING + " plus its text |",
                         "| grant | " + HeapBytes.GRANT + " |"));
     }

@@ -2,11 +2,11 @@ package io.nextval.server.cluster;
 
 import io.nextval.server.config.HeapPlan;
 import io.nextval.server.state.GroupState;
+import io.nextval.server.state.memory.FixedLimits;
 import io.nextval.server.state.memory.MemoryBudget;
 import io.nextval.server.state.memory.MemoryUsage;
 import io.nextval.server.state.memory.MemoryUsage.Kind;
 import io.nextval.server.state.value.SequenceName;
-import io.nextval.server.state.value.StateLimits;
 import io.nextval.server.state.view.GroupSize;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.SequenceMemory;
@@ -37,10 +37,15 @@ public record MemoryReport(
     /** The nodes warn when this fraction of a limit is used. */
     public static final double WARNING_RATIO = 0.8;
 
+    private static final String FINISH_UPGRADE =
+            "upgrade every node to release 0.5.0 or later, which ends this limit";
     private static final int KINDS_NAMED = 3;
     private static final double MIB = 1 << 20;
 
-    /** The limits that a report covers. Their labels appear in metrics and do not change. */
+    /**
+     * The limits that a report covers. Their labels appear in metrics and do not change. The last
+     * three are {@link FixedLimits}, whose ratios are 0 once an upgrade has ended them.
+     */
     public enum Limit {
         DATA(
                 "the memory budget",
@@ -53,10 +58,9 @@ public record MemoryReport(
                 "a group's memory for recorded responses",
                 "find the client that does not acknowledge its responses, or give every node a"
                         + " larger heap"),
-        ACCOUNTS(
-                "a group's fixed limit on accounts", "settle open numbers and forget old accounts"),
-        KEYS("the fixed limit on keys", "shorten KEEP KEYS"),
-        SEQUENCES("a group's fixed limit on sequences", "drop sequences");
+        ACCOUNTS("a group's fixed limit on accounts", FINISH_UPGRADE),
+        KEYS("the fixed limit on keys", FINISH_UPGRADE),
+        SEQUENCES("a group's fixed limit on sequences", FINISH_UPGRADE);
 
         private final String subject;
         private final String advice;
@@ -77,14 +81,16 @@ public record MemoryReport(
     }
 
     /** What a report needs of one group. */
-    public record Group(MemoryBudget budget, MemoryUsage usage, GroupSize size, int keys) {
+    public record Group(
+            MemoryBudget budget, MemoryUsage usage, GroupSize size, int keys, FixedLimits limits) {
         /** Must be called on the thread that applies the log. */
         public static Group of(GroupState state) {
             return new Group(
                     state.memory().budget(),
                     state.memory().usage(),
                     state.size(),
-                    state.keyCount());
+                    state.keyCount(),
+                    state.sequences().limits());
         }
     }
 
@@ -95,23 +101,21 @@ public record MemoryReport(
         for (Group group : groups) {
             MemoryUsage used = group.usage();
             used.byKind().forEach((kind, more) -> bytes.merge(kind, more, Long::sum));
-            keys += group.keys();
             note(ratios, Limit.CLIENTS, group.size().clients(), group.budget().clientsMax());
             note(ratios, Limit.ANSWERS, used.bytes(Kind.ANSWERS), group.budget().answerBytesMax());
+            FixedLimits fixed = FixedLimits.RELEASED;
+            boolean holds = group.limits().equals(fixed);
+            keys += holds ? group.keys() : 0;
             note(
                     ratios,
                     Limit.ACCOUNTS,
-                    used.bytes(Kind.ACCOUNTS),
-                    StateLimits.ACCOUNT_BYTES_PER_GROUP_MAX);
-            note(
-                    ratios,
-                    Limit.SEQUENCES,
-                    group.size().sequences(),
-                    StateLimits.SEQUENCES_PER_GROUP_MAX);
+                    holds ? used.bytes(Kind.ACCOUNTS) : 0,
+                    fixed.accountBytes());
+            note(ratios, Limit.SEQUENCES, holds ? group.size().sequences() : 0, fixed.sequences());
         }
         MemoryUsage usage = new MemoryUsage(bytes);
         long budgetBytes = plan.dataBytes(groups.size());
-        note(ratios, Limit.KEYS, keys, StateLimits.KEYS_PER_GROUP_MAX);
+        note(ratios, Limit.KEYS, keys, FixedLimits.RELEASED.keys());
         note(ratios, Limit.DATA, usage.dataBytes(), budgetBytes);
         return new MemoryReport(plan.heapBytes(), budgetBytes, usage, ratios, List.of());
     }

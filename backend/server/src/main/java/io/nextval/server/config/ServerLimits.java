@@ -181,14 +181,18 @@ public enum ServerLimits {
 
     KEY_BYTES(1_024, "bytes of an idempotency key in UTF-8", SqlState.INVALID_PARAMETER_VALUE),
 
-    /** This many keys take 400 MB of heap. */
-    KEYS(10_000_000, "idempotency keys per group", SqlState.PROGRAM_LIMIT),
+    /** This and the next two end with an upgrade; then only the memory budget applies. */
+    KEYS(
+            10_000_000,
+            "idempotency keys per group, until all nodes run 0.5.0",
+            SqlState.PROGRAM_LIMIT),
 
-    /** Bounds memory use and the size of a snapshot. */
-    ACCOUNT_BYTES_PER_GROUP(256 << 20, "bytes of accounts per group", SqlState.PROGRAM_LIMIT),
-
-    /** A node keeps them in memory. */
-    SEQUENCES_PER_GROUP(1_000_000, "sequences per group", SqlState.PROGRAM_LIMIT),
+    ACCOUNT_BYTES_PER_GROUP(
+            256 << 20,
+            "bytes of accounts per group, until all nodes run 0.5.0",
+            SqlState.PROGRAM_LIMIT),
+    SEQUENCES_PER_GROUP(
+            1_000_000, "sequences per group, until all nodes run 0.5.0", SqlState.PROGRAM_LIMIT),
 
     SCHEMAS(1_024, "schemas", SqlState.PROGRAM_LIMIT),
 

@@ -2,13 +2,11 @@ package io.nextval.server.state;
 
 import io.nextval.server.state.catalog.Catalog;
 import io.nextval.server.state.clients.ClientTable;
-import io.nextval.server.state.memory.GroupLimit;
 import io.nextval.server.state.memory.HeapBytes;
 import io.nextval.server.state.memory.MemoryBudget;
 import io.nextval.server.state.memory.MemoryUsage;
 import io.nextval.server.state.memory.MemoryUsage.Kind;
 import io.nextval.server.state.sequences.LargestSequences;
-import io.nextval.server.state.sequences.LimitUse;
 import io.nextval.server.state.sequences.SequenceTable;
 import io.nextval.server.state.view.SequenceMemory;
 
@@ -27,7 +25,6 @@ public final class GroupMemory {
     private final ClientTable clients;
     private volatile MemoryBudget budget = MemoryBudget.NONE;
     private volatile long dataBytes;
-    private volatile GroupLimit.Use fullest = GroupLimit.Use.NONE;
 
     public GroupMemory(Catalog catalog, SequenceTable sequences, ClientTable clients) {
         this.catalog = catalog;
@@ -46,20 +43,6 @@ public final class GroupMemory {
     /** Called after each entry and after a snapshot is read. */
     public void publish() {
         dataBytes = sequences.dataBytes() + catalog.dataBytes();
-        fullest = LimitUse.fullest(sequences);
-    }
-
-    /** The fixed limit to which the group was closest after the last entry. Thread-safe. */
-    public GroupLimit.Use fullest() {
-        return fullest;
-    }
-
-    /**
-     * The share of a limit that each slot uses. The supplier scans the sequences, and is
-     * thread-safe.
-     */
-    public Supplier<double[]> bySlot(GroupLimit limit) {
-        return LimitUse.bySlot(limit, sequences);
     }
 
     /** Thread-safe. */

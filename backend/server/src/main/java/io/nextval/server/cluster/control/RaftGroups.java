@@ -2,7 +2,6 @@ package io.nextval.server.cluster.control;
 
 import io.nextval.server.cluster.directory.DataDirectory;
 import io.nextval.server.cluster.directory.NodeIdentity;
-import io.nextval.server.cluster.health.Fill;
 import io.nextval.server.cluster.health.Observation;
 import io.nextval.server.cluster.health.ProcessorUse;
 import io.nextval.server.cluster.health.Timing;
@@ -43,7 +42,6 @@ public final class RaftGroups implements LocalGroups, AutoCloseable {
             Executors.newCachedThreadPool(DaemonThreads.named("control-action"));
 
     private final ProcessorMeter processors = new ProcessorMeter();
-    private final FillScanner fills = new FillScanner(threads);
     private volatile boolean warm;
     private volatile CompletableFuture<?> creation = CompletableFuture.completedFuture(null);
 
@@ -101,13 +99,11 @@ public final class RaftGroups implements LocalGroups, AutoCloseable {
                     replica.keepsUp() && !replica.diverges(),
                     replica.following(),
                     counts,
-                    fills.observe(replica, log(GroupState.CATALOG_GROUP).leading()),
                     state);
         } catch (RuntimeException e) {
             LOG.debug("group {} cannot be observed", replica.group(), e);
             GroupPeers unknown = new GroupPeers(List.of(), List.of(), false);
-            return new Observation.Replica(
-                    unknown, "", false, 0, false, Set.of(), counts, Fill.NONE, state);
+            return new Observation.Replica(unknown, "", false, 0, false, Set.of(), counts, state);
         }
     }
 

@@ -27,7 +27,6 @@ public record GroupHealth(
         double load,
         double latestLoad,
         SlotWeights traffic,
-        Fill fill,
         Contents contents) {
     /**
      * The other replicas, as the leader sees them.

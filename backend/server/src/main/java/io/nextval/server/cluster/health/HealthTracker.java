@@ -155,7 +155,6 @@ public final class HealthTracker {
                 load.smoothed(),
                 load.latest(),
                 meters.get(number).observe(replica, load.smoothed(), nowNanos),
-                replica.fill(),
                 GroupHealth.Contents.of(replica.state()));
     }
 

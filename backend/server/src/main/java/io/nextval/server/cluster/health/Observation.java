@@ -44,7 +44,6 @@ public record Observation(
             boolean keepsUp,
             Set<String> following,
             Counts counts,
-            Fill fill,
             GroupState state) {}
 
     /**

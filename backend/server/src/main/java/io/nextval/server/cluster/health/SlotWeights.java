@@ -5,7 +5,7 @@ import io.nextval.server.state.value.Slots;
 import java.util.Arrays;
 import java.util.function.IntToDoubleFunction;
 
-/** A load or a size for each slot. Immutable. */
+/** The load of each slot. Immutable. */
 public final class SlotWeights {
     /** Every slot weighs nothing. */
     public static final SlotWeights NONE = new SlotWeights(slot -> 0);

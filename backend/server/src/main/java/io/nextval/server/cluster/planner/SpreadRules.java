@@ -4,9 +4,7 @@ import io.nextval.server.cluster.health.ClusterHealth;
 import io.nextval.server.cluster.health.GroupHealth;
 import io.nextval.server.cluster.health.SlotWeights;
 import io.nextval.server.command.Task;
-import io.nextval.server.config.HeapPlan;
 import io.nextval.server.state.SlotPlan;
-import io.nextval.server.state.memory.GroupLimit;
 import io.nextval.server.state.value.StateLimits;
 
 import org.jspecify.annotations.Nullable;
@@ -18,25 +16,21 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
- * Finds a remedy for a group that saturates its leader, or is close to a fixed limit: moving one
- * heavy slot to another group, or else one more group. The catalog's leader asks while no slots are
- * left to move, or while those moves keep being aborted.
+ * Finds a remedy for a group that saturates its leader: moving one busy slot to another group, or
+ * else one more group. The catalog's leader asks while no slots are left to move, or while those
+ * moves keep being aborted. The size of a group is no reason, because all groups share one heap.
  *
  * <p><b>Why it does not flap.</b> Groups are never merged. A slot moves only if that lowers the
  * higher of two weights by a minimum gain, so under a steady load the same rule cannot move it
- * back. A single busy or large sequence has no gain, wherever it is, and so changes nothing.
+ * back. A single busy sequence has no gain, wherever it is, and so changes nothing.
  */
 final class SpreadRules {
     private static final int NODES_MIN = 3;
 
     /** The least gain, as a share of the leader's calls. */
     private static final double LOAD_GAIN = 0.1;
-
-    /** The least gain, as a share of the limit. */
-    private static final double FILL_GAIN = 0.03;
 
     /**
      * @param move null to add a group
@@ -48,7 +42,7 @@ final class SpreadRules {
     /**
      * A group that should give slots away.
      *
-     * @param weight of the group, or of all groups that its leader has
+     * @param weight the calls of all groups that its leader has
      * @param receivers the same for the groups that may take a slot
      * @param mayAdd whether another group could take anything
      */
@@ -56,7 +50,6 @@ final class SpreadRules {
             int group,
             SlotWeights slots,
             double weight,
-            double gainMin,
             Map<Integer, Double> receivers,
             boolean mayAdd,
             boolean advisory,
@@ -75,47 +68,11 @@ final class SpreadRules {
     }
 
     Optional<Remedy> next(Saturation saturation) {
-        return Stream.concat(
-                        owners.stream().filter(this::nearsALimit).map(this::ofFill),
-                        owners.stream()
-                                .filter(
-                                        group ->
-                                                saturation.lasted(
-                                                        group.number(), settings.patienceNanos()))
-                                .map(this::ofLoad))
+        return owners.stream()
+                .filter(group -> saturation.lasted(group.number(), settings.patienceNanos()))
+                .map(this::ofLoad)
                 .flatMap(pressure -> remedy(pressure).stream())
                 .reduce((first, next) -> first.advisory() && !next.advisory() ? next : first);
-    }
-
-    /** More groups do not help if the memory budget runs out before the limit is reached. */
-    private boolean nearsALimit(GroupHealth group) {
-        return group.fill().isHigh()
-                && group.fill().use().limit().leastBytes()
-                        < new HeapPlan(catalog.heapBytes()).dataBytes(health.groups().size());
-    }
-
-    /**
-     * The weight is the total of the last scan, not the current size. Otherwise, what a single
-     * sequence has added since the scan would look like data in other slots.
-     */
-    private Pressure ofFill(GroupHealth full) {
-        Map<Integer, Double> receivers = new TreeMap<>();
-        owners.forEach(group -> receivers.put(group.number(), group.fill().use().share()));
-        GroupLimit.Use use = full.fill().use();
-        return new Pressure(
-                full.number(),
-                full.fill().bySlot(),
-                full.fill().bySlot().total(),
-                FILL_GAIN,
-                receivers,
-                true,
-                false,
-                String.format(
-                        Locale.ROOT,
-                        "group %d reached %.0f%% of its limit on %s",
-                        full.number(),
-                        100 * use.share(),
-                        use.limit().subject()));
     }
 
     private Pressure ofLoad(GroupHealth busy) {
@@ -141,7 +98,6 @@ final class SpreadRules {
                 busy.number(),
                 busy.traffic(),
                 weight,
-                LOAD_GAIN * weight,
                 receivers,
                 !spare.isEmpty()
                         && catalog.nodes().size() >= NODES_MIN
@@ -215,7 +171,7 @@ final class SpreadRules {
     }
 
     private static boolean suffices(Pressure pressure, double moved, double receiver) {
-        return moved > 0 && gain(pressure, moved, receiver) >= pressure.gainMin();
+        return moved > 0 && gain(pressure, moved, receiver) >= LOAD_GAIN * pressure.weight();
     }
 
     /** How far the higher of the two weights falls. */

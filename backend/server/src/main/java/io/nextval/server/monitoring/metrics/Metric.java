@@ -94,7 +94,7 @@ enum Metric {
             Type.GAUGE,
             "limit",
             "Used fraction of a limit. `limit` is `data` (the memory budget),"
-                    + " `clients`, `answers`, `accounts`, `keys` or `sequences`."),
+                    + " `clients`, `answers`, `accounts`, `keys` or `sequences`. The last three are fixed limits of releases before 0.5.0, and are 0 once all nodes are upgraded."),
     LOG_SIZE_BYTES(Type.GAUGE, "group", "Size of the Raft log's files."),
     DISK_FREE_BYTES(Type.GAUGE, "", "Usable space on the file system of the data directory."),
     DISK_SIZE_BYTES(Type.GAUGE, "", "Size of the file system of the data directory."),

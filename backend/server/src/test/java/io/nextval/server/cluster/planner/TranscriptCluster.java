@@ -1,12 +1,10 @@
 package io.nextval.server.cluster.planner;
 
 import io.nextval.server.cluster.health.ClusterHealth;
-import io.nextval.server.cluster.health.Fill;
 import io.nextval.server.cluster.health.GroupHealth;
 import io.nextval.server.cluster.health.Heartbeat;
 import io.nextval.server.cluster.health.NodeHealth;
 import io.nextval.server.cluster.health.ProcessorUse;
-import io.nextval.server.cluster.health.SlotWeights;
 import io.nextval.server.cluster.membership.GroupLayout;
 import io.nextval.server.command.ClusterVersion;
 import io.nextval.server.command.NodeRecord;
@@ -14,7 +12,6 @@ import io.nextval.server.command.Replicas;
 import io.nextval.server.command.Task;
 import io.nextval.server.consensus.raft.GroupPeers;
 import io.nextval.server.state.SlotPlan;
-import io.nextval.server.state.memory.GroupLimit;
 import io.nextval.server.state.view.KnownNode;
 import io.nextval.server.state.view.MoveInfo;
 import io.nextval.server.state.view.TaskInfo;
@@ -88,7 +85,6 @@ final class TranscriptCluster {
             data-mb=0
             load=0             commands per second
             calls=             calls per second, as slot:calls,…
-            keys=              shares of the limit on idempotency keys, as slot:share,…
             """;
     private static final Task.MoveSlots BATCH = new Task.MoveSlots(3968, 4095, 1, 2);
 
@@ -189,7 +185,6 @@ final class TranscriptCluster {
 
     private GroupHealth groupHealth(int number) {
         TranscriptAttributes group = group(number);
-        SlotWeights keys = group.weights("keys");
         return new GroupHealth(
                 number,
                 new GroupPeers(group.list("voters"), group.list("learners"), group.is("settled")),
@@ -203,7 +198,6 @@ final class TranscriptCluster {
                 group.number("load"),
                 group.number("load"),
                 group.weights("calls"),
-                new Fill(new GroupLimit.Use(GroupLimit.KEYS, keys.total()), keys),
                 new GroupHealth.Contents(
                         version(group),
                         group.is("had-slots"),

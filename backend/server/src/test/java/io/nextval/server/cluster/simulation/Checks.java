@@ -161,11 +161,6 @@ final class Checks {
                 || catalog.nodes().size() != members.size()
                 || !members.stream().allMatch(this::stays)) {
             return "the catalog has work left";
-        } else if (!catalog.placement().fixed()
-                && isUpgraded()
-                && cluster.groups.stream()
-                        .anyMatch(group -> cluster.demand.fill(group.number).isHigh())) {
-            return "a group is close to its limit";
         } else if (cluster.time.nanos() - cluster.movedNanos <= Timing.STEP_MAX) {
             return "a node may not have planned since the last change";
         } else if (!cluster.actions().stream()

@@ -101,8 +101,6 @@ final class RandomRun {
 
     private void disturb() {
         if (oneIn(4)) {
-            cluster.demand.spread(cluster.demand.keys, 12, 0.9);
-        } else if (oneIn(8)) {
             cluster.demand.spread(cluster.demand.calls, 4, Demand.CAPACITY);
             cluster.run(random.nextInt(30, 40));
         }

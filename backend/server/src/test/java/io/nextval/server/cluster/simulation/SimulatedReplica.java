@@ -111,7 +111,6 @@ final class SimulatedReplica implements GroupLog {
                 following,
                 new Observation.Counts(
                         group.commands, slot -> cluster.demand.counted(group.number, slot)),
-                cluster.demand.fill(group.number),
                 state());
     }
 

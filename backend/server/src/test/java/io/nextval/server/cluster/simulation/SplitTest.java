@@ -164,32 +164,8 @@ final class SplitTest {
     }
 
     @RepeatedTest(SEEDS)
-    void aSingleNodeSplitsBeforeItsDataReachesALimit() {
-        SimulatedCluster cluster = SimulatedCluster.converged(seed, "a", 1);
-        for (int step = 0; step < 18; step++) {
-            cluster.demand.spread(cluster.demand.keys, 20, 0.1);
-            cluster.run(10);
-            assertThat(cluster.groups)
-                    .allMatch(group -> cluster.demand.fill(group.number).use().share() < 0.7);
-        }
-        assertThat(groups(cluster)).isBetween(4, 6);
-        assertThat(cluster.catalog().placement().splits().get(2))
-                .matches("group 1 reached [56].% of its limit on idempotency keys");
-    }
-
-    @RepeatedTest(SEEDS)
-    void leavesASingleSequenceAloneThatGrowsBetweenTwoScans() {
-        SimulatedCluster cluster = SimulatedCluster.converged(seed, "a", 1);
-        for (int percent = 40; percent <= 85; percent++) {
-            cluster.demand.keys.put(5, percent / 100.0);
-            cluster.run(1);
-        }
-        assertThat(groups(cluster)).isOne();
-    }
-
-    @RepeatedTest(SEEDS)
     void aMoveThatNeverFitsDoesNotPreventASplit() {
-        SimulatedCluster cluster = SimulatedCluster.converged(seed, "a", 2);
+        SimulatedCluster cluster = SimulatedCluster.converged(seed, "aaa", 2);
         cluster.clients.createSequences();
         cluster.run(5);
         for (SimulatedGroup group : cluster.groups.subList(1, 3)) {
@@ -202,33 +178,9 @@ final class SplitTest {
                 .as("%s", cluster.trace)
                 .anyMatch(run -> run.group() == 2);
 
-        cluster.demand.spread(cluster.demand.keys, 40, 1.2);
-        cluster.run(60);
+        cluster.demand.calls.putAll(Map.of(5, Demand.CAPACITY / 2, 6, Demand.CAPACITY / 2));
+        cluster.run(120);
 
         assertThat(groups(cluster)).as("%s", cluster.trace).isGreaterThan(1);
-    }
-
-    /** Ten million keys need 420 MiB, and this heap has a budget of 390 MiB. */
-    @RepeatedTest(SEEDS)
-    void doesNotSplitForALimitThatTheMemoryBudgetCannotHold() {
-        SimulatedCluster cluster = new SimulatedCluster(seed);
-        cluster.heapBytes = 1L << 30;
-        cluster.bootstrap("a", 1, ClusterVersion.CURRENT);
-        cluster.converge(60);
-        cluster.demand.spread(cluster.demand.keys, 20, 0.8);
-        assertNothingMoves(cluster);
-        assertThat(groups(cluster)).isOne();
-    }
-
-    @RepeatedTest(SEEDS)
-    void separatesLargeSequencesAndLeavesASingleOneAlone() {
-        SimulatedCluster cluster = SimulatedCluster.converged(seed, "aaa", 1);
-        cluster.demand.keys.put(5, 0.6);
-        assertNothingMoves(cluster);
-        cluster.demand.keys.put(6, 0.3);
-        cluster.run(30);
-        assertThat(cluster.demand.owner(5)).isNotEqualTo(cluster.demand.owner(6));
-        assertThat(groups(cluster)).isEqualTo(2);
-        assertNothingMoves(cluster);
     }
 }
