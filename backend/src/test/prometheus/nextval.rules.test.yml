@@ -257,6 +257,32 @@ tests:
                 At the limit, the cluster refuses whatever would grow its state. Largest consumers:
                 accounts 3MiB; keys 1MiB; sequence public.invoices 4MiB; `nextval status` shows how to free memory.
 
+  - name: the end of the capacity is reported 180 days ahead with its remedy, and does not flap
+    interval: 1m
+    input_series:
+      - {series: 'nextval_capacity_days_left{job="nextval", instance="db1"}', values: '185x10 179x10 185x10 0x10 900x10'}
+      - series: 'nextval_sequence_capacity_days_left{job="nextval", instance="db1", schema="public", sequence="inv", statement="ALTER SEQUENCE public.inv SUMMARIZE AFTER ''400 days''"}'
+        values: '179x50'
+    alert_rule_test:
+      - {eval_time: 10m, alertname: NextvalCapacityEnds, exp_alerts: []}
+      - eval_time: 30m
+        alertname: NextvalCapacityEnds
+        exp_alerts:
+          - exp_labels: {job: nextval, severity: warning}
+            exp_annotations:
+              summary: nextval will refuse draws in 185 days, because of its memory budget or a quota
+              description: &remedy >-
+                Consider: ALTER SEQUENCE public.inv SUMMARIZE AFTER '400 days';
+                `nextval status` names the limit, and says whether the nodes need a larger heap.
+      - eval_time: 40m
+        alertname: NextvalCapacityEnds
+        exp_alerts:
+          - exp_labels: {job: nextval, severity: warning}
+            exp_annotations:
+              summary: nextval refuses draws, because of its memory budget or a quota
+              description: *remedy
+      - {eval_time: 50m, alertname: NextvalCapacityEnds, exp_alerts: []}
+
   - name: replicas differ, a sequence is damaged, a node is at the address of another, and a node cannot reach a group
     interval: 15s
     input_series:

@@ -225,6 +225,26 @@ groups:
             sequence {{ .Labels.schema }}.{{ .Labels.sequence }} {{ .Value | humanize1024 }}B; {{ end -}}
             `nextval status` shows how to free memory.
 
+      # Once it fires, the alert lasts until 210 days are left, so that it does not flap.
+      - alert: NextvalCapacityEnds
+        expr: |
+          min by (job) (nextval_capacity_days_left) < 180
+          or (
+            min by (job) (nextval_capacity_days_left) < 210
+            and on (job) ALERTS{alertname="NextvalCapacityEnds", alertstate="firing"}
+          )
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $labels.job }} {{ if eq $value 0.0 }}refuses draws{{ else }}will refuse draws in
+            {{ printf "%.0f" $value }} days{{ end }}, because of its memory budget or a quota
+          description: >-
+            {{ range printf "min by (statement) (nextval_sequence_capacity_days_left{job=%q, statement!=''})" $labels.job | query -}}
+            Consider: {{ .Labels.statement }}; {{ end -}}
+            `nextval status` names the limit, and says whether the nodes need a larger heap.
+
       # Lower this threshold for short-lived certificates, which are renewed closer to their expiry.
       - alert: NextvalCertificateExpires
         expr: nextval_certificate_expiry_timestamp_seconds - time() < 10 * 86400

@@ -56,6 +56,7 @@ class AlertsFaultIT {
     private static final Set<String> OF_ONE_NODE =
             Set.of(
                     "NextvalCallsRefused",
+                    "NextvalCapacityEnds",
                     "NextvalCertificateExpires",
                     "NextvalDiskFilling",
                     "NextvalMemoryFilling",
@@ -322,7 +323,9 @@ class AlertsFaultIT {
                     .ignoreExceptions()
                     .untilAsserted(() -> Sql.execute(url, DRAW_ACCOUNTS));
         }
-        expect(prometheus, Set.of("NextvalMemoryFilling"), () -> {});
+        // The forecast warns long before the last of these draws.
+        fired.add("NextvalCapacityEnds");
+        expect(prometheus, Set.of("NextvalMemoryFilling", "NextvalCapacityEnds"), () -> {});
         await("the largest consumer")
                 .atMost(LIMIT)
                 .until(() -> prometheus.firing().toString().contains("sequence public.invoices"));

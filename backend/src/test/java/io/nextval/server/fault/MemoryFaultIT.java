@@ -156,6 +156,12 @@ class MemoryFaultIT {
         SQLException refusal = fill(user, "invoices");
         assertThat(refusal.getSQLState()).as(refusal.toString()).isEqualTo("54000");
         assertThat(refusal.getMessage()).contains("default quota").doesNotContain("forget");
+        String problems = "SELECT coalesce(string_agg(problem, ' '), '') FROM nextval.problems";
+        await().atMost(LIMIT)
+                .until(
+                        () ->
+                                value(user, problems)
+                                        .contains("draws of sequence invoices are refused"));
         assertThat(Sql.failure(user, "ALTER SEQUENCE invoices QUOTA KEYS UNLIMITED").getSQLState())
                 .isEqualTo("42501");
 
@@ -196,6 +202,15 @@ class MemoryFaultIT {
         assertThat(value(admin, "SELECT string_agg(problem, ' ') FROM nextval.problems"))
                 .matches(warning);
         assertThat(page(node, "/api/cluster")).matches(warning);
+        await().atMost(LIMIT)
+                .until(
+                        () ->
+                                page(node, "/api/cluster")
+                                        .contains("are refused: the memory budget is used up"));
+        assertThat(metric(node, "nextval_capacity_days_left")).isZero();
+        assertThat(page(node, "/metrics"))
+                .contains(
+                        "nextval_sequence_capacity_days_left{schema=\"public\",sequence=\"invoices\"");
         assertThat(page(node, "/metrics"))
                 .contains("nextval_sequence_memory_bytes{schema=\"public\",sequence=\"invoices\"}");
     }

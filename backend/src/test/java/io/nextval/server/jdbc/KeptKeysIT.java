@@ -167,6 +167,23 @@ class KeptKeysIT {
     }
 
     @Test
+    void aReachedQuotaIsAProblemUntilItsAdviceIsFollowed() throws SQLException {
+        createWithKeys("s", "WITH ACCOUNTS PROTECTED");
+        Sql.execute(url, "ALTER SEQUENCE s QUOTA ACCOUNTS 3");
+        String refused =
+                "SELECT problem || ': ' || advice FROM nextval.problems WHERE kind = 'draws_refused'";
+        await().atMost(Duration.ofMinutes(1)).until(() -> !Sql.rows(url, refused).isEmpty());
+        String problem = value(refused);
+        assertThat(problem)
+                .startsWith("draws of sequence s are refused: its quota of accounts is used up");
+
+        Sql.execute(url, problem.substring(problem.indexOf("ALTER SEQUENCE")));
+
+        assertThat(Sql.next(url, "s")).isEqualTo(4);
+        await().atMost(Duration.ofMinutes(1)).until(() -> Sql.rows(url, refused).isEmpty());
+    }
+
+    @Test
     void aQueryFindsAKeyByAnySpellingOfItsUuid() throws SQLException {
         String uuid = "'A0EEBC99-9C0B-4EF8-BB6D-6BB9BD380A11'::uuid";
         Sql.execute(url, "CREATE SEQUENCE s WITH ACCOUNTS");

@@ -43,6 +43,7 @@ public final class ClusterView {
     private final ClusterClock clock;
     private final BootstrapStatus bootstrap;
     private final Readiness readiness;
+    private volatile CapacityForecast capacity = CapacityForecast.NONE;
     private volatile MemoryReport memory = MemoryReport.of(HeapPlan.OF_JVM, List.of());
     private volatile boolean fullWithoutBudget;
 
@@ -122,6 +123,15 @@ public final class ClusterView {
 
     public void setMemory(MemoryReport report) {
         memory = report;
+    }
+
+    /** When draws will be refused for lack of memory; some seconds old. */
+    public CapacityForecast capacity() {
+        return capacity;
+    }
+
+    public void setCapacity(CapacityForecast forecast) {
+        capacity = forecast;
     }
 
     /** Whether the data fills this node's heap while older nodes prevent a budget in the log. */

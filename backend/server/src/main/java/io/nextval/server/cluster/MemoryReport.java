@@ -49,8 +49,7 @@ public record MemoryReport(
     public enum Limit {
         DATA(
                 "the memory budget",
-                "forget old accounts, shorten KEEP KEYS, drop sequences, or give every node a"
-                        + " larger heap"),
+                "give every node a larger heap, or drop sequences that are not needed"),
         CLIENTS(
                 "a group's limit on clients",
                 "start fewer short-lived client processes, or give every node a larger heap"),

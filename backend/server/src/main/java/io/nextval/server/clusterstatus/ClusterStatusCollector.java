@@ -1,7 +1,6 @@
 package io.nextval.server.clusterstatus;
 
 import io.nextval.server.cluster.ClusterView;
-import io.nextval.server.cluster.MemoryReport;
 import io.nextval.server.cluster.MoveProgress;
 import io.nextval.server.cluster.clock.ClockProblem;
 import io.nextval.server.cluster.peers.PeerStatusExchange;
@@ -173,17 +172,7 @@ public final class ClusterStatusCollector implements AutoCloseable {
                             clock.text(),
                             clock.advice()));
         }
-        MemoryReport memory = view.memory();
-        for (MemoryReport.Limit limit : memory.near()) {
-            all.add(
-                    new Problem(
-                            Problem.Kind.MEMORY_FULL,
-                            "cluster",
-                            memory.warning(limit),
-                            limit.advice(),
-                            memory.largest(limit),
-                            null));
-        }
+        all.addAll(Problem.of(view.memory(), view.capacity()));
         for (GroupReplica replica : view.replicas()) {
             if (replica.state().damagedCount() > 0) {
                 replica.lastKnown(state -> state.damaged(DAMAGED_NAMED_MAX, state.logTimeMillis()))

@@ -1,5 +1,8 @@
 package io.nextval.server.clusterstatus;
 
+import io.nextval.server.cluster.CapacityForecast;
+import io.nextval.server.cluster.CapacityRemedy;
+import io.nextval.server.cluster.CapacityWarning;
 import io.nextval.server.cluster.MemoryReport;
 import io.nextval.server.state.view.DamagedSequence;
 import io.nextval.server.state.view.SequenceInfo;
@@ -7,6 +10,7 @@ import io.nextval.server.state.view.SequenceMemory;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
@@ -18,7 +22,7 @@ import java.util.function.Predicate;
  * @param text a short description
  * @param advice the recommended action
  * @param largest the sequences that cause a problem with memory; see {@link #textFor}
- * @param damaged the sequence of a {@link Kind#SEQUENCE_DAMAGED}; otherwise null
+ * @param named the texts for users who may see the sequence concerned; null if there is none
  */
 public record Problem(
         Kind kind,
@@ -26,7 +30,10 @@ public record Problem(
         String text,
         String advice,
         List<SequenceMemory> largest,
-        @Nullable DamagedSequence damaged) {
+        @Nullable Named named) {
+    /** A text and an advice that reveal a sequence. */
+    public record Named(SequenceInfo sequence, String text, String advice) {}
+
     public Problem(Kind kind, String subject, String text, String advice) {
         this(kind, subject, text, advice, List.of(), null);
     }
@@ -39,23 +46,58 @@ public record Problem(
                 "a sequence in group " + group + " is damaged, and refuses draws",
                 "log in as its owner or a superuser to see its name and how to repair it",
                 List.of(),
-                damaged);
+                new Named(
+                        damaged.sequence(),
+                        "sequence "
+                                + damaged.sequence().fullName().display()
+                                + " is damaged, and refuses draws: "
+                                + damaged.problem(),
+                        damaged.remedy()));
     }
 
-    /** Returns the advice, which names a damaged sequence if the user may see it. */
+    /** The problems of memory: first the refusals, then the forecasts, then the ratios. */
+    static List<Problem> of(MemoryReport memory, CapacityForecast capacity) {
+        List<Problem> problems = new ArrayList<>();
+        for (CapacityWarning warning : capacity.warnings()) {
+            problems.add(
+                    new Problem(
+                            warning.refuses() ? Kind.DRAWS_REFUSED : Kind.CAPACITY_ENDS,
+                            "cluster",
+                            warning.text(false),
+                            warning.advice(false),
+                            List.of(),
+                            new Named(
+                                    warning.sequence(), warning.text(true), warning.advice(true))));
+        }
+        for (MemoryReport.Limit limit : memory.near()) {
+            String text = memory.warning(limit);
+            CapacityRemedy largest = limit == MemoryReport.Limit.DATA ? capacity.largest() : null;
+            problems.add(
+                    new Problem(
+                            Kind.MEMORY_FULL,
+                            "cluster",
+                            text,
+                            largest == null ? limit.advice() : capacity.advice(false),
+                            memory.largest(limit),
+                            largest == null
+                                    ? null
+                                    : new Named(
+                                            largest.growth().sequence(),
+                                            text,
+                                            capacity.advice(true))));
+        }
+        return problems;
+    }
+
+    /** Returns the advice, which names a sequence only if the user may see it. */
     public String adviceFor(Predicate<SequenceInfo> visible) {
-        return damaged != null && visible.test(damaged.sequence()) ? damaged.remedy() : advice;
+        return named != null && visible.test(named.sequence()) ? named.advice() : advice;
     }
 
     /** Returns the text with the names of the sequences that the user may see. */
     public String textFor(Predicate<SequenceInfo> visible) {
-        if (damaged != null && visible.test(damaged.sequence())) {
-            return "sequence "
-                    + damaged.sequence().fullName().display()
-                    + " is damaged, and refuses draws: "
-                    + damaged.problem();
-        }
-        return MemoryReport.naming(text, largest, visible);
+        String shown = named != null && visible.test(named.sequence()) ? named.text() : text;
+        return MemoryReport.naming(shown, largest, visible);
     }
 
     /** The machine-readable kind of a problem. The names are stable. */
@@ -72,6 +114,10 @@ public record Problem(
         NODE_BEHIND,
         /** The memory budget, or another limit on the state, is nearly used up. */
         MEMORY_FULL,
+        /** The memory budget or a quota refuses the draws of a sequence. */
+        DRAWS_REFUSED,
+        /** At the recent rate, the memory budget or a quota will refuse draws within months. */
+        CAPACITY_ENDS,
         /** A node's disk is nearly full. */
         DISK_FULL,
         /** An fsync on a node's disk is overdue. */

@@ -3,6 +3,7 @@ package io.nextval.server.node;
 import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.cluster.NodeGroups;
 import io.nextval.server.cluster.memory.BudgetController;
+import io.nextval.server.cluster.memory.CapacityMonitor;
 import io.nextval.server.cluster.memory.Summarizer;
 import io.nextval.server.clusterstatus.ClusterStatusCollector;
 import io.nextval.server.config.Auth;
@@ -151,6 +152,7 @@ public final class Node implements AutoCloseable {
         meters.slowCalls().nameBy((group, id) -> sequenceName(joined, group, id));
         opened(new BudgetController(joined));
         opened(new Summarizer(joined));
+        opened(new CapacityMonitor(joined));
         ClusterStatusCollector clusterStatus =
                 opened(
                         new ClusterStatusCollector(

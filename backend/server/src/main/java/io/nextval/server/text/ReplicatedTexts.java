@@ -54,6 +54,24 @@ public final class ReplicatedTexts {
                     rule(
                             "too many comments in group %s: the limit is %s bytes of all together",
                             "too many comments in group %s: the limit is %s bytes in total"),
+                    rule(
+                            "sequence \"%s\" would exceed its default quota: the remaining memory is reserved for smaller sequences",
+                            "sequence \"%s\" would exceed its default quota: a sequence may use 8/9 of the memory budget that other data leaves"),
+                    rule(
+                            "Ask an operator for more memory or for a quota of its own (ALTER SEQUENCE … QUOTA). nextval.sequence_usage shows what each sequence holds.",
+                            "Give every node a larger heap, or summarize old accounts with ALTER SEQUENCE … SUMMARIZE AFTER '…', which PROTECTED allows. For keys without accounts, shorten KEEP KEYS. \"nextval status\" gives the statement that fits."),
+                    rule(
+                            "Ask an operator to give every node a larger heap, or to free memory: \"nextval status\" names the largest consumers.",
+                            "Give every node a larger heap, or summarize old accounts with ALTER SEQUENCE … SUMMARIZE AFTER '…', which PROTECTED allows. For keys without accounts, shorten KEEP KEYS. \"nextval status\" gives the statement that fits."),
+                    rule(
+                            "Ask an operator to free memory: nextval.sequence_usage shows what each sequence holds.",
+                            "Upgrade every node to release 0.5.0 or later, which ends this limit."),
+                    rule(
+                            "Keep keys for a shorter time, as in ALTER SEQUENCE … KEEP KEYS '7 days', or use nextval.",
+                            "Upgrade every node to release 0.5.0 or later, which ends this limit. If a heap is full, give every node a larger one. A shorter KEEP KEYS frees only keys without an account."),
+                    rule(
+                            "Drop sequences that are not needed, or add groups.",
+                            "Upgrade every node to release 0.5.0 or later, which ends this limit."),
                     rule("It is defined otherwise, and %s.", "Its definition differs, and %s."),
                     rule(
                             "Give it the definition that it has there.",

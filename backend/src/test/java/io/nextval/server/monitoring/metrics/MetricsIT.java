@@ -114,7 +114,9 @@ class MetricsIT {
         assertThat(EnumSet.complementOf(EnumSet.copyOf(seen)))
                 .as("only with TLS, or near a memory limit")
                 .containsExactly(
-                        Metric.CERTIFICATE_EXPIRY_TIMESTAMP_SECONDS, Metric.SEQUENCE_MEMORY_BYTES);
+                        Metric.CERTIFICATE_EXPIRY_TIMESTAMP_SECONDS,
+                        Metric.SEQUENCE_MEMORY_BYTES,
+                        Metric.SEQUENCE_CAPACITY_DAYS_LEFT);
         for (Metric metric : seen) {
             String type = metric.type() == Metric.Type.INFO ? "gauge" : metric.type().name();
             assertThat(text)

@@ -84,7 +84,7 @@ public final class BudgetController implements AutoCloseable {
             long used = shares.stream().mapToLong(Share::usedBytes).sum();
             view.setFullWithoutBudget(heapBytes == 0 && used >= plan.dataBytes(shares.size()));
             if (reportDue) {
-                view.setMemory(monitor.report(plan));
+                view.setMemory(monitor.report(plan, view.capacity()));
             }
             boolean sweeps = reportDue && isWorthSweeping(view.memory());
             for (GroupReplica replica : replicas) {

@@ -1,5 +1,6 @@
 package io.nextval.server.cluster.memory;
 
+import io.nextval.server.cluster.CapacityForecast;
 import io.nextval.server.cluster.MemoryReport;
 import io.nextval.server.cluster.MemoryReport.Limit;
 import io.nextval.server.config.HeapPlan;
@@ -35,7 +36,7 @@ final class MemoryMonitor {
         this.replicas = replicas;
     }
 
-    MemoryReport report(HeapPlan plan) {
+    MemoryReport report(HeapPlan plan, CapacityForecast capacity) {
         MemoryReport report =
                 MemoryReport.of(
                         plan,
@@ -56,10 +57,16 @@ final class MemoryMonitor {
                 String text =
                         MemoryReport.naming(
                                 report.warning(limit), report.largest(limit), any -> true);
-                LOG.warn("{}; {}", text.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", "?"), limit.advice());
+                String advice = limit == Limit.DATA ? capacity.advice(true) : limit.advice();
+                LOG.warn("{}", oneLine(text + "; " + advice));
             }
         }
         return report;
+    }
+
+    /** The name of a sequence must not forge a line of the log. */
+    static String oneLine(String text) {
+        return text.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", "?");
     }
 
     private List<SequenceMemory> search() {

@@ -107,7 +107,7 @@ public final class FailureFrames {
                 Retry.SAFE,
                 "no room for more data: this node's memory budget is used up",
                 "The cluster has no shared budget until every node has been upgraded.",
-                "Forget old accounts, drop sequences, or give every node a larger heap; then upgrade or remove the older nodes.",
+                "Give every node a larger heap, and upgrade or remove the older nodes.",
                 0);
     }
 

@@ -95,6 +95,10 @@ enum Metric {
             "limit",
             "Used fraction of a limit. `limit` is `data` (the memory budget),"
                     + " `clients`, `answers`, `accounts`, `keys` or `sequences`. The last three are fixed limits of releases before 0.5.0, and are 0 once all nodes are upgraded."),
+    CAPACITY_DAYS_LEFT(
+            Type.GAUGE,
+            "",
+            "Days until the memory budget or a quota refuses draws, at the recent rate. 0 while draws are refused; 36500 if nothing grows."),
     LOG_SIZE_BYTES(Type.GAUGE, "group", "Size of the Raft log's files."),
     DISK_FREE_BYTES(Type.GAUGE, "", "Usable space on the file system of the data directory."),
     DISK_SIZE_BYTES(Type.GAUGE, "", "Size of the file system of the data directory."),
@@ -117,6 +121,10 @@ enum Metric {
             "schema, sequence",
             "Heap accounted to each of the three largest sequences. Reported"
                     + " only while at least 80% of a limit is used."),
+    SEQUENCE_CAPACITY_DAYS_LEFT(
+            Type.GAUGE,
+            "schema, sequence, statement",
+            "Days until draws are refused, for each sequence that is refused, or whose growth causes a refusal within 180 days. `statement` is the SQL that postpones it, and is empty if only a larger heap does."),
     SEQUENCE_OPEN_NUMBERS(
             Type.GAUGE,
             "schema, sequence",

@@ -1,5 +1,7 @@
 package io.nextval.server.monitoring.metrics;
 
+import io.nextval.server.cluster.CapacityForecast;
+import io.nextval.server.cluster.CapacityWarning;
 import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.cluster.MemoryReport;
 import io.nextval.server.cluster.MoveProgress;
@@ -68,6 +70,7 @@ record MetricsCollector(
         slots(families);
         sequences(families, actor);
         memory(families, actor);
+        capacity(families, actor);
         return families;
     }
 
@@ -192,6 +195,23 @@ record MetricsCollector(
             if (actor.mayMonitor(info) && reported.add(info.fullName())) {
                 families.gauge(
                         Metric.SEQUENCE_MEMORY_BYTES, found.bytes(), info.schema(), info.name());
+            }
+        }
+    }
+
+    private void capacity(MetricFamilies families, Actor actor) {
+        CapacityForecast forecast = view.capacity();
+        families.gauge(Metric.CAPACITY_DAYS_LEFT, forecast.daysLeft());
+        Set<SequenceName> reported = new HashSet<>();
+        for (CapacityWarning warning : forecast.warnings()) {
+            SequenceInfo info = warning.sequence();
+            if (actor.mayMonitor(info) && reported.add(info.fullName())) {
+                families.gauge(
+                        Metric.SEQUENCE_CAPACITY_DAYS_LEFT,
+                        warning.daysLeft(),
+                        info.schema(),
+                        info.name(),
+                        warning.statement());
             }
         }
     }

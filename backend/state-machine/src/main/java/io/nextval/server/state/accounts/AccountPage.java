@@ -126,6 +126,11 @@ final class AccountPage {
         return firstSettledMillis <= untilMillis;
     }
 
+    /** When the oldest settled account that is still whole was settled; the maximum if none is. */
+    long firstSettledMillis() {
+        return firstSettledMillis;
+    }
+
     boolean hasSummaries() {
         return hasSummaries;
     }

@@ -65,7 +65,7 @@ public final class Accounts implements AccountList {
     private long open;
 
     /** The latest time of a draw while {@link #inTimeOrder} holds, else -1. Not replicated. */
-    private long latestMillis;
+    long latestMillis;
 
     /** False while the accounts are known to be in order. Not replicated. */
     private boolean orderInDoubt;

@@ -24,7 +24,6 @@ import java.util.Objects;
  * capacity, and smaller ones can still grow.
  */
 final class Quotas {
-    private static final int RESERVE_PART = 8;
 
     private Quotas() {}
 
@@ -98,8 +97,8 @@ final class Quotas {
                                         + table.memory().budget().reasonReserveBytes()));
     }
 
-    private static boolean leavesReserve(long own, long more, long free) {
-        return free - more >= (own + more) / RESERVE_PART;
+    static boolean leavesReserve(long own, long more, long free) {
+        return free - more >= (own + more) / Quota.RESERVE_PART;
     }
 
     private static long freeAccountBytes(SequenceTable table) {
