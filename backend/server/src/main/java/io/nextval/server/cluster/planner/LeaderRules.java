@@ -211,6 +211,8 @@ final class LeaderRules {
         boolean returnsIt =
                 reported.version() == ClusterVersion.FIRST
                         && (own.slowDisk() || own.connectivity() != Connectivity.FULL);
+        // So does a node that is cut off from the catalog, and has not learnt that this one leaves.
+        returnsIt |= catalog.isLeaving(self) && reported.connectivity() == Connectivity.CUT_OFF;
         return rankAsLeader(id, group)
                 .with(Flaw.DOWN, behind && !node.responsive())
                 .with(Flaw.BEHIND, behind)

@@ -235,6 +235,7 @@ final class RandomRun {
                 restartUpgraded(node);
             }
         }
+        cluster.run(1); // A node that was paused while it shut down exits only now.
         cluster.converge(600);
         int events = cluster.trace.size();
         cluster.run(QUIET_SECONDS);
