@@ -89,7 +89,7 @@ public record MemoryReport(
                     state.memory().usage(),
                     state.size(),
                     state.keyCount(),
-                    state.sequences().limits());
+                    state.memory().fixedLimits());
         }
     }
 

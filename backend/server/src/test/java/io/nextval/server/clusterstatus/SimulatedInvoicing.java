@@ -20,7 +20,6 @@ import io.nextval.server.command.SetBudgetCommand;
 import io.nextval.server.command.SetClusterVersionCommand;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.sequences.DueSummaries;
-import io.nextval.server.state.sequences.GrowthScanner;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Slots;
 import io.nextval.sql.Days;
@@ -47,7 +46,6 @@ final class SimulatedInvoicing {
     private final SequenceDefinition definition;
     private final DueSummaries summaries = new DueSummaries();
     private GroupState state = GroupState.empty(1);
-    private GrowthScanner scanner = new GrowthScanner();
     private CapacityForecast forecast = CapacityForecast.NONE;
     private long logMillis;
     private long budgetBytes;
@@ -163,7 +161,7 @@ final class SimulatedInvoicing {
     private void look() {
         forecast =
                 forecast.next(
-                        List.of(scanner.prepare(state.sequences()).apply(wallMillis())),
+                        List.of(state.memory().growth().apply(wallMillis())),
                         budgetBytes - state.memory().dataBytes(),
                         wallMillis());
     }
@@ -171,7 +169,6 @@ final class SimulatedInvoicing {
     /** Keeps only what a snapshot holds. */
     void restart() {
         state = GroupState.restore(state.snapshot());
-        scanner = new GrowthScanner();
         forecast = CapacityForecast.NONE;
         look();
     }

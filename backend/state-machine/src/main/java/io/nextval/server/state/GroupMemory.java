@@ -2,17 +2,21 @@ package io.nextval.server.state;
 
 import io.nextval.server.state.catalog.Catalog;
 import io.nextval.server.state.clients.ClientTable;
+import io.nextval.server.state.memory.FixedLimits;
 import io.nextval.server.state.memory.HeapBytes;
 import io.nextval.server.state.memory.MemoryBudget;
 import io.nextval.server.state.memory.MemoryUsage;
 import io.nextval.server.state.memory.MemoryUsage.Kind;
+import io.nextval.server.state.sequences.GrowthScanner;
 import io.nextval.server.state.sequences.LargestSequences;
 import io.nextval.server.state.sequences.SequenceTable;
+import io.nextval.server.state.view.GroupGrowth;
 import io.nextval.server.state.view.SequenceMemory;
 
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /**
@@ -23,6 +27,7 @@ public final class GroupMemory {
     private final Catalog catalog;
     private final SequenceTable sequences;
     private final ClientTable clients;
+    private final GrowthScanner growth = new GrowthScanner();
     private volatile MemoryBudget budget = MemoryBudget.NONE;
     private volatile long dataBytes;
 
@@ -53,6 +58,19 @@ public final class GroupMemory {
     /** {@link MemoryUsage#dataBytes} after the last entry. Thread-safe. */
     public long dataBytes() {
         return dataBytes;
+    }
+
+    /** The limits that apply besides the budget. */
+    public FixedLimits fixedLimits() {
+        return sequences.limits();
+    }
+
+    /**
+     * Prepares a scan of how the sequences grow. The result takes the wall clock in milliseconds,
+     * and may be called on another thread while entries are applied, but by one thread at a time.
+     */
+    public LongFunction<GroupGrowth> growth() {
+        return growth.prepare(sequences);
     }
 
     public MemoryUsage usage() {

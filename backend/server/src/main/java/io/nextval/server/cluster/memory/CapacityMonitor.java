@@ -7,7 +7,6 @@ import io.nextval.server.cluster.MemoryReport;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.state.memory.MemoryUsage;
 import io.nextval.server.state.memory.MemoryUsage.Kind;
-import io.nextval.server.state.sequences.GrowthScanner;
 import io.nextval.server.state.view.GroupGrowth;
 import io.nextval.server.threads.DaemonThreads;
 import io.nextval.server.threads.Periodic;
@@ -38,7 +37,6 @@ public final class CapacityMonitor implements AutoCloseable {
     private static final long FORECAST_AGAIN_NANOS = TimeUnit.DAYS.toNanos(1);
 
     private final ClusterView view;
-    private final Map<Integer, GrowthScanner> scanners = new HashMap<>();
 
     /** When a refusal (true) and a forecast (false) were last logged. */
     private final Map<Boolean, Long> warnedNanos = new HashMap<>();
@@ -61,11 +59,7 @@ public final class CapacityMonitor implements AutoCloseable {
         List<GroupGrowth> groups = new ArrayList<>();
         if (usage.bytes(Kind.KEYS) + usage.bytes(Kind.ACCOUNTS) + usage.bytes(Kind.COUNTERS) > 0) {
             for (GroupReplica replica : view.replicas()) {
-                GrowthScanner scanner =
-                        scanners.computeIfAbsent(replica.group(), group -> new GrowthScanner());
-                groups.add(
-                        replica.lastKnown(state -> scanner.prepare(state.sequences()))
-                                .apply(wallMillis));
+                groups.add(replica.lastKnown(state -> state.memory().growth()).apply(wallMillis));
             }
         }
         CapacityForecast forecast =
