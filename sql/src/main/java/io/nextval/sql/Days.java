@@ -42,6 +42,17 @@ public final class Days {
         return LocalDate.ofEpochDay(day - BEFORE_1970);
     }
 
+    /** The day in UTC of a time in milliseconds since 1970. */
+    public static int ofMillis(long millis) {
+        return Math.toIntExact(Math.floorDiv(millis, 86_400_000L) + BEFORE_1970);
+    }
+
+    /** The month of a day, counted from the year 0. */
+    public static int month(int day) {
+        LocalDate date = date(day);
+        return 12 * date.getYear() + date.getMonthValue() - 1;
+    }
+
     /** The date as {@code 2026-03-31}. */
     public static String text(int day) {
         return date(day).toString();

@@ -33,9 +33,6 @@ public record Summary(
 
     private static final String ATTEMPT = " [attempt ";
 
-    private static final ThreadLocal<MessageDigest> SHA_256 =
-            ThreadLocal.withInitial(Summary::sha256);
-
     public Summary {
         Texts.check("the key", lastKey, CommandLimits.KEY_BYTES_MAX);
         if (!isPossible(firstDay, lastDay, dateDigest)
@@ -95,7 +92,7 @@ public record Summary(
     /** The first eight bytes of the SHA-256 of the number, a comma and the text, in UTF-8. */
     public static long hash(long number, String text) {
         byte[] bytes = (number + "," + text).getBytes(StandardCharsets.UTF_8);
-        return ByteBuffer.wrap(SHA_256.get().digest(bytes)).getLong();
+        return ByteBuffer.wrap(sha256().digest(bytes)).getLong();
     }
 
     private static MessageDigest sha256() {

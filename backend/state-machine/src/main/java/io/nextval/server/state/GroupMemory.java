@@ -1,5 +1,6 @@
 package io.nextval.server.state;
 
+import io.nextval.server.command.SummarizeCommand;
 import io.nextval.server.state.catalog.Catalog;
 import io.nextval.server.state.clients.ClientTable;
 import io.nextval.server.state.memory.FixedLimits;
@@ -8,6 +9,7 @@ import io.nextval.server.state.memory.MemoryBudget;
 import io.nextval.server.state.memory.MemoryUsage;
 import io.nextval.server.state.memory.MemoryUsage.Kind;
 import io.nextval.server.state.sequences.GrowthScanner;
+import io.nextval.server.state.sequences.DueSummaries;
 import io.nextval.server.state.sequences.LargestSequences;
 import io.nextval.server.state.sequences.SequenceTable;
 import io.nextval.server.state.view.GroupGrowth;
@@ -30,6 +32,7 @@ public final class GroupMemory {
     private final GrowthScanner growth = new GrowthScanner();
     private volatile MemoryBudget budget = MemoryBudget.NONE;
     private volatile long dataBytes;
+    private final DueSummaries summaries = new DueSummaries();
 
     public GroupMemory(Catalog catalog, SequenceTable sequences, ClientTable clients) {
         this.catalog = catalog;
@@ -71,6 +74,25 @@ public final class GroupMemory {
      */
     public LongFunction<GroupGrowth> growth() {
         return growth.prepare(sequences);
+    }
+
+    /** Whether a sequence has the option SUMMARIZE AFTER. Thread-safe. */
+    public boolean summarizes() {
+        return sequences.summarizes();
+    }
+
+    /**
+     * Prepares a search for the summaries that are due at a wall-clock time. The result scans a
+     * snapshot of all sequences. Only one thread may call these searches and {@link #searchAgain}.
+     */
+    public LongFunction<List<SummarizeCommand>> dueSummaries() {
+        var view = sequences.view();
+        return wallMillis -> summaries.find(view, wallMillis);
+    }
+
+    /** See {@link DueSummaries#searchAgain}. */
+    public void searchAgain() {
+        summaries.searchAgain();
     }
 
     public MemoryUsage usage() {

@@ -3,7 +3,6 @@ package io.nextval.server.cluster.memory;
 import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.command.SummarizeCommand;
 import io.nextval.server.consensus.raft.GroupReplica;
-import io.nextval.server.state.sequences.DueSummaries;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.threads.DaemonThreads;
 import io.nextval.server.threads.Periodic;
@@ -11,9 +10,7 @@ import io.nextval.server.threads.Periodic;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -36,7 +33,7 @@ public final class Summarizer implements AutoCloseable {
     private static final int SEARCH_SHARE = 100;
 
     private final ClusterView view;
-    private final Map<Integer, DueSummaries> groups = new HashMap<>();
+
     private final ScheduledExecutorService thread;
 
     /** Starts the thread. */
@@ -49,17 +46,15 @@ public final class Summarizer implements AutoCloseable {
     private long tick() {
         long searchNanos = 0;
         for (GroupReplica replica : view.replicas()) {
-            if (mayPropose(replica) && replica.state().sequences().summarizes()) {
-                DueSummaries due =
-                        groups.computeIfAbsent(replica.group(), group -> new DueSummaries());
+            if (mayPropose(replica) && replica.state().memory().summarizes()) {
+
                 long begin = System.nanoTime();
                 List<SummarizeCommand> commands =
-                        due.find(
-                                replica.lastKnown(state -> state.sequences().view()),
-                                view.clock().now().toEpochMilli());
+                        replica.lastKnown(state -> state.memory().dueSummaries())
+                                .apply(view.clock().now().toEpochMilli());
                 searchNanos += System.nanoTime() - begin;
                 if (!proposeAll(replica, commands)) {
-                    due.searchAgain();
+                    replica.state().memory().searchAgain();
                 }
             }
         }

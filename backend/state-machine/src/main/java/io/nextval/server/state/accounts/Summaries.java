@@ -7,7 +7,6 @@ import io.nextval.server.command.Summary;
 import io.nextval.server.state.view.Account;
 import io.nextval.sql.Days;
 
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -29,7 +28,6 @@ import java.util.stream.IntStream;
  * know that, or it would take the true date for a changed one.
  */
 public final class Summaries {
-    private static final long DAY_MILLIS = 86_400_000;
 
     /** A page that has accounts to summarize: one of its numbers, and how many accounts it has. */
     public record DuePage(long number, int accounts) {}
@@ -147,11 +145,7 @@ public final class Summaries {
     /** The month of the latest document. Without dates, it is that of the first draw in UTC. */
     private static int month(Account range, Summary summary) {
         long millis = range.drawnMillis() == 0 ? range.endedMillis() : range.drawnMillis();
-        LocalDate date =
-                summary.hasDates()
-                        ? Days.date(summary.lastDay())
-                        : LocalDate.ofEpochDay(millis / DAY_MILLIS);
-        return 12 * date.getYear() + date.getMonthValue();
+        return Days.month(summary.hasDates() ? summary.lastDay() : Days.ofMillis(millis));
     }
 
     /** A key takes more memory than the rest of a summary, and one shows the table's name. */

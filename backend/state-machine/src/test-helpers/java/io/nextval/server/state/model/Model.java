@@ -185,9 +185,11 @@ public final class Model {
 
     /** The next command restores a summary over these accounts of a counter. */
     void expectSummary(String name, CounterChoice counter) {
+        ModelSequence s = requireNonNull(sequences.get(name));
         replaced =
-                SummaryModel.all(
-                        state.accounts(name, requireNonNull(sequences.get(name)).id(counter)));
+                s.accepts(counter)
+                        ? SummaryModel.all(state.accounts(name, s.id(counter)))
+                        : List.of();
     }
 
     void renamed(String from, String to) {
