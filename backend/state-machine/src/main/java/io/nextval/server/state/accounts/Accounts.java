@@ -29,17 +29,6 @@ import java.util.stream.Stream;
  * accounts between others.
  */
 public final class Accounts implements AccountList {
-    /** The result of a request to settle or void a number. */
-    public enum Ending {
-        ENDED,
-        /** The number has already ended in the same way, with the same reason. */
-        SAID_BEFORE,
-        CONTRADICTED,
-        /** It is in a skipped range, which would be split. */
-        SKIPPED,
-        UNKNOWN,
-        FORGOTTEN
-    }
 
     /** The limit on distinct user names in the restored accounts of one sequence. */
     public static final int RESTORED_USERS_MAX = 100_000;
@@ -186,13 +175,7 @@ public final class Accounts implements AccountList {
 
     @Override
     public long summarizedCount() {
-        return IntStream.range(0, pageCount)
-                .mapToObj(this::page)
-                .filter(AccountPage::hasSummaries)
-                .flatMap(page -> Arrays.stream(page.accounts()))
-                .filter(account -> account.summary() != null)
-                .mapToLong(Account::count)
-                .sum();
+        return Summaries.rangesOf(this).mapToLong(Account::count).sum();
     }
 
     @Override
@@ -431,31 +414,7 @@ public final class Accounts implements AccountList {
 
     @Override
     public Iterator<Account> summaries() {
-        return Summaries.rangesOf(this);
-    }
-
-    /**
-     * What {@link #end} would answer.
-     *
-     * @param reason why the number is void; null to settle it
-     */
-    public Ending ending(long number, @Nullable String reason) {
-        Account account = find(number);
-        if (account == null) {
-            return isForgotten(number) ? Ending.FORGOTTEN : Ending.UNKNOWN;
-        } else if (account.span() != null) {
-            Ending summarized = reason == null ? Ending.SAID_BEFORE : Ending.CONTRADICTED;
-            return !isOf(account, number)
-                    ? Ending.UNKNOWN
-                    : account.summary() == null ? Ending.SKIPPED : summarized;
-        } else if (account.open()) {
-            return Ending.ENDED;
-        }
-        boolean same =
-                reason == null
-                        ? account.state() == Account.State.SETTLED
-                        : reason.equals(account.reason());
-        return same ? Ending.SAID_BEFORE : Ending.CONTRADICTED;
+        return Summaries.rangesOf(this).iterator();
     }
 
     /** Settles an open or skipped number, or makes it void if there is a reason. */
@@ -633,10 +592,5 @@ public final class Accounts implements AccountList {
 
     public int pageCount() {
         return pageCount;
-    }
-
-    /** A packed page, as stored in a snapshot. */
-    byte[] pageInSnapshot(int index) {
-        return page(index).bytesInSnapshot();
     }
 }

@@ -35,7 +35,7 @@ public final class AccountsCodec {
 
     /** Writes one page. Pages must be written in order. */
     public static void writePage(ByteWriter out, Accounts accounts, int page) {
-        byte[] packed = accounts.pageInSnapshot(page);
+        byte[] packed = accounts.page(page).bytesInSnapshot();
         out.writeUnsigned(packed.length);
         out.writeBytes(packed);
     }

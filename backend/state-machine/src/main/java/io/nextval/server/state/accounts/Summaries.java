@@ -9,10 +9,10 @@ import io.nextval.sql.Days;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Iterator;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Replaces settled accounts with ranges. Stateless. The result is replicated state, so the rules
@@ -92,13 +92,12 @@ public final class Summaries {
         return account != null && account.summary() != null && Accounts.isOf(account, number);
     }
 
-    static Iterator<Account> rangesOf(Accounts accounts) {
+    static Stream<Account> rangesOf(Accounts accounts) {
         return IntStream.range(0, accounts.pageCount())
                 .mapToObj(accounts::page)
                 .filter(AccountPage::hasSummaries)
                 .flatMap(page -> Arrays.stream(page.accounts(), 0, page.count()))
-                .filter(account -> account.summary() != null)
-                .iterator();
+                .filter(account -> account.summary() != null);
     }
 
     /** A settled account as a range of one number. */

@@ -12,6 +12,7 @@ import io.nextval.server.state.access.AccessRefusals;
 import io.nextval.server.state.access.Caller;
 import io.nextval.server.state.accounts.AccountBook;
 import io.nextval.server.state.accounts.Accounts;
+import io.nextval.server.state.accounts.Ending;
 import io.nextval.server.state.memory.HeapBytes;
 import io.nextval.server.state.sequences.CounterAccess.Use;
 import io.nextval.server.state.value.Answer;
@@ -189,7 +190,7 @@ public final class AccountCommands {
         long ended = 0;
         for (long number : numbers) {
             // The same number may be named twice.
-            if (accounts.ending(number, reason) != Accounts.Ending.SAID_BEFORE) {
+            if (Ending.of(accounts, number, reason) != Ending.SAID_BEFORE) {
                 accounts.end(number, reason, table.accountBook());
                 ended++;
             }
@@ -215,16 +216,16 @@ public final class AccountCommands {
         @Nullable Answer add(Accounts accounts, SequenceName name, List<Long> numbers) {
             Set<Long> distinctOpen = new HashSet<>();
             for (long number : numbers) {
-                Accounts.Ending ending = accounts.ending(number, reason);
+                Ending ending = Ending.of(accounts, number, reason);
                 Answer refusal = refusal(ending, accounts, name, number);
                 if (refusal != null) {
                     return refusal;
-                } else if (ending == Accounts.Ending.SKIPPED) {
+                } else if (ending == Ending.SKIPPED) {
                     splits++;
                     splitBytes +=
                             Accounts.heapBytesOf(Objects.requireNonNull(accounts.find(number)))
                                     + Accounts.bytesOf(1, reason);
-                } else if (ending == Accounts.Ending.ENDED) {
+                } else if (ending == Ending.ENDED) {
                     distinctOpen.add(number);
                 }
             }
@@ -267,7 +268,7 @@ public final class AccountCommands {
     }
 
     private static @Nullable Answer refusal(
-            Accounts.Ending ending, Accounts accounts, SequenceName name, long number) {
+            Ending ending, Accounts accounts, SequenceName name, long number) {
         return switch (ending) {
             case ENDED, SKIPPED, SAID_BEFORE -> null;
             case UNKNOWN -> AccountAnswers.notDrawn(name, number);

@@ -2,7 +2,6 @@ package io.nextval.server.state.accounts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.state.accounts.Accounts.Ending;
 import io.nextval.server.state.snapshot.SnapshotFormat;
 import io.nextval.server.state.snapshot.SnapshotFormatException;
 import io.nextval.server.state.view.Account;
@@ -183,7 +182,7 @@ class AccountsTest {
                         : (account.reason() != null) == isVoid
                                 ? Ending.SAID_BEFORE
                                 : Ending.CONTRADICTED;
-        assertThat(accounts.ending(account.number(), reason)).isEqualTo(expected);
+        assertThat(Ending.of(accounts, account.number(), reason)).isEqualTo(expected);
         if (account.open()) {
             accounts.end(account.number(), reason, book);
             model.set(at, account.ended(reason, now, book.user()));
