@@ -243,8 +243,15 @@ final class TenYearsIT {
     }
 
     private static String heap() {
-        ManagementFactory.getMemoryMXBean().gc();
-        return "%,d bytes"
-                .formatted(ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
+        // The serial collector leaves some garbage in place at three of four full collections.
+        long least = Long.MAX_VALUE;
+        for (int i = 0; i < 4; i++) {
+            ManagementFactory.getMemoryMXBean().gc();
+            least =
+                    Math.min(
+                            least,
+                            ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
+        }
+        return "%,d bytes".formatted(least);
     }
 }

@@ -144,7 +144,7 @@ class LostAnswersIT {
                         .until(
                                 () -> {
                                     write(n1);
-                                    n1.snapshot(replica(n1));
+                                    n1.snapshot(replica(n1), SnapshotRequest.ALWAYS);
                                     return division(n1).getRaftLog().getStartIndex() > 1;
                                 });
 

@@ -57,7 +57,7 @@ class OrderedSnapshotIT {
                 assertThat(answer).isInstanceOf(Answer.Registered.class);
                 long applied = machine.getLastAppliedTermIndex().getIndex();
 
-                node.snapshot(replica);
+                node.snapshot(replica, SnapshotRequest.ALWAYS);
 
                 await("snapshot " + i + " holds entry " + applied)
                         .atMost(LIMIT)

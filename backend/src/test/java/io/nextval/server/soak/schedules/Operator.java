@@ -2,6 +2,7 @@ package io.nextval.server.soak.schedules;
 
 import io.nextval.server.cluster.membership.Layout;
 import io.nextval.server.consensus.raft.ReplicaLogs;
+import io.nextval.server.consensus.raft.SnapshotRequest;
 import io.nextval.server.soak.schedules.LocalNode.Running;
 import io.nextval.server.soak.testbed.Patience;
 import io.nextval.server.soak.wire.MessageKind;
@@ -102,7 +103,7 @@ final class Operator {
 
     private static boolean compact(Running node) {
         long committed = node.replica().committed();
-        node.raft().snapshot(node.replica());
+        node.raft().snapshot(node.replica(), SnapshotRequest.ALWAYS);
         boolean saved =
                 Patience.within(
                         SNAPSHOT_LIMIT.dividedBy(2),

@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,7 +83,11 @@ class LargeKeysTest {
         state = GroupState.empty(1);
         begin = System.nanoTime();
         try (FileChannel in = FileChannel.open(file)) {
-            state = GroupState.restore(in.map(FileChannel.MapMode.READ_ONLY, 0, in.size()));
+            ByteBuffer mapped = in.map(FileChannel.MapMode.READ_ONLY, 0, in.size());
+            state =
+                    GroupState.restore(
+                            (offset, bytesMin) -> mapped.duplicate().position((int) offset).slice(),
+                            in.size());
         }
         tell("ms to read it", millis(begin));
         tell("MB of heap then", heapMegabytes());
