@@ -37,6 +37,11 @@ public record AccountBatch(boolean checkOnly, CounterChoice counter, List<Accoun
     /** An upper bound on the encoded size of one entry. */
     private static final int ENTRY_BYTES_MAX = 2_700;
 
+    /**
+     * A summary may be compared with all accounts that it covers, so their count is limited too.
+     */
+    private static final int SUMMARIZED_MAX = 5 * Summary.NUMBERS_MAX;
+
     private static final int KIND_MASK = 15;
     private static final int NEW_DRAWER = 16;
     private static final int NEW_ENDER = 32;
@@ -64,7 +69,12 @@ public record AccountBatch(boolean checkOnly, CounterChoice counter, List<Accoun
             }
             int end = Math.min(entries.size(), next + ENTRIES_MAX);
             AccountEntry before = ORIGIN;
+            long summarized = 0;
             for (; next < end && out.size() + ENTRY_BYTES_MAX <= BYTES_MAX; next++) {
+                summarized += entries.get(next).summarizedCount();
+                if (summarized > SUMMARIZED_MAX) {
+                    break;
+                }
                 write(out, entries.get(next), before);
                 if (ofCounter) {
                     out.writeUnsigned(entries.get(next).day());
@@ -126,6 +136,9 @@ public record AccountBatch(boolean checkOnly, CounterChoice counter, List<Accoun
             before = read(in, before);
             entries.add(ofCounter ? before.on((int) in.readUpTo(Days.MAX, "date")) : before);
         }
+        in.require(
+                entries.stream().mapToLong(AccountEntry::summarizedCount).sum() <= SUMMARIZED_MAX,
+                "too many summarized numbers");
         return new AccountBatch(checkOnly, counter, entries);
     }
 

@@ -151,14 +151,19 @@ public record AccountEntry(
 
     /** Whether this is a range of at most {@link Summary#NUMBERS_MAX} numbers. */
     public static boolean isSummarizedRange(long first, long last, long step) {
-        if (!isRange(first, last, step)) {
-            return false;
-        }
-        long steps =
-                step > 0
-                        ? Long.divideUnsigned(last - first, step)
-                        : Long.divideUnsigned(first - last, -step);
-        return Long.compareUnsigned(steps, Summary.NUMBERS_MAX) < 0;
+        return isRange(first, last, step)
+                && Long.compareUnsigned(steps(first, last, step), Summary.NUMBERS_MAX) < 0;
+    }
+
+    private static long steps(long first, long last, long step) {
+        return step > 0
+                ? Long.divideUnsigned(last - first, step)
+                : Long.divideUnsigned(first - last, -step);
+    }
+
+    /** How many numbers the entry summarizes; 0 if it is no summary. */
+    long summarizedCount() {
+        return summary == null ? 0 : steps(number, last, step) + 1;
     }
 
     /** A range of settled numbers, with the times of its first draw and of its last settle. */

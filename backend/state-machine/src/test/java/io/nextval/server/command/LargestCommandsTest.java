@@ -66,6 +66,7 @@ class LargestCommandsTest {
         one(group, new SetClusterVersionCommand(ClusterVersion.CURRENT));
         definitions();
         numbers();
+        summaries();
         tasks();
         cluster();
         for (Command sample : SampleCommands.all()) {
@@ -220,6 +221,53 @@ class LargestCommandsTest {
                         .max(Comparator.comparing(String::length))
                         .orElseThrow();
         apply(group, new AddKeysCommand(ticket(), "public", "keys", longest));
+    }
+
+    private void summaries() {
+        SequenceOptions options = SequenceOptions.builder().summarizeAfterSeconds(60L).build();
+        apply(
+                group,
+                new AlterSequenceCommand(
+                        ticket(), "public", "accounts", false, options, false, null));
+        int size = CommandLimits.ENDED_NUMBERS_MAX;
+        for (long from = size; from < 100_000; from += size) {
+            long before = from;
+            one(
+                    group,
+                    new EndNumbersCommand(
+                            ticket(), "public", "accounts", list(size, i -> before + i), null));
+        }
+        long id = Objects.requireNonNull(group.sequenceInfo("public", "accounts")).id();
+        List<SummarizeCommand.Page> pages =
+                list(
+                        SummarizeCommand.PAGES_MAX,
+                        i -> new SummarizeCommand.Page(CounterChoice.NONE, 512L * (i + 3)));
+        assertThat(apply(group, new SummarizeCommand(id, 1_000_000, pages)))
+                .isEqualTo(new Answer.Created(512 * SummarizeCommand.PAGES_MAX));
+
+        // Each of these is compared with 10,000 whole accounts.
+        Summary none = Summary.of(1, Days.NONE, null);
+        List<String> packed =
+                new AccountBatch(
+                                false,
+                                list(
+                                        6,
+                                        i ->
+                                                AccountEntry.summarized(
+                                                        30_001L + 10_000L * i,
+                                                        40_000L + 10_000L * i,
+                                                        1,
+                                                        5,
+                                                        5,
+                                                        none)))
+                        .pack();
+        assertThat(packed).hasSize(2);
+        assertThat(
+                        apply(
+                                group,
+                                new RestoreAccountsCommand(
+                                        ticket(), "public", "accounts", packed.get(0))))
+                .isEqualTo(new Answer.Created(0));
     }
 
     /** Each is the first of its kind in the group, and ends before the next. */

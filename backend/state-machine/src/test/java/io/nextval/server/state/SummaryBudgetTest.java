@@ -44,7 +44,7 @@ final class SummaryBudgetTest {
                         .toList();
         int before = group.accounts(ACME, day).size();
 
-        leave(1_000);
+        leave(100);
         assertThat(sqlStateOf(restore(ranges))).isEqualTo("54000");
         assertThat(group.accounts(ACME, day)).hasSize(before);
 
@@ -88,10 +88,19 @@ final class SummaryBudgetTest {
         return AccountEntry.summarized(first, last, 1, 5, 5, new Summary(day, day, 1, 1L, ""));
     }
 
+    /** The first refusal, or else how many entries all batches have added. */
     private Answer restore(List<AccountEntry> entries) {
-        List<String> packed = new AccountBatch(false, new CounterChoice(ACME, day), entries).pack();
-        assertThat(packed).hasSize(1);
-        return group.call(
-                ticket -> new RestoreAccountsCommand(ticket, "public", NAME, packed.get(0)));
+        int added = 0;
+        for (String packed :
+                new AccountBatch(false, new CounterChoice(ACME, day), entries).pack()) {
+            Answer answer =
+                    group.call(
+                            ticket -> new RestoreAccountsCommand(ticket, "public", NAME, packed));
+            if (!(answer instanceof Answer.Created created)) {
+                return answer;
+            }
+            added += created.count();
+        }
+        return new Answer.Created(added);
     }
 }
