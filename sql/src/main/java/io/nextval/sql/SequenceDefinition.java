@@ -194,7 +194,7 @@ public record SequenceDefinition(
         if (afterSeconds == 0) {
             return null;
         } else if (!accounts) {
-            return "SUMMARIZE AFTER requires a sequence WITH ACCOUNTS";
+            return "SUMMARIZE AFTER requires a sequence with accounts: add WITH ACCOUNTS to the statement";
         }
         return afterSeconds >= keepKeysSeconds
                 ? null

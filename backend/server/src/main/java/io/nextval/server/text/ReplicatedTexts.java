@@ -82,6 +82,12 @@ public final class ReplicatedTexts {
                     rule(
                             "If the load was interrupted, run nextval import again. %s",
                             "If the load was interrupted, run the same nextval restore or nextval import again. %s"),
+                    rule(
+                            "Pass the key and the series exactly as the draw did; nextval.numbers shows them.",
+                            "Pass the key and the series exactly as the draw did; nextval.numbers shows them. A summarized number is already settled, and its key is no longer known."),
+                    rule(
+                            "The call was for %sWhat has this number is stored.",
+                            "The call was for %sA settled number belongs to a stored document."),
                     rule("ticket already settled", "request id was already acknowledged"),
                     rule("too many unsettled calls", "too many unacknowledged requests"),
                     rule(
