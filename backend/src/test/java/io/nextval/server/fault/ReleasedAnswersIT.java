@@ -37,9 +37,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -132,11 +130,11 @@ final class ReleasedAnswersIT {
         Method decode =
                 release.loadClass(BatchCodec.class.getName()).getMethod("decode", ByteBuffer.class);
         Method apply = state.getMethod("apply", decode.getReturnType());
-        Map<Integer, Object> theirs = new HashMap<>();
-        Map<Integer, GroupState> ours = new HashMap<>();
+        List<Object> theirs = new ArrayList<>();
+        List<GroupState> ours = new ArrayList<>();
         for (int group = 0; group <= ModelCluster.GROUPS; group++) {
-            theirs.put(group, state.getMethod("empty", int.class).invoke(null, group));
-            ours.put(group, GroupState.empty(group));
+            theirs.add(state.getMethod("empty", int.class).invoke(null, group));
+            ours.add(GroupState.empty(group));
         }
         List<String> answers = new ArrayList<>();
         boolean whole = true;
@@ -203,7 +201,7 @@ final class ReleasedAnswersIT {
         try {
             return decode.invoke(null, ByteBuffer.wrap(BatchCodec.encode(batch)));
         } catch (InvocationTargetException e) {
-            assertThat(e.getCause().getClass().getSimpleName()).isEqualTo("CommandFormatException");
+            assertThat(String.valueOf(e.getCause())).contains("CommandFormatException");
             return null;
         }
     }

@@ -27,8 +27,11 @@ class DocumentedErrorsTest {
     /** A string literal of five digits or capitals, with at least one digit. */
     private static final Pattern LITERAL = Pattern.compile("\"((?=[A-Z]*\\d)[0-9A-Z]{5})\"");
 
-    /** Literals that only look like a SQLSTATE: the default of {@code retryTimeout}. */
-    private static final Set<String> OTHER_LITERALS = Set.of("60000");
+    /**
+     * Literals that only look like a SQLSTATE: the default of {@code retryTimeout}, and a field of
+     * a FORMAT.
+     */
+    private static final Set<String> OTHER_LITERALS = Set.of("60000", "MOD97");
 
     @Test
     void hasOneRowForEachSqlStateAndNoOtherRow() throws Exception {

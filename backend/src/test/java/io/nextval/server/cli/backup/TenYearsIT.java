@@ -104,7 +104,8 @@ final class TenYearsIT {
         Year last = years.get(years.size() - 1);
         assertThat(last.budgetBytes()).isLessThan(first.budgetBytes() * 5 / 4);
         assertThat(last.snapshotBytes()).isLessThan(first.snapshotBytes() * 5 / 4);
-        assertThat(last.writtenPerInvoice()).isLessThan(first.writtenPerInvoice() * 1.1);
+        // With few tenants there is one entry a day, so a snapshot may be due for most of a day.
+        assertThat(last.writtenPerInvoice()).isLessThan(first.writtenPerInvoice() * 5 / 4);
         if (DATA.isEmpty()) {
             try (LocalNode node = LocalNode.start(data.resolve("year-10"))) {
                 assertThat(Sql.rows(node.url(), "SELECT sum(count) FROM nextval.numbers"))

@@ -266,10 +266,10 @@ class EndedNumbersTest {
         one(state, new SetClusterVersionCommand(ClusterVersion.V0_4));
         one(state, new SetBudgetCommand(4L << 30, 1_600L << 20, 1 << 20, 1_600L << 20));
         long drawn = 0;
-        Answer answer;
-        while ((answer = one(state, drawing(StateLimits.ACCOUNTS_PER_DRAW_MAX)))
-                instanceof Answer.Granted) {
+        Answer answer = one(state, drawing(StateLimits.ACCOUNTS_PER_DRAW_MAX));
+        while (answer instanceof Answer.Granted) {
             drawn += StateLimits.ACCOUNTS_PER_DRAW_MAX;
+            answer = one(state, drawing(StateLimits.ACCOUNTS_PER_DRAW_MAX));
         }
         // 8/9 of 256 MiB, at 48 bytes for an open number.
         assertThat(drawn).isEqualTo(4_900_000);

@@ -344,7 +344,7 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint, Dive
      */
     private boolean isSnapshotDue(long index, boolean periodic) {
         Saved last = saved;
-        long created = state.size().sequences() - last.sequences();
+        long created = (long) state.size().sequences() - last.sequences();
         long freed = last.dataBytes() - state.memory().dataBytes();
         long work =
                 Math.max(created * SnapshotPolicy.ENTRY_BYTES, freed / FREED_BYTES_PER_LOG_BYTE);
