@@ -1,8 +1,7 @@
 package io.nextval.server.cli;
 
-import io.nextval.server.cli.connect.Passwords;
-import io.nextval.server.cli.connect.SourceDatabase;
 import io.nextval.server.cli.documents.DocumentSource;
+import io.nextval.server.cli.tables.TableSettings;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.StartupException;
 import io.nextval.sql.Parser;
@@ -11,6 +10,7 @@ import io.nextval.sql.SqlException;
 
 import org.jspecify.annotations.Nullable;
 
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.nio.charset.Charset;
@@ -21,28 +21,7 @@ import java.util.Map;
 
 /** A picocli mixin with the options for reading documents from a file or a database. */
 final class DatabaseOptions {
-    @Option(
-            names = "--database-user",
-            paramLabel = "NAME",
-            description = "User to connect to the application's database as.")
-    private @Nullable String user;
-
-    @Option(
-            names = "--database-password-file",
-            paramLabel = "FILE",
-            description =
-                    "Read that user's password from the first line of FILE. Default:"
-                            + " NEXTVAL_FROM_PASSWORD.")
-    private @Nullable Path passwordFile;
-
-    @Option(
-            names = "--driver-jar",
-            split = ",",
-            paramLabel = "JAR",
-            description =
-                    "JDBC driver of the application's database, and its dependencies. The"
-                            + " PostgreSQL driver is included.")
-    private List<Path> driverJars = new ArrayList<>();
+    @Mixin private DatabaseLoginOptions login = new DatabaseLoginOptions();
 
     @Option(
             names = "--encoding",
@@ -77,20 +56,16 @@ final class DatabaseOptions {
                 throw usage(
                         "a JDBC URL requires --query, with a SELECT of the columns code or number, and as needed series, on_date and key");
             } else {
-                String password =
-                        Passwords.get(
-                                false,
-                                "",
-                                passwordFile,
-                                "NEXTVAL_FROM_PASSWORD",
-                                streams,
-                                environment);
                 sources.add(
                         new DocumentSource.Query(
-                                new SourceDatabase(place, user, password, driverJars), query));
+                                login(streams, environment).at(place, null, null), query));
             }
         }
         return sources;
+    }
+
+    TableSettings.Login login(Streams streams, Map<String, String> environment) {
+        return login.login(streams, environment);
     }
 
     private static boolean isUrl(String place) {

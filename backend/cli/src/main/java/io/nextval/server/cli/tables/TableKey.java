@@ -1,0 +1,30 @@
+package io.nextval.server.cli.tables;
+
+import java.util.Locale;
+
+/** A part of a table's description. Its key in a file is the name of its option, without dashes. */
+public enum TableKey {
+    DATABASE,
+    DATABASE_USER,
+    DATABASE_PASSWORD_FILE,
+    DATABASE_NAME,
+    SEQUENCE,
+    TABLE,
+    ID_COLUMN,
+    NUMBER_COLUMN,
+    SERIES_COLUMN,
+    DATE_COLUMN,
+    DEFAULT_TODAY,
+    WHEN,
+    ORDER_BY;
+
+    /** Returns the key in a file, such as {@code id-column}. */
+    public String key() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Returns the option, such as {@code --id-column}. */
+    public String option() {
+        return "--" + key();
+    }
+}

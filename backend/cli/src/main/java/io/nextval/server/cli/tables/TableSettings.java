@@ -1,0 +1,142 @@
+package io.nextval.server.cli.tables;
+
+import static java.util.Objects.requireNonNullElse;
+
+import io.nextval.numbering.sql.JdbcColumns;
+import io.nextval.numbering.sql.TableDescription;
+import io.nextval.numbering.sql.TableOrigin;
+import io.nextval.server.cli.connect.SourceDatabase;
+import io.nextval.server.config.StartupException;
+import io.nextval.sql.Parser;
+import io.nextval.sql.QualifiedName;
+import io.nextval.sql.SqlException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.Map;
+
+/**
+ * The unchecked texts that describe one table. Options and files both pass through this class, so
+ * they have the same defaults and the same checks.
+ *
+ * @param file where the texts come from; null for options
+ */
+public record TableSettings(Map<TableKey, String> values, @Nullable Path file) {
+    /** Completes a database's URL with the login and the driver. */
+    public interface Login {
+        /**
+         * Returns the database.
+         *
+         * @param user null for that of the command line
+         * @param passwordFile null for the password of the command line or the environment
+         */
+        SourceDatabase at(String url, @Nullable String user, @Nullable Path passwordFile);
+    }
+
+    public TableSettings {
+        values = Map.copyOf(values);
+    }
+
+    /**
+     * Returns the sequence.
+     *
+     * @param schema of a name that has none
+     */
+    public QualifiedName sequence(String schema) {
+        try {
+            QualifiedName name = Parser.sequenceName(required(TableKey.SEQUENCE));
+            return name.schema() == null ? new QualifiedName(schema, name.name()) : name;
+        } catch (SqlException e) {
+            throw bad(TableKey.SEQUENCE, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /**
+     * Checks the texts, without connecting to the database.
+     *
+     * @param schema of a sequence's name that has none
+     * @throws StartupException if a part is missing or invalid
+     */
+    public InvoiceTable table(String schema, Login login) {
+        String url = required(TableKey.DATABASE);
+        if (!url.startsWith("jdbc:") || url.startsWith("jdbc:nextval:")) {
+            throw bad(
+                    TableKey.DATABASE,
+                    "write the JDBC URL of the application's database, such as jdbc:postgresql://HOST/DATABASE");
+        }
+        String databaseName = optional(TableKey.DATABASE_NAME);
+        if (databaseName != null && !TableOrigin.isName(databaseName)) {
+            throw bad(
+                    TableKey.DATABASE_NAME,
+                    "write 1 to 63 letters, digits, dots, hyphens or underscores");
+        }
+        String id = requireNonNullElse(optional(TableKey.ID_COLUMN), "id");
+        JdbcColumns columns =
+                new JdbcColumns(
+                        required(TableKey.TABLE),
+                        id,
+                        required(TableKey.NUMBER_COLUMN),
+                        optional(TableKey.SERIES_COLUMN),
+                        optional(TableKey.DATE_COLUMN),
+                        defaultsToToday(),
+                        requireNonNullElse(optional(TableKey.WHEN), TableDescription.ALL),
+                        requireNonNullElse(optional(TableKey.ORDER_BY), id));
+        QualifiedName sequence = sequence(schema);
+        return new InvoiceTable(
+                login.at(url, optional(TableKey.DATABASE_USER), passwordFile()),
+                sequence,
+                columns,
+                databaseName);
+    }
+
+    private boolean defaultsToToday() {
+        String value = requireNonNullElse(optional(TableKey.DEFAULT_TODAY), "false");
+        if (!value.equals("true") && !value.equals("false")) {
+            throw bad(TableKey.DEFAULT_TODAY, "write true or false");
+        } else if (value.equals("true") && optional(TableKey.DATE_COLUMN) == null) {
+            throw usage(name(TableKey.DEFAULT_TODAY) + " requires " + name(TableKey.DATE_COLUMN));
+        }
+        return value.equals("true");
+    }
+
+    /** A relative path starts at the description, so that every command finds the same file. */
+    private @Nullable Path passwordFile() {
+        String path = optional(TableKey.DATABASE_PASSWORD_FILE);
+        try {
+            return path == null ? null : file == null ? Path.of(path) : file.resolveSibling(path);
+        } catch (InvalidPathException e) {
+            throw bad(TableKey.DATABASE_PASSWORD_FILE, "write the path of a file");
+        }
+    }
+
+    private String required(TableKey key) {
+        String value = optional(key);
+        if (value == null) {
+            throw usage("the table's description is incomplete; add " + name(key));
+        }
+        return value;
+    }
+
+    private @Nullable String optional(TableKey key) {
+        String value = values.get(key);
+        if (value != null && value.isBlank()) {
+            throw bad(key, "it is empty");
+        }
+        return value == null ? null : value.strip();
+    }
+
+    private String name(TableKey key) {
+        return file == null ? key.option() : key.key();
+    }
+
+    private StartupException bad(TableKey key, String remedy) {
+        return usage("bad value for " + name(key) + ": " + remedy);
+    }
+
+    private StartupException usage(String message) {
+        return new StartupException(
+                StartupException.EXIT_USAGE, file == null ? message : file + ": " + message);
+    }
+}

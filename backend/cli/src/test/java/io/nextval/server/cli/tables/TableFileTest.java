@@ -1,0 +1,124 @@
+package io.nextval.server.cli.tables;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.nextval.numbering.sql.JdbcColumns;
+import io.nextval.server.cli.connect.SourceDatabase;
+import io.nextval.server.config.StartupException;
+import io.nextval.sql.QualifiedName;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+@Timeout(30)
+final class TableFileTest {
+    static final String SHORTEST =
+            """
+            database = jdbc:postgresql://db/shop
+            sequence = invoices
+            table = invoice
+            number-column = code
+            """;
+
+    static final String LONGEST =
+            SHORTEST
+                    + """
+
+                    # A comment.
+                    database-user = numbering
+                    database-password-file = shop.password
+                    database-name = shop-2
+                    id-column=uid
+                      series-column = tenant
+                    date-column = issued_on
+                    default-today = true
+                    when = status <> 'draft' AND kind = '#1'
+                    order-by = created_at, uid
+                    """;
+
+    /** Puts the path of the password file in the place of the password. */
+    static final TableSettings.Login LOGIN =
+            (url, user, file) -> new SourceDatabase(url, user, String.valueOf(file), List.of());
+
+    @Test
+    void readsEveryKeyFromAFileThatWindowsWrote(@TempDir Path directory) throws IOException {
+        Path file = directory.resolve("invoice.table");
+        Files.writeString(file, LONGEST.replace("\n", "\r\n"), StandardCharsets.UTF_16);
+        assertThat(TableFile.read(file).table("billing", LOGIN))
+                .isEqualTo(
+                        new InvoiceTable(
+                                LOGIN.at(
+                                        "jdbc:postgresql://db/shop",
+                                        "numbering",
+                                        directory.resolve("shop.password")),
+                                new QualifiedName("billing", "invoices"),
+                                new JdbcColumns(
+                                        "invoice",
+                                        "uid",
+                                        "code",
+                                        "tenant",
+                                        "issued_on",
+                                        true,
+                                        "status <> 'draft' AND kind = '#1'",
+                                        "created_at, uid"),
+                                "shop-2"));
+    }
+
+    @Test
+    void hasTheDefaultsOfTheDriver() {
+        assertThat(table(SHORTEST).columns())
+                .isEqualTo(
+                        new JdbcColumns("invoice", "id", "code", null, null, false, "1 = 1", "id"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    tabel = s3cret                              | t, line 5: unknown key tabel; did you mean table?
+                    table = s3cret                              | t, line 5: table is given twice
+                    s3cret                                      | t, line 5: write KEY = VALUE
+                    when =                                      | t, line 5: when has no value
+                    database-password = s3cret                  | t, line 5: this file must not contain a password
+                    database = jdbc:mysql://h/d?password=s3cret | t, line 5: this file must not contain a password
+                    database = jdbc:mysql://u:s3cret@h/d        | t, line 5: this file must not contain a password
+                    database = jdbc:oracle:thin:u/s3cret@h      | t, line 5: this file must not contain a password
+                    driver-jar = a.jar                          | t, line 5: only the command line may name a driver
+                    default-today = yes                         | t: bad value for default-today
+                    default-today = true                        | t: default-today requires date-column
+                    database-name = a b                         | t: bad value for database-name
+                    """)
+    void refusesABadLineWithoutQuotingItsValue(String line, String message) {
+        assertThatThrownBy(() -> table(SHORTEST + line))
+                .isInstanceOf(StartupException.class)
+                .hasMessageStartingWith(message)
+                .hasMessageNotContaining("s3cret");
+    }
+
+    @Test
+    void namesAMissingKey() {
+        assertThatThrownBy(() -> table(SHORTEST.replace("number-column", "#")))
+                .hasMessage("t: the table's description is incomplete; add number-column");
+    }
+
+    @Test
+    void refusesALargeFile(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("t"), "#".repeat(2 * TableFile.CHARS_MAX));
+        assertThatThrownBy(() -> TableFile.read(file)).hasMessageContaining("has more than 65536");
+    }
+
+    private static InvoiceTable table(String text) {
+        return TableFile.parse(text, Path.of("t")).table("public", LOGIN);
+    }
+}
