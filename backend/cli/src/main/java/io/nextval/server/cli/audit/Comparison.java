@@ -41,7 +41,7 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
     private boolean documentIsVoid;
 
     /** The summarized range whose documents are arriving. */
-    private @Nullable SummarizedRange range;
+    private @Nullable RangeDocuments range;
 
     private @Nullable Document previous;
     private long wrongDocuments;
@@ -135,14 +135,14 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
         }
     }
 
-    private SummarizedRange range(ReportedAccount account) {
+    private RangeDocuments range(ReportedAccount account) {
         if (range == null) {
-            range = new SummarizedRange(account);
+            range = new RangeDocuments(account);
         }
         return range;
     }
 
-    private void compare(SummarizedRange summarized) {
+    private void compare(RangeDocuments summarized) {
         if (scope.includes(summarized.account())
                 || summarized
                         .documents()

@@ -32,7 +32,7 @@ final class RangeComparison {
     private final Comparison comparison;
     private final AuditReport report;
     private final ReportScope scope;
-    private final SummarizedRange range;
+    private final RangeDocuments range;
     private final ReportedAccount account;
     private final Summary summary;
     private final RangeDates dates;
@@ -49,7 +49,7 @@ final class RangeComparison {
             Comparison comparison,
             AuditReport report,
             ReportScope scope,
-            SummarizedRange range,
+            RangeDocuments range,
             long beganMillis) {
         this.comparison = comparison;
         this.report = report;

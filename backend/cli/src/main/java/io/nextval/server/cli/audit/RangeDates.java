@@ -28,7 +28,7 @@ final class RangeDates {
     private static final int GUESSES_MAX = 1_000_000;
 
     private final Numbering numbering;
-    private final SummarizedRange range;
+    private final RangeDocuments range;
     private final Summary summary;
     private final int width;
     private final int[] days;
@@ -46,7 +46,7 @@ final class RangeDates {
         UNKNOWN
     }
 
-    RangeDates(Numbering numbering, SummarizedRange range) {
+    RangeDates(Numbering numbering, RangeDocuments range) {
         this.numbering = numbering;
         this.range = range;
         summary = range.summary();

@@ -16,14 +16,14 @@ import java.util.stream.Stream;
  * A summarized range with the first document of each of its numbers, of which there are at most
  * {@link Summary#NUMBERS_MAX}. The numbers have the indexes 0 to {@code size() - 1}. One thread.
  */
-final class SummarizedRange {
+final class RangeDocuments {
     private final ReportedAccount account;
     private final @Nullable Document[] documents;
 
     /** The sequence's increment when the range was summarized. */
     private final long step;
 
-    SummarizedRange(ReportedAccount account) {
+    RangeDocuments(ReportedAccount account) {
         this.account = account;
         documents = new @Nullable Document[Math.toIntExact(account.count())];
         long distance = account.last() - account.number();
