@@ -74,7 +74,8 @@ final class DocumentOptions {
     @Option(
             names = "--date-column",
             paramLabel = "COLUMN",
-            description = "Column of the documents' dates. Default: on_date or date.")
+            description =
+                    "Column of the documents' dates. Default: on_date, date, or a usual header such as Invoice Date.")
     private List<String> date = new ArrayList<>();
 
     @Option(
@@ -103,6 +104,13 @@ final class DocumentOptions {
             names = "--verbatim",
             description = "Keep trailing spaces and the capitals of UUIDs in keys and series.")
     private boolean verbatim;
+
+    @Option(
+            names = "--line-items",
+            description =
+                    "The files and queries have a row for each line item, so a repeated number is no"
+                            + " duplicate, unless the rows differ in id, key, date, state or customer.")
+    private boolean lineItems;
 
     @Mixin private DatabaseOptions database = new DatabaseOptions();
 
@@ -238,7 +246,8 @@ final class DocumentOptions {
                         of.one(state, "--state-column"),
                         of.one(reason, "--reason-column"),
                         States.parse(states),
-                        verbatim);
+                        verbatim,
+                        lineItems);
         if (columns.code() != null && columns.number() != null) {
             throw DatabaseOptions.usage(
                     "--code-column replaces --number-column; give only one of them");

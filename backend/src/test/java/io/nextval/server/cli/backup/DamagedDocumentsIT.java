@@ -42,8 +42,10 @@ final class DamagedDocumentsIT {
     private final long seed = Long.getLong("nextval.seed", 1);
     private final Map<String, Integer> outcomes = new TreeMap<>();
 
+    private record Export(String csv, List<String> options) {}
+
     /** The exit code of the audit for each file of the current history. */
-    private final Map<String, Integer> audits = new LinkedHashMap<>();
+    private final Map<Export, Integer> audits = new LinkedHashMap<>();
 
     @TempDir private Path directory = Path.of("");
 
@@ -77,6 +79,7 @@ final class DamagedDocumentsIT {
                 .containsKeys(
                         "harmless damage: exact",
                         "other damage: refused",
+                        "duplicate: refused",
                         "audit of other damage: exit 1",
                         "audit of summaries: exit 0",
                         "audit of summaries: exit 1");
@@ -92,9 +95,9 @@ final class DamagedDocumentsIT {
                                                 SOURCE,
                                                 "SELECT number FROM nextval.numbers WHERE state = 'settled'")
                                         .isEmpty());
-        for (Map.Entry<String, Integer> whole : audits.entrySet()) {
-            Files.writeString(directory.resolve("s.csv"), whole.getKey());
-            Run run = audit();
+        for (Map.Entry<Export, Integer> whole : audits.entrySet()) {
+            Files.writeString(directory.resolve("s.csv"), whole.getKey().csv());
+            Run run = audit(whole.getKey().options());
             count("audit of summaries: exit " + run.exitCode());
             assertThat(run.exitCode())
                     .as(what + "\n" + whole.getKey() + run.out() + run.err())
@@ -105,14 +108,14 @@ final class DamagedDocumentsIT {
 
     private void checkUndamaged(GeneratedBooks books, String what) throws Exception {
         String csv = write(books.table(books.rows));
-        String outcome = restore(books, false);
+        String outcome = restore(books, false, List.of());
         count("undamaged: " + outcome);
         // A year without any document counts as archived.
         assertThat(outcome)
                 .as(what)
                 .isIn(books.endInAGap.isEmpty() ? List.of("exact") : List.of("refused", "margin"));
         if (books.accounts) {
-            audits.put(csv, audit().done().exitCode());
+            audits.put(new Export(csv, List.of()), audit(List.of()).done().exitCode());
         }
     }
 
@@ -123,8 +126,12 @@ final class DamagedDocumentsIT {
         damage.apply(table, random);
         String csv = write(table);
         String file = what + "\n" + csv;
-        String outcome = restore(books, damage.isHarmless() && !books.endInAGap.isEmpty());
-        if (damage.isHarmless()) {
+        boolean complete = damage.isHarmless() || damage.isDuplicate();
+        String outcome = restore(books, complete && !books.endInAGap.isEmpty(), damage.options());
+        if (damage.isDuplicate()) {
+            count("duplicate: " + outcome);
+            assertThat(outcome).as(file).isEqualTo("refused");
+        } else if (damage.isHarmless()) {
             count("harmless damage: " + outcome);
             assertThat(outcome).as(file).isEqualTo("exact");
         } else if (kept.size() < books.rows.size() && !books.dumpReveals(kept)) {
@@ -134,8 +141,8 @@ final class DamagedDocumentsIT {
             assertThat(outcome).as(file).isIn("exact", "refused", "margin");
         }
         if (books.accounts) {
-            Run run = audit();
-            audits.put(csv, run.exitCode());
+            Run run = audit(damage.options());
+            audits.put(new Export(csv, damage.options()), run.exitCode());
             count(
                     "audit of "
                             + (damage.isHarmless() ? "harmless" : "other")
@@ -170,11 +177,21 @@ final class DamagedDocumentsIT {
                 .toList();
     }
 
-    private Run audit() {
-        return Run.of("audit", SOURCE, "--sequence=s", "--documents", path("s.csv"));
+    private Run audit(List<String> options) {
+        return Run.of(
+                Stream.concat(
+                                Stream.of(
+                                        "audit",
+                                        SOURCE,
+                                        "--sequence=s",
+                                        "--documents",
+                                        path("s.csv")),
+                                options.stream())
+                        .toArray(String[]::new));
     }
 
-    private String restore(GeneratedBooks books, boolean acceptMissing) throws SQLException {
+    private String restore(GeneratedBooks books, boolean acceptMissing, List<String> options)
+            throws SQLException {
         List<String> command =
                 new ArrayList<>(
                         List.of(
@@ -183,6 +200,7 @@ final class DamagedDocumentsIT {
                                 "--from",
                                 path("dump.sql"),
                                 "--documents=s=" + path("s.csv")));
+        command.addAll(options);
         command.addAll(acceptMissing ? List.of("--partial-documents") : List.of());
         Run run = Run.of(command.toArray(String[]::new));
         if (run.exitCode() != 0) {

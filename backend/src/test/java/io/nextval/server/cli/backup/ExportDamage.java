@@ -40,7 +40,14 @@ enum ExportDamage {
     DUE_DATES,
     TEXT_AS_NUMBER,
     SECOND_DOCUMENT,
-    FAR_AHEAD;
+    FAR_AHEAD,
+
+    // These add a second document with a number, which differs only in further columns, or not at
+    // all.
+    SECOND_ID,
+    SECOND_TOTAL,
+    SECOND_CUSTOMER,
+    UNDECLARED_COPY;
 
     private static final int SERIES = 1;
     private static final int NUMBER = 2;
@@ -49,6 +56,18 @@ enum ExportDamage {
 
     boolean isHarmless() {
         return compareTo(TOTAL) <= 0;
+    }
+
+    /** Whether a second document has the number of another, so that no command may succeed. */
+    boolean isDuplicate() {
+        return this == SECOND_DOCUMENT || compareTo(SECOND_ID) >= 0;
+    }
+
+    /** The user's word is needed for repeated rows, and does not excuse another id or customer. */
+    List<String> options() {
+        return this == REPEATED_ROWS || this == SECOND_ID || this == SECOND_CUSTOMER
+                ? List.of("--line-items")
+                : List.of();
     }
 
     boolean appliesTo(GeneratedBooks books) {
@@ -149,8 +168,23 @@ enum ExportDamage {
                                 : copy.get(NUMBER));
                 table.add(copy);
             }
+            case SECOND_ID -> addDuplicate(table, "Invoice ID", random);
+            case SECOND_TOTAL -> addDuplicate(table, "amount", random);
+            case SECOND_CUSTOMER -> addDuplicate(table, "customer", random);
+            case UNDECLARED_COPY -> table.add(rows.get(random.nextInt(rows.size())));
             default -> {}
         }
+    }
+
+    /** Adds a column, and anywhere a copy of a row that differs only in that column. */
+    private static void addDuplicate(List<List<String>> table, String column, Random random) {
+        table.get(0).add(column);
+        for (int i = 1; i < table.size(); i++) {
+            table.get(i).add(Integer.toString(100 + i));
+        }
+        List<String> copy = new ArrayList<>(table.get(1 + random.nextInt(table.size() - 1)));
+        copy.set(copy.size() - 1, "999");
+        table.add(1 + random.nextInt(table.size()), copy);
     }
 
     private static UnaryOperator<String> respelling(int kind) {

@@ -375,16 +375,18 @@ final class ExportedDocumentsIT {
         createInvoices();
         Sql.execute(URL, "SELECT void('s', key => 'k2', reason => 'cancelled')");
 
-        audit(LINE_ITEMS, " --code-column=Invoice").done();
+        audit(LINE_ITEMS, COLUMNS).done();
+        assertFails(1, audit(LINE_ITEMS, " --code-column=Invoice"), "duplicate", "--line-items");
+        audit(LINE_ITEMS, " --code-column=Invoice --line-items").done();
         for (String customer : List.of("customer", "Bill To", "Name")) {
             String rows = "code," + customer + "\nR2026-1,Ash\nR2026-1,Elm\n";
-            assertFails(1, audit(rows, ""), "duplicate");
+            assertFails(1, audit(rows, " --line-items"), "duplicate");
         }
         assertFails(
                 1,
                 audit(
                         "code,date,item\nR2026-1,2026-03-02 9:00,A\nR2026-1,2026-03-02 17:45,B\n",
-                        ""),
+                        " --line-items"),
                 "duplicate");
         assertFails(
                 1,

@@ -23,7 +23,7 @@ import java.nio.ByteBuffer;
  * @param state settled, unless the row says otherwise
  * @param reason why it is void
  * @param source the file or the database, for messages
- * @param group rows in different groups are different documents
+ * @param marks what tells its row from another one with the same number
  */
 public record Document(
         String key,
@@ -36,7 +36,7 @@ public record Document(
         Account.State state,
         String reason,
         String source,
-        String group) {
+        RowMarks marks) {
     static final Codec<Document> CODEC =
             new Codec<>() {
                 @Override
@@ -51,7 +51,7 @@ public record Document(
                     Codec.writeText(out, document.state.name());
                     Codec.writeText(out, document.reason);
                     Codec.writeText(out, document.source);
-                    Codec.writeText(out, document.group);
+                    document.marks.write(out);
                 }
 
                 @Override
@@ -67,22 +67,18 @@ public record Document(
                             Account.State.valueOf(Codec.readText(in)),
                             Codec.readText(in),
                             Codec.readText(in),
-                            Codec.readText(in));
+                            RowMarks.read(in));
                 }
             };
 
     /** The row, as messages name it. */
     public String where() {
-        return source + ":" + line;
+        return where(source, line, marks.label());
     }
 
-    /** Whether a row with the same number is a line item of this document. */
-    boolean includes(Document row) {
-        return key.equals(row.key)
-                && statedDay == row.statedDay
-                && code.equals(row.code)
-                && state == row.state
-                && group.equals(row.group);
+    /** A query may return its rows in any order, so a row of a database has a label instead. */
+    static String where(String source, long line, String label) {
+        return label.isEmpty() ? source + ":" + line : source + " (" + label + ")";
     }
 
     /** Says that an earlier row is another document with the same number, and why. */
@@ -91,15 +87,7 @@ public record Document(
                 + " has number "
                 + number
                 + " too"
-                + (!key.equals(first.key)
-                        ? ", with another key"
-                        : statedDay != first.statedDay
-                                ? ", with another date"
-                                : state != first.state
-                                        ? ", with another state"
-                                        : !source.equals(first.source)
-                                                ? ""
-                                                : "; if both are line items of one document, export one row for each document");
+                + RepeatedNumbers.explain(this, first);
     }
 
     public boolean dateContradictsText() {

@@ -25,8 +25,8 @@ final class DocumentCells {
     private static final int DATE = 3;
     private static final int STATE = 4;
     private static final int REASON = 5;
-    static final int LINE = 6;
-    private static final int GROUP = 7;
+    private static final int LINE = 6;
+    private static final int MARKS = 7;
 
     private static final String DEFAULT_REASON = "void in the application";
 
@@ -37,9 +37,12 @@ final class DocumentCells {
     private final KnownNames known;
     private final String source;
     private final int sourceIndex;
+    private final boolean lineItems;
     private final Spelling seriesSpelling = new Spelling("series");
     private final Spelling keySpelling = new Spelling("key");
     private final int today = Days.of(LocalDate.now(ZoneOffset.UTC));
+    private long unreadDates;
+    private String firstUnreadDate = "";
 
     DocumentCells(
             Numbering numbering,
@@ -47,7 +50,8 @@ final class DocumentCells {
             Dates dates,
             KnownNames known,
             String source,
-            int sourceIndex) {
+            int sourceIndex,
+            boolean lineItems) {
         this.numbering = numbering;
         this.needsDate = numbering.needsDate();
         this.header = header;
@@ -55,6 +59,30 @@ final class DocumentCells {
         this.known = known;
         this.source = source;
         this.sourceIndex = sourceIndex;
+        this.lineItems = lineItems;
+    }
+
+    /** The row, as messages name it. */
+    String where(List<String> row) {
+        return Document.where(source, Long.parseLong(row.get(LINE)), marks(row).label());
+    }
+
+    private RowMarks marks(List<String> row) {
+        return RowMarks.of(row.subList(MARKS, MARKS + RowMarks.CELLS), sourceIndex, lineItems);
+    }
+
+    /** A column that the user has not named may have no dates, which alone refuses no source. */
+    private int statedDay(List<String> row) throws BadCell {
+        try {
+            return needsDate && header.date >= 0 ? dates.day(row.get(DATE)) : Days.NONE;
+        } catch (BadCell e) {
+            if (!header.isDateGuessed || header.requiresDate(numbering)) {
+                throw e;
+            } else if (unreadDates++ == 0) {
+                firstUnreadDate = where(row) + ": " + e.getMessage();
+            }
+            return Days.NONE;
+        }
     }
 
     void observeSeries(List<String> row) {
@@ -103,11 +131,10 @@ final class DocumentCells {
     void read(List<String> row, boolean respells, boolean dateMustFit, Documents.Sink to)
             throws BadCell {
         String series = series(row, respells);
-        int stated = needsDate && header.date >= 0 ? dates.day(row.get(DATE)) : Days.NONE;
+        int stated = statedDay(row);
         CodeReading reading = reading(row, series, stated);
         if (reading == null) {
-            if (to.foreignCode(
-                    source + ":" + row.get(LINE), series, stated, row.get(NUMBER), row.get(KEY))) {
+            if (to.foreignCode(where(row), series, stated, row.get(NUMBER), row.get(KEY))) {
                 return;
             }
             throw new BadCell(
@@ -158,10 +185,7 @@ final class DocumentCells {
                         state,
                         limited("reason", reason, CommandLimits.REASON_BYTES_MAX),
                         source,
-                        sourceIndex
-                                + " "
-                                + row.get(GROUP)
-                                + (needsDate ? "" : " " + Dates.withoutTime(row.get(DATE)))));
+                        marks(row)));
     }
 
     private static String limited(String what, String text, int bytesMax) throws BadCell {
@@ -172,9 +196,21 @@ final class DocumentCells {
     }
 
     List<String> warnings() {
-        return Stream.concat(
+        Stream<String> unread =
+                unreadDates == 0
+                        ? Stream.empty()
+                        : Stream.of(
+                                "warning: rows that count as undated, because the column "
+                                        + LogText.quoted(header.names.get(header.date))
+                                        + " has no readable date: "
+                                        + unreadDates
+                                        + ". The first is "
+                                        + firstUnreadDate);
+        return Stream.of(
                         seriesSpelling.warnings(source).stream(),
-                        keySpelling.warnings(source).stream())
+                        keySpelling.warnings(source).stream(),
+                        unread)
+                .flatMap(lines -> lines)
                 .toList();
     }
 }

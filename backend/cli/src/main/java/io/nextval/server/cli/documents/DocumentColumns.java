@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
  * usual header.
  *
  * @param verbatim whether keys and series keep their padding and their capitals
+ * @param lineItems whether rows that repeat a number may be line items without evidence of that
  */
 public record DocumentColumns(
         @Nullable String key,
@@ -17,8 +18,10 @@ public record DocumentColumns(
         @Nullable String state,
         @Nullable String reason,
         States states,
-        boolean verbatim) {
+        boolean verbatim,
+        boolean lineItems) {
 
     public static final DocumentColumns USUAL =
-            new DocumentColumns(null, null, null, null, null, null, null, States.USUAL, false);
+            new DocumentColumns(
+                    null, null, null, null, null, null, null, States.USUAL, false, false);
 }

@@ -16,7 +16,6 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.StringJoiner;
 import java.util.function.Function;
 
 /**
@@ -66,15 +65,12 @@ public final class DocumentJoin implements Closeable {
                 }
             };
 
-    private static final int LINE_ITEMS_SHOWN_MAX = 5;
-
     private final int direction;
     private final SortedSpill<ReportedAccount> accounts;
     private final SortedSpill<Document> documents;
     private final Numbering numbering;
     private final Function<Integer, Integer> periodStart;
-    private long lineItems;
-    private final StringJoiner firstLineItems = new StringJoiner(", ");
+    private final RepeatedNumbers repeated = new RepeatedNumbers();
 
     /** The period of each date; the sort needs it for many comparisons. */
     private final Map<Integer, Integer> periods = new HashMap<>();
@@ -200,11 +196,7 @@ public final class DocumentJoin implements Closeable {
             }
             if (first != null
                     && compare(document, first.series(), period(first), first.number()) == 0) {
-                if (first.includes(document)) {
-                    if (lineItems++ < LINE_ITEMS_SHOWN_MAX) {
-                        firstLineItems.add(document.where());
-                    }
-                } else {
+                if (!repeated.isLineItem(document, first)) {
                     visitor.duplicate(document, first);
                 }
             } else {
@@ -228,14 +220,12 @@ public final class DocumentJoin implements Closeable {
 
     /** How many rows {@link #visit} took for further line items; empty if none. */
     public List<String> remarks() {
-        return lineItems == 0
-                ? List.of()
-                : List.of(
-                        "Rows that repeat a number, and count as line items of its document: "
-                                + lineItems
-                                + " ("
-                                + firstLineItems
-                                + (lineItems > LINE_ITEMS_SHOWN_MAX ? ", ...)" : ")"));
+        return repeated.remarks();
+    }
+
+    /** How many of those rows would be duplicates without {@code --line-items}. */
+    public long declaredLineItems() {
+        return repeated.declaredOnly();
     }
 
     @Override

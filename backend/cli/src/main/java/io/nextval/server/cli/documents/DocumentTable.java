@@ -12,6 +12,7 @@ import io.nextval.sql.SequenceDefinition;
 import org.jspecify.annotations.Nullable;
 
 import java.io.Closeable;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -45,13 +46,15 @@ public final class DocumentTable implements Closeable {
     private final Lines takenForVoid = new Lines();
     private final Set<String> warnings = new LinkedHashSet<>();
     private @Nullable Header header;
-    private boolean hasOtherColumns;
-    private boolean keysIdentify;
+    private boolean ofFile = true;
     private boolean hasOddSpelling;
-    private String previousNumber = "";
-    private long firstLineOfNumber;
     private long unterminatedLine;
     private boolean endsWithinRow;
+
+    /** The latest row of a database, and its label. */
+    private long labelledLine;
+
+    private String label = "";
 
     /** Reads the cell of a bare number. */
     interface NumberReader {
@@ -59,7 +62,7 @@ public final class DocumentTable implements Closeable {
     }
 
     /** Counts rows, and remembers where the first ones are. */
-    private static final class Lines {
+    private final class Lines {
         private static final int SHOWN_MAX = 20;
 
         final StringJoiner first = new StringJoiner(", ");
@@ -67,7 +70,10 @@ public final class DocumentTable implements Closeable {
 
         void add(long line) {
             if (count++ <= SHOWN_MAX) {
-                first.add(count > SHOWN_MAX ? "..." : Long.toString(line));
+                first.add(
+                        count > SHOWN_MAX
+                                ? "..."
+                                : ofFile ? Long.toString(line) : "[" + label + "]");
             }
         }
 
@@ -78,7 +84,7 @@ public final class DocumentTable implements Closeable {
                             what
                                     + ": "
                                     + count
-                                    + (count == 1 ? " (line " : " (lines ")
+                                    + (!ofFile ? " (" : count == 1 ? " (line " : " (lines ")
                                     + first
                                     + ")");
         }
@@ -109,9 +115,14 @@ public final class DocumentTable implements Closeable {
         Header found = new Header(names, columns, purpose, ofFile);
         found.check(definition.numbering(), columns);
         header = found;
-        hasOtherColumns = found.hasOtherColumns();
-        // Two equal rows in a table of documents are what an audit is there to find.
-        keysIdentify = ofFile || hasOtherColumns || purpose != Purpose.AUDIT;
+        this.ofFile = ofFile;
+        if (found.isDateGuessed && definition.numbering().needsDate()) {
+            warnings.add(
+                    name
+                            + ": the dates are taken from the column "
+                            + LogText.quoted(names.get(found.date))
+                            + "; --date-column names another one");
+        }
         for (int i = 0; found.state < 0 && definition.accounts() && i < names.size(); i++) {
             Predicate<String> test = States.voidTest(names.get(i));
             if (test != null) {
@@ -137,6 +148,10 @@ public final class DocumentTable implements Closeable {
         Header at = header();
         String number = cells.get(at.number);
         String key = Header.cell(cells, at.key);
+        if (!ofFile) {
+            labelledLine = line;
+            label = at.labelOf(cells);
+        }
         if (number.isBlank()) {
             withoutNumber.add(line);
             return;
@@ -154,34 +169,19 @@ public final class DocumentTable implements Closeable {
         String date = Header.cell(cells, at.date);
         dates.observe(date);
         hasOddSpelling |= !Spelling.isCanonical(key) || !Spelling.isCanonical(series);
-        rows.add(
-                List.of(
-                        key,
-                        number,
-                        series,
-                        date,
-                        state(cells, line).name(),
-                        Header.cell(cells, at.reason),
-                        Long.toString(line),
-                        group(key, number, date, line)
-                                + (key.isBlank()
-                                        ? " " + date.strip() + " " + Header.cell(cells, at.customer)
-                                        : "")));
+        List<String> row =
+                new ArrayList<>(
+                        List.of(
+                                key,
+                                number,
+                                series,
+                                date,
+                                state(cells, line).name(),
+                                Header.cell(cells, at.reason),
+                                Long.toString(line)));
+        row.addAll(RowMarks.cells(at, cells, label));
+        rows.add(row);
         progress.run();
-    }
-
-    /**
-     * Rows of one number can be line items only within a group. A key puts all rows into one. So
-     * does a date, if there are columns in which line items differ; without it they must be
-     * adjacent. Without a key, the customer and the time of day are part of the group too.
-     */
-    private long group(String key, String number, String date, long line) {
-        firstLineOfNumber =
-                hasOtherColumns && number.equals(previousNumber) ? firstLineOfNumber : line;
-        previousNumber = number;
-        return (keysIdentify && !key.isBlank()) || (hasOtherColumns && !date.isBlank())
-                ? 0
-                : firstLineOfNumber;
     }
 
     private Account.State state(List<String> cells, long line) throws BadCell {
@@ -243,13 +243,20 @@ public final class DocumentTable implements Closeable {
             throw wrong(0, new BadCell("it has no row with a key and a number"));
         }
         DocumentCells cells =
-                new DocumentCells(definition.numbering(), header(), dates, known, name, index);
+                new DocumentCells(
+                        definition.numbering(),
+                        header(),
+                        dates,
+                        known,
+                        name,
+                        index,
+                        columns.lineItems());
         boolean respells = hasOddSpelling && !columns.verbatim();
         if (respells) {
-            forEachRow(cells::observeSeries);
-            forEachRow(cells::observeKey);
+            forEachRow(cells, cells::observeSeries);
+            forEachRow(cells, cells::observeKey);
         }
-        forEachRow(row -> cells.read(row, respells, purpose == Purpose.RECONCILE, to));
+        forEachRow(cells, row -> cells.read(row, respells, purpose == Purpose.RECONCILE, to));
         warnings.addAll(cells.warnings());
     }
 
@@ -257,12 +264,12 @@ public final class DocumentTable implements Closeable {
         void take(List<String> row) throws BadCell;
     }
 
-    private void forEachRow(RowStep step) {
+    private void forEachRow(DocumentCells cells, RowStep step) {
         for (List<String> row : rows) {
             try {
                 step.take(row);
             } catch (BadCell e) {
-                throw wrong(Long.parseLong(row.get(DocumentCells.LINE)), e);
+                throw wrong(cells.where(row), e);
             }
         }
     }
@@ -328,10 +335,14 @@ public final class DocumentTable implements Closeable {
     }
 
     StartupException wrong(long line, BadCell problem) {
+        boolean known = line != 0 && (ofFile || line == labelledLine);
+        return wrong(known ? Document.where(name, line, label) : name, problem);
+    }
+
+    private StartupException wrong(String where, BadCell problem) {
         return new StartupException(
                 StartupException.EXIT_USAGE,
-                name
-                        + (line == 0 ? "" : ":" + line)
+                where
                         + ": "
                         + problem.getMessage()
                         + (purpose == Purpose.AUDIT ? "" : ". Nothing was changed"));

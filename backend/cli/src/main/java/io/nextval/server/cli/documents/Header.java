@@ -5,9 +5,12 @@ import io.nextval.sql.Numbering;
 
 import org.jspecify.annotations.Nullable;
 
+import java.text.Normalizer;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -18,6 +21,28 @@ final class Header {
             Pattern.compile(
                     "(?i)(customer|client|contact|buyer|debtor|bill[ _]?to|kunden?|debitor)([ _]?(name|id|no|number|nummer))?");
 
+    /** These patterns match a header in lower case, without its accents, spaces and punctuation. */
+    private static final String DOCUMENT =
+            "(invoice|inv|document|doc|receipt|bill|creditnote|voucher|rechnungs?|belege?)";
+
+    private static final Pattern ID = Pattern.compile(DOCUMENT + "?(id|uuid|guid)");
+    private static final Pattern ITEM =
+            Pattern.compile(
+                    DOCUMENT
+                            + "?(line|item|lineitem|position|pos|product|article|artikel|sku)"
+                            + "(id|no|nr|num|number|nummer|name|code|description)?");
+
+    /** The date of issue; not that of payment, delivery, posting or the row's creation. */
+    private static final Pattern DATE_OF_ISSUE =
+            Pattern.compile(
+                    DOCUMENT
+                            + "(date|datum)|(issued|invoiced)(on|at|date)?|issuedate|date(ofissue|issued|ofinvoice)"
+                            + "|(ausstellungs|factuur|faktura)?datum|date(de)?(facture|facturation|emission)|datedemission"
+                            + "|fecha((de)?(factura|emision|expedicion))?|data(da|de|di)?(fattura|fatura|documento|emissione|emissao)");
+
+    private static final int LABEL_CELLS_MAX = 8;
+    private static final int LABEL_CELL_CHARS_MAX = 64;
+
     final List<String> names;
     final int key;
     final int number;
@@ -26,8 +51,15 @@ final class Header {
     final int state;
     final int reason;
 
-    /** Only tells two documents from the line items of one. */
+    /** These only tell two documents from the line items of one. */
     final int customer;
+
+    final int name;
+    private final int[] ids;
+    private final int[] items;
+
+    /** Whether {@link #date} was found by a usual header, which may also mean something else. */
+    final boolean isDateGuessed;
 
     /** Whether the column {@link #number} has formatted texts. */
     final boolean isCode;
@@ -50,13 +82,17 @@ final class Header {
                                 && given.number() == null
                                 && (!pairs || (bare < 0 && names.size() > 2)));
         series = find(given.series(), "series");
-        date = find(given.date(), "on_date", "date");
+        int stated = find(given.date(), "on_date", "date");
+        int[] usual = matching(DATE_OF_ISSUE);
+        isDateGuessed = stated < 0 && usual.length == 1;
+        date = isDateGuessed ? usual[0] : stated;
         reason = find(given.reason(), "reason");
         customer =
                 IntStream.range(0, names.size())
                         .filter(i -> CUSTOMER.matcher(names.get(i)).matches())
                         .findFirst()
-                        .orElseGet(() -> names.indexOf("Name"));
+                        .orElse(-1);
+        name = names.indexOf("Name");
         state =
                 !given.states().mapped().isEmpty()
                         ? find(given.state(), "state", "status")
@@ -95,6 +131,60 @@ final class Header {
         key = keyAt;
         number = numberAt;
         isNamed = !ofFile || named || names.get(number).chars().noneMatch(Character::isDigit);
+        ids = IntStream.of(matching(ID)).filter(this::isOther).toArray();
+        items = IntStream.of(matching(ITEM)).filter(this::isOther).toArray();
+    }
+
+    private int[] matching(Pattern words) {
+        return IntStream.range(0, names.size())
+                .filter(i -> words.matcher(letters(names.get(i))).matches())
+                .toArray();
+    }
+
+    private static String letters(String header) {
+        return Normalizer.normalize(header, Normalizer.Form.NFD)
+                .replaceAll("[^\\p{L}\\p{N}]", "")
+                .toLowerCase(Locale.ROOT);
+    }
+
+    private boolean isOther(int column) {
+        return IntStream.of(key, number, series, date, state, reason).noneMatch(at -> at == column);
+    }
+
+    /** The cells that identify a row's document; empty if it has none. */
+    String idOf(List<String> cells) {
+        return ids.length == 0 ? "" : joined(cells, IntStream.of(ids));
+    }
+
+    /** The cells that identify a row's line item; empty if it has none. */
+    String itemOf(List<String> cells) {
+        return items.length == 0 ? "" : joined(cells, IntStream.of(items));
+    }
+
+    /** Names a row of a database by its id, or else by its first cells. */
+    String labelOf(List<String> cells) {
+        IntStream columns =
+                idOf(cells).isEmpty()
+                        ? IntStream.concat(
+                                IntStream.of(number),
+                                IntStream.range(0, names.size()).filter(at -> at != number))
+                        : IntStream.of(ids);
+        return columns.filter(at -> !cell(cells, at).isBlank())
+                .limit(LABEL_CELLS_MAX)
+                .mapToObj(at -> names.get(at) + "=" + shortened(cell(cells, at).strip()))
+                .collect(Collectors.joining(", "));
+    }
+
+    private static String shortened(String cell) {
+        return cell.codePointCount(0, cell.length()) <= LABEL_CELL_CHARS_MAX
+                ? cell
+                : cell.substring(0, cell.offsetByCodePoints(0, LABEL_CELL_CHARS_MAX)) + "...";
+    }
+
+    private static String joined(List<String> cells, IntStream columns) {
+        return columns.mapToObj(at -> cell(cells, at).strip())
+                .filter(cell -> !cell.isEmpty())
+                .collect(Collectors.joining("\n"));
     }
 
     /** Whether a row has the name of the column of the numbers, or that of the keys. */
@@ -158,13 +248,10 @@ final class Header {
         return LogText.quoted(String.join(", ", names));
     }
 
-    /** Whether the rows say more than a document needs, as those of line items do. */
-    boolean hasOtherColumns() {
-        return IntStream.of(key, number, series, date, state, reason)
-                        .filter(at -> at >= 0)
-                        .distinct()
-                        .count()
-                < names.size();
+    /** Whether the sequence cannot place a row without its date. */
+    boolean requiresDate(Numbering numbering) {
+        return numbering.needsDate()
+                && (!isCode || numbering.format().isEmpty() || numbering.datesInOrder());
     }
 
     /** Refuses columns that do not fit the sequence. */
@@ -175,9 +262,7 @@ final class Header {
         } else if (numbering.series() && series < 0 && !(isCode && numbering.printsSeries())) {
             throw new BadCell(
                     "the sequence has series; give their column the header series, or name it with --series-column");
-        } else if (numbering.needsDate()
-                && date < 0
-                && (!isCode || numbering.format().isEmpty() || numbering.datesInOrder())) {
+        } else if (date < 0 && requiresDate(numbering)) {
             throw new BadCell(
                     "the sequence needs each document's date; give that column the header on_date, or name it with --date-column"
                             + (isCode || numbering.format().isEmpty()

@@ -194,7 +194,16 @@ final class DocumentTableTest {
         List<String> names = List.of("Amount", "Customer", "Invoice\u00a0No");
         DocumentColumns given =
                 new DocumentColumns(
-                        null, "invoice no", null, null, null, null, null, States.USUAL, false);
+                        null,
+                        "invoice no",
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        States.USUAL,
+                        false,
+                        false);
 
         assertThat(Header.isHeader(names, given)).isTrue();
         assertThat(new Header(names, given, Purpose.AUDIT, true).number).isEqualTo(2);
