@@ -78,6 +78,8 @@
     <logback.version>1.6.8</logback.version>
     <picocli.version>4.7.7</picocli.version>
     <fastcsv.version>4.4.0</fastcsv.version>
+    <poi.version>5.5.1</poi.version>
+    <log4j.version>2.26.0</log4j.version>
     <re2j.version>1.8</re2j.version>
     <scram.version>3.4</scram.version>
     <prometheus.version>1.10.0</prometheus.version>
@@ -329,6 +331,11 @@
         <groupId>de.siegmar</groupId>
         <artifactId>fastcsv</artifactId>
         <version>${fastcsv.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.poi</groupId>
+        <artifactId>poi-ooxml</artifactId>
+        <version>${poi.version}</version>
       </dependency>
       <dependency>
         <groupId>com.ongres.scram</groupId>

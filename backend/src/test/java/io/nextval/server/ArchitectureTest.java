@@ -335,6 +335,7 @@ final class ArchitectureTest {
                         Map.entry("com.ongres..", List.of("security.auth")),
                         Map.entry("picocli..", List.of("cli")),
                         Map.entry("de.siegmar..", List.of("cli")),
+                        Map.entry("org.apache.poi..", List.of("cli.workbook")),
                         Map.entry("org.jline..", List.of("cli")),
                         Map.entry("org.HdrHistogram..", List.of("cli")),
                         Map.entry("io.prometheus..", List.of("monitoring.metrics")),

@@ -2,6 +2,7 @@ package io.nextval.server.cli;
 
 import io.nextval.server.cli.documents.DocumentColumns;
 import io.nextval.server.cli.documents.DocumentSources;
+import io.nextval.server.cli.documents.SheetSelection;
 import io.nextval.server.cli.documents.States;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.StartupException;
@@ -32,9 +33,9 @@ final class DocumentOptions {
             names = "--documents",
             paramLabel = "SEQUENCE=SOURCE",
             description =
-                    "The documents of SEQUENCE: a CSV file, - for standard input, or a JDBC URL with --query."
+                    "The documents of SEQUENCE: a CSV or .xlsx file, - for standard input, or a JDBC URL with --query."
                             + " Repeat it for each source. A command that has --sequence needs only SOURCE."
-                            + " With SEQUENCE= before its value, --query or a column option applies to that sequence only.")
+                            + " With SEQUENCE= before its value, --query, --sheet or a column option applies to that sequence only.")
     private List<String> documents = new ArrayList<>();
 
     @Option(
@@ -44,6 +45,13 @@ final class DocumentOptions {
                     "SELECT that returns the documents from a JDBC URL: the"
                             + " columns code or number, and as needed series, on_date, key, state and reason.")
     private List<String> query = new ArrayList<>();
+
+    @Option(
+            names = "--sheet",
+            paramLabel = "NAME",
+            description =
+                    "Sheet of an .xlsx file to read. Repeat it for each sheet. Default: the only sheet that has documents.")
+    private List<String> sheet = new ArrayList<>();
 
     @Option(
             names = "--key-column",
@@ -224,11 +232,13 @@ final class DocumentOptions {
             given.put(
                     name,
                     new DocumentSources.Given(
-                            database.sources(
-                                    of.both(documents),
-                                    of.one(query, "--query"),
-                                    streams,
-                                    environment),
+                            SheetSelection.apply(
+                                    of.own(sheet).isEmpty() ? of.common(sheet) : of.own(sheet),
+                                    database.sources(
+                                            of.both(documents),
+                                            of.one(query, "--query"),
+                                            streams,
+                                            environment)),
                             columns(of),
                             AcceptOption.kinds(of.both(accepted))));
         }

@@ -29,8 +29,8 @@ record EncodingDetector(@Nullable Charset charset, int markBytes) {
             Map.of(
                     "\u001f\u008b", "compressed twice; decompress it once with gunzip -k %s",
                     "PK\u0003\u0004",
-                            "a zip file; extract it with unzip %s. If it is a spreadsheet, save it"
-                                    + " as CSV",
+                            "a zip file; extract it with unzip %s. If it is an .xlsx workbook with"
+                                    + " documents, give the path of the file, without a pipe or gzip",
                     "BZh", "compressed with bzip2; decompress it with bunzip2 -k %s",
                     "\u00fd7zXZ", "compressed with xz; decompress it with unxz -k %s",
                     "(\u00b5/\u00fd", "compressed with zstd; decompress it with unzstd %s",

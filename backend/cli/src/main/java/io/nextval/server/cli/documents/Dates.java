@@ -19,8 +19,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Reads one column of dates, in any spelling that can mean only one day. */
 final class Dates {
@@ -62,6 +65,7 @@ final class Dates {
 
     private final Map<String, Integer> known = new HashMap<>();
 
+    private final ShortYears shortYears = new ShortYears();
     private final String zone;
 
     /**
@@ -73,15 +77,19 @@ final class Dates {
 
     /**
      * Learns from a cell in which order the column has day and month. Call it for all cells first.
+     *
+     * @param fitsCode whether the row's code is one of a given day
      */
-    void observe(String cell) {
+    void observe(String cell, IntPredicate fitsCode) {
         if (seen.size() == CACHED_MAX) {
             seen.clear();
         }
         if (!seen.add(cell)) {
             return;
         }
-        Matcher parts = YEAR_LAST.matcher(withoutTime(cell));
+        String text = withoutTime(cell);
+        shortYears.observe(text, fitsCode);
+        Matcher parts = YEAR_LAST.matcher(text);
         if (parts.matches()) {
             Integer byDay = day(parts.group(4), parts.group(3), parts.group(1));
             Integer byMonth = day(parts.group(4), parts.group(1), parts.group(3));
@@ -130,6 +138,7 @@ final class Dates {
         String text = withoutTime(cell);
         Matcher parts = YEAR_LAST.matcher(text);
         Integer day = parts.matches() ? yearLast(cell, parts) : otherSpelling(text);
+        day = day == null ? shortYear(cell, text) : day;
         if (day == null) {
             throw invalid(
                     cell,
@@ -182,6 +191,18 @@ final class Dates {
         return days ? byDay : byMonth;
     }
 
+    private @Nullable Integer shortYear(String cell, String text) throws BadCell {
+        SortedSet<Integer> days = shortYears.days(text);
+        if (days.size() > 1) {
+            throw invalid(
+                    cell,
+                    ": it may mean "
+                            + days.stream().map(Days::text).collect(Collectors.joining(" or "))
+                            + ", and neither the codes nor the other rows show which; write a year of four digits first, as in 2026-03-31");
+        }
+        return days.isEmpty() ? null : days.first();
+    }
+
     private static @Nullable Integer otherSpelling(String text) {
         for (Pattern pattern : List.of(YEAR_FIRST, COMPACT)) {
             Matcher parts = pattern.matcher(text);
@@ -199,7 +220,7 @@ final class Dates {
     }
 
     /** Null if no document can have this date. */
-    private static @Nullable Integer day(String year, String month, String day) {
+    static @Nullable Integer day(String year, String month, String day) {
         int number =
                 Character.isDigit(month.charAt(0))
                         ? Integer.parseInt(month)

@@ -2,6 +2,7 @@ package io.nextval.server.cli.documents;
 
 import io.nextval.server.cli.connect.ShownUrl;
 import io.nextval.server.cli.connect.SourceDatabase;
+import io.nextval.server.cli.workbook.Container;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.text.TextFile;
 
@@ -28,11 +29,20 @@ public interface DocumentSource {
 
     void readInto(DocumentTable table) throws IOException;
 
-    /** A CSV file. */
-    record File(Path path, @Nullable Charset encoding) implements DocumentSource {
+    /**
+     * A CSV file or a workbook.
+     *
+     * @param sheet null unless the user has selected one
+     */
+    record File(Path path, @Nullable Charset encoding, @Nullable SheetSelection sheet)
+            implements DocumentSource {
+        public File(Path path, @Nullable Charset encoding) {
+            this(path, encoding, null);
+        }
+
         @Override
         public String name() {
-            return path.toString();
+            return sheet == null ? path.toString() : path + "[" + sheet.name() + "]";
         }
 
         @Override
@@ -42,7 +52,10 @@ public interface DocumentSource {
                         StartupException.EXIT_USAGE,
                         "cannot read the file "
                                 + ShownUrl.orPath(path.toString())
-                                + "; give a CSV file, or a JDBC URL and --query");
+                                + "; give a CSV or .xlsx file, or a JDBC URL and --query");
+            } else if (Container.of(path) != Container.NONE) {
+                WorkbookExport.read(path, sheet, table);
+                return;
             }
             try (BufferedReader in = TextFile.open(path, encoding)) {
                 new CsvExport(table).read(in);

@@ -7,6 +7,7 @@ import io.nextval.server.instruments.LogText;
 import io.nextval.server.state.view.Account;
 import io.nextval.sql.CodeReading;
 import io.nextval.sql.Days;
+import io.nextval.sql.Numbering;
 import io.nextval.sql.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
@@ -167,7 +168,7 @@ public final class DocumentTable implements Closeable {
         number = at.isCode ? number : Long.toString(numbers.read(number));
         String series = Header.cell(cells, at.series);
         String date = Header.cell(cells, at.date);
-        dates.observe(date);
+        dates.observe(date, day -> at.isCode && isCodeOn(day, series, cells.get(at.number)));
         hasOddSpelling |= !Spelling.isCanonical(key) || !Spelling.isCanonical(series);
         List<String> row =
                 new ArrayList<>(
@@ -225,6 +226,31 @@ public final class DocumentTable implements Closeable {
         if (definition.numbering().series() && header().series >= 0) {
             warnings.addAll(padding.warnings(name, header().series, "series"));
         }
+    }
+
+    /** Tells the user how the source was read. */
+    void remark(String text) {
+        warnings.add(name + ": " + text);
+    }
+
+    boolean hasFormat() {
+        return !definition.numbering().format().isEmpty();
+    }
+
+    /** Whether the sequence's format can give a text on a given day. */
+    private boolean isCodeOn(int day, String series, String text) {
+        Numbering numbering = definition.numbering();
+        CodeReading reading =
+                CodeReading.nearest(
+                        numbering,
+                        numbering.series() ? Padding.strip(series) : "",
+                        Padding.strip(text),
+                        day);
+        return reading != null
+                && reading.text()
+                        .equals(
+                                numbering.codeIfKnown(
+                                        reading.series(), day, day, reading.number()));
     }
 
     /** Whether the sequence's format can give a text. */

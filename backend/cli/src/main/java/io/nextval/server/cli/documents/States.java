@@ -63,6 +63,10 @@ public record States(Map<String, Account.State> mapped) {
         return Padding.strip(cell).toLowerCase(Locale.ROOT);
     }
 
+    boolean maps(String cell) {
+        return mapped.containsKey(word(cell));
+    }
+
     boolean mapsToSettled(String cell) {
         return mapped.get(word(cell)) == Account.State.SETTLED;
     }

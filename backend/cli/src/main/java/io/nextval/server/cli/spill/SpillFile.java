@@ -131,7 +131,7 @@ public final class SpillFile<T> implements Iterable<T>, Closeable {
         }
     }
 
-    private static StartupException failed(IOException e) {
+    static StartupException failed(IOException e) {
         return new StartupException(
                 StartupException.EXIT_FAILURE,
                 "cannot use a temporary file in "

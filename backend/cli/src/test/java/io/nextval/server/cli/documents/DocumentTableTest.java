@@ -177,6 +177,48 @@ final class DocumentTableTest {
         assertThatThrownBy(() -> dates(cells)).hasMessageContainingAll("f.csv:2: ", message);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '#',
+            value = {
+                "3/17/26 # 2026-03-17",
+                "3/17/26 14:05 # 2026-03-17",
+                "10/11/26~3/17/26 # 2026-10-11~2026-03-17",
+                "10.11.26~1.12.26~31.12.99 # 2026-11-10~2026-12-01~1999-12-31",
+                "26-11-10~26-12-1 # 2026-11-10~2026-12-01",
+                "4-Mar-26~30-Mar-26 # 2026-03-04~2026-03-30"
+            })
+    void readsAYearOfTwoDigitsIfTheRowsShowTheOrder(String cells, String days) throws IOException {
+        assertThat(dates(cells)).containsExactly(days.split("~", -1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"3/4/26", "17.03.26", "10/11/26~3/17/26~17/3/26", "3/4/26~3.17.26"})
+    void refusesAYearOfTwoDigitsIfTheOrderIsInDoubt(String cells) {
+        assertThatThrownBy(() -> dates(cells)).hasMessageContainingAll("f.csv:2: ", "it may mean");
+    }
+
+    @Test
+    void theCodesShowWhereTheYearIs() throws IOException {
+        String format = "PER YEAR FORMAT 'A-{YYYY}-{N}'";
+        String csv = "key,code,date\na,A-2026-1,17.03.26\nb,A-2026-2,01.04.26\n";
+
+        assertThat(documents(csv, format))
+                .map(row -> Days.text(row.day()))
+                .containsExactly("2026-03-17", "2026-04-01");
+        assertThatThrownBy(() -> documents(csv + "c,A-2018-1,18.03.26\n", format))
+                .hasMessageContaining("it may mean 2017-03-26 or 2026-03-17");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"NULL", "null", "\\N"})
+    void aDraftMayHaveNullForItsNumber(String none) throws IOException {
+        assertThat(read("key,number\na,1\nb,%1$s\nNULL,%1$s\nnull,2\n".formatted(none)))
+                .containsExactly("a=1", "null=2");
+        assertThatThrownBy(() -> read("key,number\nNULL,1\n"))
+                .hasMessageContaining("the key is empty");
+    }
+
     @Test
     void theKnownKeysDecideAboutPaddingAndCapitals() throws IOException {
         String upper = "A0EEBC99-9C0B-4EF8-BB6D-6BB9BD380A11";
