@@ -26,6 +26,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -359,6 +360,12 @@ public final class Client {
             }
         }
         return "";
+    }
+
+    /** Returns the id of the cluster, or an empty string if no node has reported it yet. */
+    public String clusterId() {
+        UUID id = cluster.identity().id();
+        return id == null ? "" : id.toString();
     }
 
     void connect(long deadlineNanos) throws ClientException {

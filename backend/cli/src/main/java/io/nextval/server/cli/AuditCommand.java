@@ -282,7 +282,7 @@ final class AuditCommand implements Callable<Integer> {
                                         ? ReportFormat.HTML
                                         : ReportFormat.TEXT;
         if (chosen == ReportFormat.CSV) {
-            report.notes().forEach(streams::warn); // the table has no place for them
+            report.notes().forEach(streams::warn); // in the table, they are easy to miss
         }
         if (output != null) {
             PrivateFile.write(output, out -> report.write(chosen, now, out));

@@ -102,7 +102,7 @@ final class AuditIT {
     void theVerdictTellsNoGapsFromExplainedOnes() throws IOException {
         assertThat(words(audit("--to=2025-12-31", "--documents", file(DOCUMENTS)).done()))
                 .contains(
-                        "No gaps: 1 settled. The documents agree with the accounts.",
+                        "No gaps: 1 settled. The documents agree with the accounts as far as they were compared. Not compared: the dates of 1 document; the keys of 1 document; the states of the rows, which all count as issued.",
                         "Rows outside the scope, which were not compared: 3.");
         assertThat(audit("--series=acme", "--format=html").done().out())
                 .containsSubsequence(

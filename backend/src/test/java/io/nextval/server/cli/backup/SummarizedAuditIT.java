@@ -69,7 +69,7 @@ final class SummarizedAuditIT {
     private static final String YEARLY = " WITH ACCOUNTS PER YEAR FORMAT '{YY}-{N}'";
     private static final String HEADER = "code,date,key\n";
     private static final String UUID = "A0EEBC99-9C0B-4EF8-BB6D-6BB9BD380A1";
-    private static final String AGREE = "The documents agree with the accounts.";
+    private static final String AGREE = "The documents agree with the accounts";
 
     private static Connection keptOpen;
     @TempDir private static Path directory = Path.of("");
@@ -354,7 +354,7 @@ final class SummarizedAuditIT {
         assertThat(report("inv", "--from=2026-05-01").done().out())
                 .contains("There are no numbers in the scope.");
         assertThat(report("inv", "--format=html").done().out()).contains("<dt>summarized");
-        assertThat(report("whole", "--format=html").done().out())
+        assertThat(report("whole", "--format=html").done().out().replace(URL, ""))
                 .doesNotContainIgnoringCase("summarized");
     }
 

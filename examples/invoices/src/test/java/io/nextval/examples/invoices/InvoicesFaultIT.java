@@ -71,7 +71,11 @@ final class InvoicesFaultIT {
                 EmbeddedPostgres.builder().setPGStartupWait(Duration.ofSeconds(60)).start()) {
             database = postgres.getJdbcUrl("postgres", "postgres");
             Readme readme = Readme.ofThisModule();
-            readme.assertShows(readme.run(variables()), "States as of .*", "jdbc:postgresql:\\S*");
+            readme.assertShows(
+                    readme.run(variables()),
+                    "States as of .*",
+                    "Cluster: .*",
+                    "jdbc:postgresql:\\S*");
 
             String second = postgres.getJdbcUrl("postgres", "second");
             Sql.execute(database, "CREATE DATABASE second");

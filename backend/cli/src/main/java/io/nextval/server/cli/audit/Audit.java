@@ -1,6 +1,8 @@
 package io.nextval.server.cli.audit;
 
+import io.nextval.jdbc.connection.NextvalConnection;
 import io.nextval.server.cli.backup.Definitions;
+import io.nextval.server.cli.connect.ShownUrl;
 import io.nextval.server.cli.console.ProgressBar;
 import io.nextval.server.cli.documents.Document;
 import io.nextval.server.cli.documents.DocumentJoin;
@@ -13,8 +15,10 @@ import io.nextval.server.cli.spill.Codec;
 import io.nextval.server.cli.spill.SpillFile;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.command.Summary;
+import io.nextval.server.config.ServerVersion;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.monitoring.report.AuditReport;
+import io.nextval.server.monitoring.report.ReportOrigin;
 import io.nextval.server.monitoring.report.ReportScope;
 import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.server.monitoring.report.RowStore;
@@ -27,6 +31,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -35,6 +40,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -66,14 +72,33 @@ public final class Audit implements Closeable {
             SequenceDefinition definition,
             ReportScope scope,
             Duration openLimit,
-            Streams streams) {
+            Streams streams)
+            throws SQLException {
         this.cluster = cluster;
         this.definition = definition;
         this.scope = scope;
         this.openLimit = openLimit;
         this.streams = streams;
-        this.report = new AuditReport(scope, definition.increment(), this::newTable);
+        this.report =
+                new AuditReport(scope, definition.increment(), origin(cluster), this::newTable);
         this.join = new DocumentJoin(definition);
+    }
+
+    private static ReportOrigin origin(Connection cluster) throws SQLException {
+        DatabaseMetaData about = cluster.getMetaData();
+        try (Statement statement = cluster.createStatement();
+                ResultSet user = statement.executeQuery("SELECT current_user")) {
+            user.next();
+            return new ReportOrigin(
+                    cluster.unwrap(NextvalConnection.class).client().clusterId()
+                            + " at "
+                            + ShownUrl.of(about.getURL()),
+                    Objects.requireNonNullElse(user.getString(1), ""),
+                    "nextval "
+                            + ServerVersion.current()
+                            + " with a node of version "
+                            + about.getDatabaseProductVersion());
+        }
     }
 
     private RowStore newTable() {
@@ -98,13 +123,22 @@ public final class Audit implements Closeable {
      */
     public AuditReport run(DocumentSources.Given given) throws SQLException, IOException {
         long beganMillis = now().toEpochMilli();
-        List<DocumentSource> sources = given.sources();
+        SourceProofs proofs = new SourceProofs();
+        List<DocumentSource> sources = new ArrayList<>();
+        for (DocumentSource source : given.sources()) {
+            sources.add(proofs.watch(source));
+        }
         ProgressBar reading = bar("documents");
         try {
-            documents.read(given, definition, Purpose.AUDIT, () -> reading.update(++rows));
+            documents.read(
+                    new DocumentSources.Given(sources, given.columns(), given.accepted()),
+                    definition,
+                    Purpose.AUDIT,
+                    () -> reading.update(++rows));
         } finally {
             reading.clear();
         }
+        List<String> read = proofs.describe();
         KnownNames known = new KnownNames();
         ProgressBar bar = bar("accounts");
         AccountReader reader =
@@ -132,13 +166,7 @@ public final class Audit implements Closeable {
         }
         ProgressBar compared = new ProgressBar(terminal(), "accounts checked", accounts);
         Comparison comparison =
-                new Comparison(
-                        report,
-                        scope,
-                        join,
-                        reader,
-                        beganMillis,
-                        beganMillis - openLimit.toMillis());
+                new Comparison(report, scope, join, reader, beganMillis, openLimit.toMillis());
         documents.resolve(known, comparison);
         join.visit(
                 new DocumentJoin.Visitor() {
@@ -167,11 +195,16 @@ public final class Audit implements Closeable {
         compared.clear();
         if (!sources.isEmpty()) {
             comparison.describe(
-                    sources.stream().map(DocumentSource::name).collect(Collectors.joining(", ")));
+                    sources.stream().map(DocumentSource::name).collect(Collectors.joining(", ")),
+                    documents);
+            read.forEach(report::note);
             Stream.concat(join.remarks().stream(), documents.remarks().stream())
                     .forEach(remark -> report.note(remark + "."));
         }
         if (reader.hasForgotten()) {
+            if (!sources.isEmpty()) {
+                report.notCompared("the numbers whose accounts forget() has deleted");
+            }
             report.note("Accounts that were deleted with forget() are not reported.");
         }
         return report;

@@ -35,7 +35,8 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
     private final AccountReader reader;
 
     private final long beganMillis;
-    private final long oldBeforeMillis;
+    private final OpenNumbers open;
+    private final NotCompared notCompared;
 
     /** Whether the latest document is void; an account follows its document. */
     private boolean documentIsVoid;
@@ -58,13 +59,14 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
             DocumentJoin join,
             AccountReader reader,
             long beganMillis,
-            long oldBeforeMillis) {
+            long openLimitMillis) {
         this.report = report;
         this.scope = scope;
         this.join = join;
         this.reader = reader;
         this.beganMillis = beganMillis;
-        this.oldBeforeMillis = oldBeforeMillis;
+        open = new OpenNumbers(report, beganMillis, openLimitMillis);
+        notCompared = new NotCompared(scope.numbering());
     }
 
     /** A row whose date is in the scope is checked even if its text is of another period. */
@@ -107,6 +109,7 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
 
     @Override
     public void account(ReportedAccount account, boolean hasDocument) {
+        open.pass(account);
         if (account.summary() != null) {
             compare(range(account));
             range = null;
@@ -119,19 +122,16 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
         if (account.state() == Account.State.SETTLED
                 && !hasDocument
                 && account.endedMillis() < beganMillis) {
-            add(NO_DOCUMENT, account, "settled" + at(account.endedMillis(), account.endedBy()));
-        } else if (account.state() == Account.State.OPEN
-                && account.drawnMillis() <= oldBeforeMillis) {
             add(
-                    "old open number",
+                    NO_DOCUMENT,
                     account,
-                    "drawn"
-                            + at(account.drawnMillis(), account.drawnBy())
-                            + (hasDocument
-                                    ? (documentIsVoid
-                                            ? "; its document is void, so void it"
-                                            : "; its document exists, so settle it")
-                                    : "; it has no document, so repeat the request or void it"));
+                    "settled" + report.at(account.endedMillis(), account.endedBy()));
+        } else if (account.state() == Account.State.OPEN) {
+            open.check(
+                    account,
+                    !hasDocument
+                            ? OpenNumbers.Row.NONE
+                            : documentIsVoid ? OpenNumbers.Row.VOID : OpenNumbers.Row.STORED);
         }
     }
 
@@ -180,11 +180,6 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
     /** Counts keys that were compared through a digest. */
     void countKeys(long count) {
         keys += count;
-    }
-
-    private String at(long millis, String user) {
-        return (millis == 0 ? "" : " at " + report.time(millis))
-                + (user.isEmpty() ? "" : " by " + user);
     }
 
     @Override
@@ -236,6 +231,7 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
     }
 
     private void compare(Document document, ReportedAccount account) {
+        notCompared.add(document, account);
         boolean whole = account.state() != Account.State.SUMMARIZED;
         texts += document.code().isEmpty() || (!whole && account.code().isEmpty()) ? 0 : 1;
         dates += document.hasDateToCompare(account) ? 1 : 0;
@@ -257,14 +253,14 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
                     "void number on a document",
                     document,
                     "voided"
-                            + at(account.endedMillis(), account.endedBy())
+                            + report.at(account.endedMillis(), account.endedBy())
                             + ": "
                             + account.reason());
         } else if (account.isSettled() && document.state() == Account.State.VOID) {
             add(
                     "settled number on a void document",
                     document,
-                    "settled" + at(account.endedMillis(), account.endedBy()));
+                    "settled" + report.at(account.endedMillis(), account.endedBy()));
         } else if (document.hasOtherKeyThan(account)) {
             add(DIFFERENT_KEY, document, "the number was drawn with the key " + account.key());
         } else if (whole
@@ -331,12 +327,12 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
     }
 
     /** Tells the report what was compared, after the last document. */
-    void describe(String sources) {
+    void describe(String names, Documents sources) {
         report.compared(
                 String.format(
                         Locale.ROOT,
                         "Compared with %s. Documents: %,d; %s.",
-                        sources,
+                        names,
                         documents,
                         report.findings()));
         report.note(
@@ -347,6 +343,8 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
                         dates,
                         scope.numbering().needsDate() ? "" : " (the sequence records none)",
                         keys));
+        notCompared.describe(report, sources, join.declaredLineItems());
+        open.describe();
         if (previous != null) {
             report.note(
                     backdated == 0
@@ -367,15 +365,7 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
     }
 
     void add(String problem, ReportedAccount account, String detail) {
-        report.addDiscrepancy(
-                new Finding(
-                        problem,
-                        account.series(),
-                        account.period(),
-                        account.number(),
-                        account.code(),
-                        account.key(),
-                        detail));
+        report.addDiscrepancy(Finding.of(problem, account, detail));
     }
 
     void add(String problem, Document document, String detail) {

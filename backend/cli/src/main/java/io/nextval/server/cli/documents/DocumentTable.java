@@ -356,6 +356,10 @@ public final class DocumentTable implements Closeable {
                                         + " is incomplete and has no line ending, so the file may be truncated");
     }
 
+    boolean hasStates() {
+        return header().state >= 0 || !unmappedStates.isEmpty();
+    }
+
     long withoutNumber() {
         return withoutNumber.count;
     }

@@ -64,7 +64,17 @@ public final class Documents implements Closeable {
         return tables.stream().flatMap(DocumentTable::cautions).toList();
     }
 
-    long withoutNumber() {
+    /** Whether any source has a column of dates. */
+    public boolean haveDates() {
+        return tables.stream().anyMatch(table -> table.header().date >= 0);
+    }
+
+    /** Whether every source tells issued documents from others. */
+    public boolean haveStates() {
+        return tables.stream().allMatch(DocumentTable::hasStates);
+    }
+
+    public long withoutNumber() {
         return tables.stream().mapToLong(DocumentTable::withoutNumber).sum();
     }
 

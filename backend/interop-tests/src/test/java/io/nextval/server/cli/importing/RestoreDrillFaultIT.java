@@ -101,7 +101,7 @@ final class RestoreDrillFaultIT {
                             run("audit", url, "--sequence=invoices", "--format=csv")
                                     .out()
                                     .lines()
-                                    .skip(1))
+                                    .filter(row -> row.matches("(summary|number),.*")))
                     .satisfiesExactly(
                             row -> assertThat(row).startsWith("summary,,,,,1,152,,80,1,0,71,"),
                             row -> assertThat(row).matches("number,,,,,40,.*,void,.*'=1\\+1,"),

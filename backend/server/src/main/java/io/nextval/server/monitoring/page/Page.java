@@ -70,7 +70,12 @@ public final class Page implements AutoCloseable {
                                         rows,
                                         request,
                                         actor,
-                                        list -> ReportDownload.of(list, request, accounts))));
+                                        list ->
+                                                ReportDownload.of(
+                                                        list,
+                                                        request,
+                                                        accounts,
+                                                        view.clusterId().toString()))));
         if (!view.config().embedded() && TimingProfile.WARMS_UP) {
             var unused = thread.schedule(this::warmUp, WARM_UP_SECONDS, TimeUnit.SECONDS);
         }

@@ -2,10 +2,12 @@ package io.nextval.server.monitoring.page;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nextval.server.config.ServerVersion;
 import io.nextval.server.endpoint.http.AuthorizedRequest;
 import io.nextval.server.endpoint.http.HttpReply;
 import io.nextval.server.monitoring.report.AuditReport;
 import io.nextval.server.monitoring.report.ReportFormat;
+import io.nextval.server.monitoring.report.ReportOrigin;
 import io.nextval.server.monitoring.report.ReportScope;
 import io.nextval.server.monitoring.report.RowStore;
 import io.nextval.server.state.view.Account;
@@ -45,7 +47,8 @@ final class ReportDownload {
      * The parameters {@code series} and {@code start} limit the report to one counter; {@code
      * format} is csv or html.
      */
-    static HttpReply of(CounterList list, AuthorizedRequest request, AccountData accounts) {
+    static HttpReply of(
+            CounterList list, AuthorizedRequest request, AccountData accounts, String clusterId) {
         SequenceInfo sequence = list.sequence();
         Numbering numbering = sequence.definition().numbering();
         if (!sequence.definition().accounts()) {
@@ -70,12 +73,21 @@ final class ReportDownload {
                         start == Days.NONE ? Days.NONE : numbering.periodEnd(start),
                         ZoneOffset.UTC,
                         false);
+        ReportOrigin origin =
+                new ReportOrigin(
+                        clusterId,
+                        request.user().loggedIn() ? request.user().userName() : "",
+                        "the status page of a node of version " + ServerVersion.current());
         return new ReportDownload()
-                .build(list, scope, request.parameter("format").equals("csv"), accounts);
+                .build(list, scope, origin, request.parameter("format").equals("csv"), accounts);
     }
 
     private HttpReply build(
-            CounterList list, ReportScope scope, boolean csv, AccountData accounts) {
+            CounterList list,
+            ReportScope scope,
+            ReportOrigin origin,
+            boolean csv,
+            AccountData accounts) {
         List<CounterInfo> counters = new ArrayList<>();
         list.from(0).forEachRemaining(counters::add);
         counters.removeIf(
@@ -86,7 +98,8 @@ final class ReportDownload {
                 Comparator.comparing(CounterInfo::series)
                         .thenComparingInt(CounterInfo::periodStart));
         AuditReport report =
-                new AuditReport(scope, list.sequence().definition().increment(), CountedRows::new);
+                new AuditReport(
+                        scope, list.sequence().definition().increment(), origin, CountedRows::new);
         for (CounterInfo counter : counters) {
             for (Iterator<Account> each =
                             requireNonNull(counter.accounts())

@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.io.Writer;
 import java.math.BigInteger;
 import java.time.Instant;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -26,9 +25,6 @@ import java.util.stream.Stream;
  * keeps nothing but the rows in its stores. One thread.
  */
 public final class AuditReport {
-    private static final DateTimeFormatter TIME =
-            DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ssxxx", Locale.ROOT);
-
     /** The states that a report counts, in the order of its verdict. Summarized is settled. */
     private static final List<Account.State> COUNTED =
             List.of(
@@ -43,9 +39,13 @@ public final class AuditReport {
     private final ReportTable discrepancies;
     private final ReportTable unchecked;
     private final ReportedSummaries summaries;
-    private final long increment;
+    private final RestoredAccounts restored;
+    private final Steps steps;
+    private final ReportOrigin origin;
     private final Map<Account.State, BigInteger> overall = new EnumMap<>(Account.State.class);
     private final List<String> notes = new ArrayList<>();
+    private final List<String> notCompared = new ArrayList<>();
+    private final StringBuilder explanations = new StringBuilder();
     private @Nullable Totals totals;
     private boolean compared;
     private @Nullable ReportedAccount previous;
@@ -63,7 +63,19 @@ public final class AuditReport {
             @Nullable Long number,
             String code,
             String key,
-            String detail) {}
+            String detail) {
+        /** A problem with the first number of an account. */
+        public static Finding of(String problem, ReportedAccount account, String detail) {
+            return new Finding(
+                    problem,
+                    account.series(),
+                    account.period(),
+                    account.number(),
+                    account.code(),
+                    account.key(),
+                    detail);
+        }
+    }
 
     /** The sums of one counter. */
     private static final class Totals {
@@ -85,9 +97,11 @@ public final class AuditReport {
     /**
      * @param stores is called once for each table
      */
-    public AuditReport(ReportScope scope, long increment, Supplier<RowStore> stores) {
+    public AuditReport(
+            ReportScope scope, long increment, ReportOrigin origin, Supplier<RowStore> stores) {
         this.scope = scope;
-        this.increment = increment;
+        this.origin = origin;
+        steps = new Steps(increment);
         summary = new ReportTable("summary", "Summary", stores.get());
         numbers =
                 new ReportTable(
@@ -98,19 +112,19 @@ public final class AuditReport {
         unchecked =
                 new ReportTable("unchecked", "Documents that could not be checked", stores.get());
         summaries = new ReportedSummaries(scope, stores.get());
+        restored = new RestoredAccounts(scope, stores.get());
     }
 
     public void add(ReportedAccount account) {
         ReportedAccount before = previous;
         previous = account;
-        if (before == null
-                || before.period() != account.period()
-                || !before.series().equals(account.series())) {
+        if (before == null || !before.isOfCounter(account)) {
             endCounter();
-        } else if (scope.includes(account)
-                && Long.compare(account.number(), before.last() + increment)
-                        == Long.signum(increment)) {
-            listJump(before, account);
+        }
+        for (Steps.Jump jump : steps.before(account)) {
+            if (scope.includes(account)) {
+                listJump(jump, account);
+            }
         }
         Totals sums = totals;
         if (!scope.includes(account)) {
@@ -122,6 +136,7 @@ public final class AuditReport {
             sums = new Totals(account);
             totals = sums;
         }
+        restored.add(account);
         sums.last = account;
         sums.between = sums.between.add(sums.after);
         sums.after = BigInteger.ZERO;
@@ -137,12 +152,12 @@ public final class AuditReport {
         }
     }
 
-    private void listJump(ReportedAccount before, ReportedAccount after) {
+    private void listJump(Steps.Jump jump, ReportedAccount after) {
         unrecorded++;
         Map<Column, String> row = counter(scope, after.series(), after.period());
-        row.put(Column.NUMBER, Long.toString(before.last() + increment));
+        row.put(Column.NUMBER, Long.toString(jump.number()));
         row.put(Column.STATE, "unrecorded");
-        row.put(Column.REASON, "no account between " + before.last() + " and " + after.number());
+        row.put(Column.REASON, jump.reason());
         numbers.add(row);
     }
 
@@ -217,8 +232,18 @@ public final class AuditReport {
         notes.add(sentence);
     }
 
+    /** Names in the verdict something that the audit has not compared. */
+    public void notCompared(String what) {
+        notCompared.add(what);
+    }
+
+    /** Adds a sentence to the verdict. */
+    public void explain(String sentence) {
+        explanations.append(' ').append(sentence);
+    }
+
     public List<String> notes() {
-        return Stream.concat(notes.stream(), summaries.notes().stream()).toList();
+        return Stream.of(notes, summaries.notes(), restored.notes()).flatMap(List::stream).toList();
     }
 
     public ReportedSummaries summaries() {
@@ -267,6 +292,16 @@ public final class AuditReport {
     }
 
     private String verdict() {
+        List<String> omitted =
+                Stream.concat(notCompared.stream(), summaries.notCompared().stream()).toList();
+        return result(omitted.isEmpty())
+                + (omitted.isEmpty() ? "" : " Not compared: " + String.join("; ", omitted) + ".")
+                + restored.describe()
+                + explanations
+                + steps.describe();
+    }
+
+    private String result(boolean allCompared) {
         if (!passed()) {
             return "The audit has failed; " + findings() + ".";
         } else if (overall.isEmpty()) {
@@ -296,7 +331,8 @@ public final class AuditReport {
                 + (!compared
                         ? " No documents were compared."
                         : summaries.leftOut().isEmpty()
-                                ? " The documents agree with the accounts."
+                                ? " The documents agree with the accounts"
+                                        + (allCompared ? "." : " as far as they were compared.")
                                 : " No discrepancy was found, but " + summaries.leftOut() + ".");
     }
 
@@ -307,7 +343,9 @@ public final class AuditReport {
                 new ArrayList<>(
                         List.of(
                                 "Scope: " + scope.describe() + ".",
-                                "States as of " + time(now.toEpochMilli()) + "."));
+                                "States as of " + time(now.toEpochMilli()) + ".",
+                                origin.describe(),
+                                "Format: " + scope.formats() + "."));
         lines.addAll(notes());
         if (summary.size() > 1) {
             Map<Column, String> total =
@@ -317,7 +355,7 @@ public final class AuditReport {
         }
         List<ReportTable> tables =
                 new ArrayList<>(compared ? List.of(summary, discrepancies) : List.of(summary));
-        Stream.of(unchecked, summaries.undecided())
+        Stream.of(unchecked, summaries.undecided(), restored.table())
                 .filter(table -> table.size() > 0)
                 .forEach(tables::add);
         tables.add(numbers);
@@ -359,6 +397,11 @@ public final class AuditReport {
 
     /** A time as the report shows it; empty if it is unknown. */
     public String time(long millis) {
-        return millis == 0 ? "" : TIME.format(Instant.ofEpochMilli(millis).atZone(scope.zone()));
+        return scope.time(millis);
+    }
+
+    /** When and by whom something was done, as far as that is known, to follow a verb. */
+    public String at(long millis, String user) {
+        return (millis == 0 ? "" : " at " + time(millis)) + (user.isEmpty() ? "" : " by " + user);
     }
 }

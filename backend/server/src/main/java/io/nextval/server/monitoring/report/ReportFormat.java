@@ -46,7 +46,7 @@ public enum ReportFormat {
     void write(ReportText text, List<ReportTable> tables, Writer out) throws IOException {
         switch (this) {
             case TEXT -> text(text, tables, out);
-            case CSV -> csv(tables, out);
+            case CSV -> csv(text, tables, out);
             case HTML -> html(text, tables, out);
         }
         out.flush();
@@ -54,7 +54,11 @@ public enum ReportFormat {
 
     private static void text(ReportText text, List<ReportTable> tables, Writer out)
             throws IOException {
-        out.write(PlainText.oneLine(text.title()) + "\n" + text.verdict() + "\n\n");
+        out.write(
+                PlainText.oneLine(text.title())
+                        + "\n"
+                        + PlainText.oneLine(text.verdict())
+                        + "\n\n");
         for (String line : text.notes()) {
             out.write(PlainText.oneLine(line) + "\n");
         }
@@ -94,25 +98,39 @@ public enum ReportFormat {
         return table.title() + (table.size() == 0 ? ": none" : "");
     }
 
-    private static void csv(List<ReportTable> tables, Writer out) throws IOException {
+    /** The text follows the tables, in the column {@code detail}. */
+    private static void csv(ReportText text, List<ReportTable> tables, Writer out)
+            throws IOException {
         out.write(
                 Column.OF_CSV.stream()
                         .map(Column::label)
                         .collect(Collectors.joining(",", "record,", "\n")));
         for (ReportTable table : tables) {
             for (List<String> row : table.rows()) {
-                out.write(table.label());
-                for (Column column : Column.OF_CSV) {
-                    String cell =
-                            column.isNumber()
-                                    ? ReportTable.cell(row, column)
-                                    : CsvText.inert(ReportTable.cell(row, column));
-                    boolean quoted = cell.chars().anyMatch(c -> ",;\"\t\r\n".indexOf(c) >= 0);
-                    out.write("," + (quoted ? '"' + cell.replace("\"", "\"\"") + '"' : cell));
-                }
-                out.write('\n');
+                csvRow(table.label(), column -> ReportTable.cell(row, column), out);
             }
         }
+        csvSentence("verdict", text.verdict(), out);
+        csvSentence("note", text.title() + ".", out);
+        for (String note : text.notes()) {
+            csvSentence("note", note, out);
+        }
+    }
+
+    private static void csvSentence(String label, String sentence, Writer out) throws IOException {
+        csvRow(label, column -> column == Column.DETAIL ? PlainText.oneLine(sentence) : "", out);
+    }
+
+    private static void csvRow(String label, Function<Column, String> cells, Writer out)
+            throws IOException {
+        out.write(label);
+        for (Column column : Column.OF_CSV) {
+            String cell =
+                    column.isNumber() ? cells.apply(column) : CsvText.inert(cells.apply(column));
+            boolean quoted = cell.chars().anyMatch(c -> ",;\"\t\r\n".indexOf(c) >= 0);
+            out.write("," + (quoted ? '"' + cell.replace("\"", "\"\"") + '"' : cell));
+        }
+        out.write('\n');
     }
 
     private static void html(ReportText text, List<ReportTable> tables, Writer out)
@@ -128,7 +146,7 @@ public enum ReportFormat {
                 "<p class=\"verdict "
                         + text.grade()
                         + "\">"
-                        + text.verdict()
+                        + escaped(text.verdict())
                         + "</p>\n<h2>What was checked</h2>\n");
         for (String line : text.notes()) {
             out.write("<p>" + escaped(line) + "</p>\n");

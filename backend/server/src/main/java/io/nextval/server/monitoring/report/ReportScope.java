@@ -9,6 +9,9 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import java.util.stream.Collectors;
 
 /**
  * What a report covers. Dates are those of {@link Days}.
@@ -27,6 +30,14 @@ public record ReportScope(
         int to,
         ZoneId zone,
         boolean listsAll) {
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ssxxx", Locale.ROOT);
+
+    /** A time as the report shows it; empty if it is unknown. */
+    String time(long millis) {
+        return millis == 0 ? "" : TIME.format(Instant.ofEpochMilli(millis).atZone(zone));
+    }
+
     /** Whether a date is in the range. An unknown date is, so that nothing goes unreported. */
     public boolean includes(int day) {
         return day == Days.NONE || (day >= from && (to == Days.NONE || day <= to));
@@ -102,6 +113,20 @@ public record ReportScope(
                 && (period == Days.NONE
                         || (numbering.periodEnd(period) >= from
                                 && (to == Days.NONE || period <= to)));
+    }
+
+    /** The formats of the sequence's texts, as in "'A{N}', and 'B{N}' from 2026-01-01". */
+    String formats() {
+        return numbering.format().isEmpty()
+                ? "none, so a document has the bare number"
+                : numbering.changes().stream()
+                        .map(
+                                change ->
+                                        ", and '"
+                                                + change.format()
+                                                + "' from "
+                                                + Days.text(change.from()))
+                        .collect(Collectors.joining("", "'" + numbering.format() + "'", ""));
     }
 
     String describe() {

@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The text around a report's tables. CSV omits it.
+ * The text around a report's tables.
  *
- * @param verdict one or two sentences
+ * @param verdict the result, and whatever limits it
  * @param notes the scope, and what was compared
  */
 record ReportText(

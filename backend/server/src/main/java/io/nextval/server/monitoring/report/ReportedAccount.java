@@ -104,6 +104,19 @@ public record ReportedAccount(
         return state == Account.State.SETTLED || state == Account.State.SUMMARIZED;
     }
 
+    /** Whether both are accounts of one counter. */
+    public boolean isOfCounter(ReportedAccount other) {
+        return period == other.period && series.equals(other.series);
+    }
+
+    /**
+     * Whether it was created without a draw, as by a restore. Releases before 0.2.0 recorded no
+     * times at all, so an account that has ended at an unknown time does not count.
+     */
+    public boolean isRestored() {
+        return drawnMillis == 0 && (endedMillis != 0 || state == Account.State.OPEN);
+    }
+
     /** The dates of a summarized range, as in "2026-04-01 to 2026-04-30"; empty if it has none. */
     public String dates() {
         if (summary == null || !summary.hasDates()) {

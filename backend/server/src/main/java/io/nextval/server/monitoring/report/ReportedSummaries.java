@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.StringJoiner;
+import java.util.TreeMap;
 
 /**
  * What a report says about summarized numbers: how many there are, and what their summaries cannot
@@ -148,6 +149,20 @@ public final class ReportedSummaries {
                         Locale.ROOT,
                         "summarized numbers without a document were left out: %,d",
                         leftOut);
+    }
+
+    /** What was not compared, as in "the dates of 2 summarized ranges". */
+    List<String> notCompared() {
+        Map<String, Long> ranges = new TreeMap<>();
+        uncompared.forEach((why, some) -> ranges.merge(why.what, some.count, Long::sum));
+        return ranges.entrySet().stream()
+                .map(
+                        each ->
+                                "the "
+                                        + each.getKey()
+                                        + " of "
+                                        + Counts.of(each.getValue(), "summarized range"))
+                .toList();
     }
 
     List<String> notes() {
