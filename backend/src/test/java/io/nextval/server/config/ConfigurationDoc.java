@@ -61,7 +61,7 @@ final class ConfigurationDoc {
             | `nextval.raft.snapshotThreshold` | | Number of log entries after which a group \
             takes a snapshot, however large its state is. If it is set, every periodic snapshot \
             is written too. By default, a group writes a snapshot when the log since the last \
-            one is an eighth of its size. |
+            one is a sixteenth of its size. |
             | `nextval.raft.snapshotPeriodMillis` | `600000` | Milliseconds between periodic \
             checks for a snapshot, which compact the logs of groups that have little traffic. |
             | `nextval.raft.logPreserve` | `10000` | Number of recent entries that log compaction \

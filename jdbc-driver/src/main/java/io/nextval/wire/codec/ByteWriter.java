@@ -105,9 +105,14 @@ public final class ByteWriter {
 
     /** All of them, without a length. */
     public void writeBytes(byte[] value) {
-        reserve(value.length);
-        System.arraycopy(value, 0, bytes, size, value.length);
-        size += value.length;
+        writeBytes(value, 0, value.length);
+    }
+
+    /** Some of them, without a length. */
+    public void writeBytes(byte[] value, int from, int length) {
+        reserve(length);
+        System.arraycopy(value, from, bytes, size, length);
+        size += length;
     }
 
     /**

@@ -4,14 +4,9 @@ import static io.nextval.server.state.Invoicing.DAY_MILLIS;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.command.AccountBatch;
-import io.nextval.server.command.AccountEntry;
-import io.nextval.server.command.AdvanceCountersCommand;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.command.EndDocumentsCommand.Document;
-import io.nextval.server.command.RestoreAccountsCommand;
-import io.nextval.server.command.Summary;
 import io.nextval.server.config.HeapPlan;
 import io.nextval.server.consensus.raft.SnapshotPolicy;
 import io.nextval.server.state.GroupState;
@@ -20,7 +15,6 @@ import io.nextval.server.state.model.History;
 import io.nextval.server.state.model.ModelCluster;
 import io.nextval.server.state.value.Answer;
 import io.nextval.sql.Days;
-import io.nextval.sql.statement.AdvanceCounters.Position;
 import io.nextval.testkit.Sql;
 
 import org.junit.jupiter.api.Tag;
@@ -28,9 +22,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.IOException;
+import java.io.OutputStream;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.UUID;
@@ -44,25 +44,24 @@ import java.util.stream.IntStream;
  *
  * <p>The full size is {@code -Dyears.tenants=10000}; above 10, use a multiple of 10. With {@code
  * -Dyears.data=DIRECTORY}, the test leaves a node's data directory for the first and the last year
- * there, and starts no node. With {@code -Dyears.shortcut=true}, it drives only the last 45 days of
- * those two years, and loads the summaries of all other days as a restore would.
+ * there, and starts no node. It also keeps a snapshot of the latest whole year there, from which an
+ * interrupted run continues.
  */
-@Timeout(value = 6, unit = TimeUnit.HOURS)
+@Timeout(value = 8, unit = TimeUnit.HOURS)
 @Tag("thorough")
 final class TenYearsIT {
     private static final int TENANTS = Integer.getInteger("years.tenants", 4);
     private static final String DATA = System.getProperty("years.data", "");
-    private static final boolean SHORTCUT = Boolean.getBoolean("years.shortcut");
+
     private static final int PER_DAY = 10 * TENANTS;
     private static final int IN_ENTRY = Math.min(PER_DAY, 100);
 
     /** The days at the end of a year over which the written bytes are counted. */
-    private static final int MEASURED_DAYS = SHORTCUT ? 12 : 300;
+    private static final int MEASURED_DAYS = 300;
 
     private static final long BUDGET_BYTES =
             new HeapPlan(2_045L << 20).dataBytes(2) / 10_000 * TENANTS;
 
-    private final SplittableRandom random = new SplittableRandom(1);
     private final List<String> tenants =
             IntStream.range(0, TENANTS).mapToObj(i -> "tenant-" + (10_000 + i)).toList();
     private final ModelCluster cluster = emptyCluster();
@@ -78,18 +77,24 @@ final class TenYearsIT {
     /**
      * The size of the state at the end of a year, and what the log and the snapshots have written.
      */
-    private record Year(long budgetBytes, long snapshotBytes, double writtenPerInvoice) {}
+    private record Year(
+            long invoices, long budgetBytes, long snapshotBytes, long writtenPerInvoice) {
+        static Year parse(String line) {
+            long[] values = Arrays.stream(line.split(" ", -1)).mapToLong(Long::parseLong).toArray();
+            return new Year(values[0], values[1], values[2], values[3]);
+        }
+
+        String line() {
+            return invoices + " " + budgetBytes + " " + snapshotBytes + " " + writtenPerInvoice;
+        }
+    }
 
     @Test
     void costsFollowTheWorkAndNotTheHistory(@TempDir Path directory) throws Exception {
         Path data = DATA.isEmpty() ? directory : Path.of(DATA);
-        List<Year> years = new ArrayList<>();
-        for (int year = 1; year <= 10; year++) {
-            if (SHORTCUT && year > 1 && year < 10) {
-                skip(Invoicing.FIRST_DATE.plusYears(year - 1).lengthOfYear());
-            } else {
-                years.add(runYear(year));
-            }
+        List<Year> years = resume(data);
+        for (int year = years.size() + 1; year <= 10; year++) {
+            years.add(runYear(year));
             if (year == 10 || (year == 1 && !DATA.isEmpty())) {
                 ModelCluster others = emptyCluster();
                 GroupState state = group.state();
@@ -97,6 +102,9 @@ final class TenYearsIT {
                         others,
                         data.resolve("year-" + year),
                         each -> each == owner ? state : others.group(each));
+            }
+            if (!DATA.isEmpty()) {
+                save(years, data);
             }
         }
 
@@ -118,13 +126,37 @@ final class TenYearsIT {
         return new History(1, History.Kind.STORED, 0).cluster();
     }
 
+    private void save(List<Year> years, Path data) throws IOException {
+        try (OutputStream out = Files.newOutputStream(data.resolve("snapshot-" + years.size()))) {
+            long unused =
+                    group.state()
+                            .beginSnapshot()
+                            .<IOException>writeTo((bytes, length) -> out.write(bytes, 0, length));
+        }
+        Files.write(data.resolve("years"), years.stream().map(Year::line).toList());
+        Files.deleteIfExists(data.resolve("snapshot-" + (years.size() - 1)));
+    }
+
+    /** Returns the years that an earlier run has completed, and continues with its state. */
+    private List<Year> resume(Path data) throws IOException {
+        List<Year> years = new ArrayList<>();
+        if (Files.exists(data.resolve("years"))) {
+            Files.readAllLines(data.resolve("years")).forEach(line -> years.add(Year.parse(line)));
+            LocalDate next = Invoicing.FIRST_DATE.plusYears(years.size());
+            group.pass(ChronoUnit.DAYS.between(Invoicing.FIRST_DATE, next) * DAY_MILLIS);
+            group.restart(Files.readAllBytes(data.resolve("snapshot-" + years.size())));
+            invoices = years.get(years.size() - 1).invoices();
+        }
+        return years;
+    }
+
     private Year runYear(int year) {
+        SplittableRandom random = new SplittableRandom(year);
         int length = Invoicing.FIRST_DATE.plusYears(year - 1).lengthOfYear();
-        int skipped = SHORTCUT ? length - 45 : 0;
-        skip(skipped);
+
         long invoicesBefore = 0;
         long writtenBefore = 0;
-        for (int day = skipped; day < length; day++) {
+        for (int day = 0; day < length; day++) {
             // Writing each snapshot would take most of the time, so its size is measured less
             // often.
             if (day == length - MEASURED_DAYS || day % 90 == 0) {
@@ -134,16 +166,17 @@ final class TenYearsIT {
                 invoicesBefore = invoices;
                 writtenBefore = group.logBytes() + snapshotsWritten;
             }
-            runDay();
+            runDay(random);
         }
         Year result =
                 new Year(
+                        invoices,
                         group.state().memory().dataBytes(),
                         sizeOfSnapshot(),
-                        (double) (group.logBytes() + snapshotsWritten - writtenBefore)
+                        (group.logBytes() + snapshotsWritten - writtenBefore)
                                 / (invoices - invoicesBefore));
         System.out.printf(
-                "year %d: %,d invoices, %,d of %,d budget bytes, heap %s, snapshot %,d bytes, %.0f bytes written per invoice%n",
+                "year %d: %,d invoices, %,d of %,d budget bytes, heap %s, snapshot %,d bytes, %,d bytes written per invoice%n",
                 year,
                 invoices,
                 result.budgetBytes(),
@@ -154,14 +187,16 @@ final class TenYearsIT {
         return result;
     }
 
-    private void runDay() {
+    private void runDay(SplittableRandom random) {
         int today = group.today();
         for (int done = 0; done < PER_DAY; done += IN_ENTRY) {
             List<Command> draws = new ArrayList<>();
             List<Document> documents = new ArrayList<>();
             for (int i = 0; i < IN_ENTRY; i++) {
                 String tenant = tenants.get(random.nextInt(TENANTS));
-                String key = key();
+                String key =
+                        "invoice.code@3fa94c01be77:"
+                                + new UUID(random.nextLong(), random.nextLong());
                 draws.add(Invoicing.draw(tenant, today, key));
                 documents.add(new Document(new CounterChoice(tenant, Days.NONE), key));
             }
@@ -176,55 +211,6 @@ final class TenYearsIT {
             snapshotIfDue();
         }
         group.summarize();
-    }
-
-    /**
-     * Passes the first days of a year, and gives each tenant one summary for each month of them.
-     */
-    private void skip(int days) {
-        int first = group.today();
-        long wallMillis = group.wallMillis();
-        group.pass(days * DAY_MILLIS);
-        for (String tenant : days == 0 ? List.<String>of() : tenants) {
-            List<AccountEntry> months = new ArrayList<>();
-            for (int day = 0; day < days; ) {
-                int end = Math.min(days, day + Days.date(first + day).lengthOfMonth());
-                Summary summary =
-                        new Summary(
-                                first + day,
-                                first + end - 1,
-                                random.nextLong(),
-                                random.nextLong(),
-                                end == days ? key() : "");
-                months.add(
-                        AccountEntry.summarized(
-                                10L * day + 1,
-                                10L * end,
-                                1,
-                                wallMillis + day * DAY_MILLIS,
-                                wallMillis + end * DAY_MILLIS,
-                                summary));
-                day = end;
-            }
-            List<Position> position = List.of(new Position(tenant, first, 10L * days, true));
-            group.call(
-                    ticket ->
-                            new AdvanceCountersCommand(ticket, "public", Invoicing.NAME, position));
-            String packed =
-                    new AccountBatch(false, new CounterChoice(tenant, first), months).pack().get(0);
-            assertThat(
-                            group.call(
-                                    ticket ->
-                                            new RestoreAccountsCommand(
-                                                    ticket, "public", Invoicing.NAME, packed)))
-                    .isEqualTo(new Answer.Created(months.size()));
-            invoices += 10L * days;
-        }
-        group.summarize();
-    }
-
-    private String key() {
-        return "invoice.code@3fa94c01be77:" + new UUID(random.nextLong(), random.nextLong());
     }
 
     private void snapshotIfDue() {

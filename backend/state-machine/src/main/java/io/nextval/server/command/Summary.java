@@ -7,9 +7,6 @@ import io.nextval.wire.codec.ByteWriter;
 import org.jspecify.annotations.Nullable;
 
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /**
  * What remains of the dates and keys of a range of settled numbers. Immutable. Either all numbers
@@ -91,16 +88,7 @@ public record Summary(
 
     /** The first eight bytes of the SHA-256 of the number, a comma and the text, in UTF-8. */
     public static long hash(long number, String text) {
-        byte[] bytes = (number + "," + text).getBytes(StandardCharsets.UTF_8);
-        return ByteBuffer.wrap(sha256().digest(bytes)).getLong();
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this JVM lacks the required algorithm SHA-256", e);
-        }
+        return ByteBuffer.wrap(Sha256.of(number + "," + text)).getLong();
     }
 
     public boolean hasDates() {

@@ -84,7 +84,11 @@ public final class Invoicing {
 
     /** Continues from a snapshot. */
     public void restart() {
-        state = GroupState.restore(state.snapshot());
+        restart(state.snapshot());
+    }
+
+    public void restart(byte[] snapshot) {
+        state = GroupState.restore(snapshot);
     }
 
     public void setBudget(long bytes) {

@@ -4,15 +4,16 @@ package io.nextval.server.consensus.raft;
  * Decides when a group writes a snapshot. A pure function.
  *
  * <p>A snapshot rewrites the whole state, so it is due only when the log since the last one weighs
- * an eighth of that snapshot. The snapshots then add at most eight times its weight to each entry,
+ * a sixteenth of that snapshot. The snapshots then add at most 16 times its weight to each entry,
  * however large the state is. The same share bounds the log on disk, its index in the heap, and the
- * replay at a restart.
+ * replay at a restart. With this share, replaying the longest log of invoices takes about as long
+ * as loading the snapshot.
  */
 public final class SnapshotPolicy {
     /** The least weight of an entry: replaying and indexing it have a fixed cost. */
     static final int ENTRY_BYTES = 200;
 
-    private static final int SHARE = 8;
+    private static final int SHARE = 16;
 
     /** 10,000 short entries, which a restart replays in about 0.3 seconds. */
     private static final long BUSY_LOG_BYTES = 10_000L * ENTRY_BYTES;

@@ -22,7 +22,7 @@ final class SnapshotPolicyTest {
         long mostExcessLog = 0;
         for (int index = 1; snapshot < 1_000_000_000; index++) {
             entries++;
-            mostExcessLog = Math.max(mostExcessLog, entries * ENTRY_BYTES - snapshot / 8);
+            mostExcessLog = Math.max(mostExcessLog, entries * ENTRY_BYTES - snapshot / 16);
             if (SnapshotPolicy.isDue(
                     entries, entries * ENTRY_BYTES, snapshot, index % entriesPerPeriod == 0)) {
                 snapshot += entries * STATE_BYTES_PER_ENTRY;
@@ -30,7 +30,7 @@ final class SnapshotPolicyTest {
                 entries = 0;
             }
         }
-        assertThat(mostWrittenPerEntry).isLessThan(1_700);
+        assertThat(mostWrittenPerEntry).isLessThan(3_300);
         assertThat(mostExcessLog).isLessThan(2_000_000);
     }
 
@@ -43,7 +43,7 @@ final class SnapshotPolicyTest {
 
     @Test
     void longEntriesCountByTheirLength() {
-        assertThat(SnapshotPolicy.isDue(50, 49_000_000, 400_000_000, false)).isFalse();
-        assertThat(SnapshotPolicy.isDue(50, 50_000_000, 400_000_000, false)).isTrue();
+        assertThat(SnapshotPolicy.isDue(50, 24_000_000, 400_000_000, false)).isFalse();
+        assertThat(SnapshotPolicy.isDue(50, 25_000_000, 400_000_000, false)).isTrue();
     }
 }

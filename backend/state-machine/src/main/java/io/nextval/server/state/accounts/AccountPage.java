@@ -1,14 +1,14 @@
 package io.nextval.server.state.accounts;
 
-import io.nextval.server.state.value.BrokenStateException;
 import io.nextval.server.state.view.Account;
-import io.nextval.wire.codec.ByteReader;
 
 import org.jspecify.annotations.Nullable;
 
 import java.math.BigInteger;
-import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 import java.util.function.IntToLongFunction;
 
 /**
@@ -27,8 +27,6 @@ final class AccountPage {
     /** The accounts in a small part. With fewer, the parts' headers would exceed the budget. */
     private static final int PART_ACCOUNTS = 16;
 
-    private static final Account[] NONE = {};
-
     /** The token of the {@link Accounts} that may modify this page; any other must copy it. */
     final Object owner;
 
@@ -38,6 +36,9 @@ final class AccountPage {
     private short voided;
     private short skippedRanges;
     private boolean hasSummaries;
+
+    /** How many summarized accounts may still have their keys in the filter. */
+    private short staleKeys;
 
     /** The total size of the accounts, for the group's limit. */
     private int bytes;
@@ -80,6 +81,7 @@ final class AccountPage {
         voided = original.voided;
         skippedRanges = original.skippedRanges;
         keys = original.keys;
+        staleKeys = original.staleKeys;
         hasSummaries = original.hasSummaries;
         firstSettledMillis = original.firstSettledMillis;
         bytes = original.bytes;
@@ -143,17 +145,22 @@ final class AccountPage {
     /** Unpacks all accounts. */
     Account[] accounts() {
         byte[][] now = parts;
-        return now.length == 1
-                ? unpack(now[0])
-                : Arrays.stream(now)
-                        .flatMap(part -> Arrays.stream(unpack(part)))
-                        .toArray(Account[]::new);
+        return joined(now, now.length).accounts();
+    }
+
+    private static PackedAccounts joined(byte[][] parts, int count) {
+        if (count == 1) {
+            return PackedAccounts.read(parts[0]);
+        }
+        PackedAccounts[] read = new PackedAccounts[count];
+        Arrays.setAll(read, i -> PackedAccounts.read(parts[i]));
+        return PackedAccounts.join(read);
     }
 
     /** The packed accounts, as stored in a snapshot. */
     byte[] bytesInSnapshot() {
         byte[][] now = parts;
-        return now.length == 1 ? now[0] : pack(accounts());
+        return now.length == 1 ? now[0] : joined(now, now.length).pack();
     }
 
     /** Joins the parts. */
@@ -161,10 +168,15 @@ final class AccountPage {
         parts = new byte[][] {bytesInSnapshot()};
     }
 
-    /** Divides the page into small parts, for a caller that expects more lookups or changes. */
-    void divide() {
-        if (parts.length == 1 && count > PART_ACCOUNTS) {
-            parts = divided(accounts());
+    /**
+     * Divides a large part with this number, for a caller that expects more lookups or changes
+     * there. The accounts must be in order.
+     */
+    void divide(long number, boolean downwards) {
+        byte[][] now = parts;
+        int part = partOf(now, number, downwards);
+        if (PackedAccounts.count(now[part]) > PART_ACCOUNTS) {
+            parts = with(now, part, 1, divided(PackedAccounts.read(now[part]).accounts()));
         }
     }
 
@@ -174,8 +186,8 @@ final class AccountPage {
      */
     Account floor(long number, boolean downwards) {
         byte[][] now = parts;
-        Account[] accounts = unpack(now[partOf(now, number, downwards)]);
-        return accounts[Math.max(0, floor(accounts, number, downwards))];
+        PackedAccounts part = PackedAccounts.read(now[partOf(now, number, downwards)]);
+        return part.account(Math.max(0, floor(part.count(), part::number, number, downwards)));
     }
 
     /** The index of the last account that does not begin after the number; -1 if all do. */
@@ -201,25 +213,33 @@ final class AccountPage {
         return high;
     }
 
+    /** Tries the last part first, because most calls are about a recent number. */
     private static int partOf(byte[][] parts, long number, boolean downwards) {
-        return Math.max(
-                0,
-                floor(
-                        parts.length,
-                        i -> PackedAccounts.firstNumber(reader(parts[i])),
-                        number,
-                        downwards));
+        int last = parts.length - 1;
+        long there = PackedAccounts.firstNumber(parts[last]);
+        return (downwards ? number <= there : number >= there)
+                ? last
+                : Math.max(
+                        0,
+                        floor(last, i -> PackedAccounts.firstNumber(parts[i]), number, downwards));
     }
 
     /** Adds accounts at the end. They must fit. */
     void append(Account[] more) {
-        divide();
-        byte[] tail = parts[parts.length - 1];
-        boolean tailIsFull = PackedAccounts.count(reader(tail)) >= PART_ACCOUNTS;
-        Account[] before = tailIsFull ? NONE : unpack(tail);
-        Account[] joined = Arrays.copyOf(before, before.length + more.length);
-        System.arraycopy(more, 0, joined, before.length, more.length);
-        replace(parts.length - (tailIsFull ? 0 : 1), tailIsFull ? 0 : 1, joined);
+        byte[][] now = parts;
+        int tail = now.length - 1;
+        int before = PackedAccounts.count(now[tail]);
+        if (before >= PART_ACCOUNTS) {
+            parts = with(now, now.length, 0, divided(more));
+        } else {
+            PackedAccounts joined =
+                    PackedAccounts.join(PackedAccounts.read(now[tail]), PackedAccounts.of(more));
+            if (joined.count() <= PART_ACCOUNTS) {
+                now[tail] = joined.pack();
+            } else {
+                parts = with(now, tail, 1, divided(joined.accounts()));
+            }
+        }
         for (Account account : more) {
             tally(account, 1);
         }
@@ -238,29 +258,90 @@ final class AccountPage {
      */
     boolean put(Account account, boolean downwards) {
         int part = partOf(parts, account.number(), downwards);
-        Account[] accounts = unpack(parts[part]);
-        int index = floor(accounts, account.number(), downwards);
-        int openBefore = open;
-        int countBefore = count;
-        if (index >= 0 && accounts[index].number() == account.number()) {
-            tally(accounts[index], -1);
-        } else if (count == ACCOUNTS_MAX) {
+        PackedAccounts columns = PackedAccounts.read(parts[part]);
+        int index = floor(columns.count(), columns::number, account.number(), downwards);
+        Account old =
+                index >= 0 && columns.number(index) == account.number()
+                        ? columns.account(index)
+                        : null;
+        if (old == null && count == ACCOUNTS_MAX) {
             return false;
-        } else {
-            index++;
-            accounts = Arrays.copyOf(accounts, accounts.length + 1);
-            System.arraycopy(accounts, index, accounts, index + 1, accounts.length - index - 1);
+        } else if (old != null) {
+            tally(old, -1);
         }
-        accounts[index] = account;
         tally(account, 1);
-        first = part == 0 ? accounts[0].number() : first;
-        last = part == parts.length - 1 ? accounts[accounts.length - 1].last() : last;
-        replace(part, 1, accounts);
-        noteKeys(account);
-        if (count == ACCOUNTS_MAX && (countBefore < count || (open == 0 && openBefore > 0))) {
+        if (old != null && differsInCellsOnly(old, account)) {
+            columns.setCells(index, account);
+            parts[part] = columns.pack();
+        } else {
+            List<Account> accounts = new ArrayList<>(Arrays.asList(columns.accounts()));
+            if (old == null) {
+                accounts.add(index + 1, account);
+            } else {
+                accounts.set(index, account);
+            }
+            first = part == 0 ? accounts.get(0).number() : first;
+            last = part == parts.length - 1 ? accounts.get(accounts.size() - 1).last() : last;
+            parts = with(parts, part, 1, divided(accounts.toArray(new Account[0])));
+            noteKeys(account);
+        }
+        if (count == ACCOUNTS_MAX && (old == null || (open == 0 && old.open()))) {
             compact();
         }
         return true;
+    }
+
+    private static boolean differsInCellsOnly(Account a, Account b) {
+        return a.span() == null
+                && b.span() == null
+                && Objects.equals(a.key(), b.key())
+                && Objects.equals(a.reason(), b.reason());
+    }
+
+    /**
+     * The first parts of a page.
+     *
+     * @param laterSettledMillis when the oldest account in the other parts was settled
+     */
+    record Front(int parts, List<Account> accounts, long laterSettledMillis) {}
+
+    /**
+     * The fewest first parts that have all summaries, and all accounts that were settled by then.
+     * The caller must own the page.
+     */
+    Front front(long untilMillis) {
+        byte[][] now = parts;
+        long later = Long.MAX_VALUE;
+        int length = now.length;
+        for (; length > 1; length--) {
+            PackedAccounts.Ages ages = PackedAccounts.ages(now[length - 1]);
+            if (ages.hasSummaries() || ages.firstSettledMillis() <= untilMillis) {
+                break;
+            }
+            later = Math.min(later, ages.firstSettledMillis());
+        }
+        return new Front(length, Arrays.asList(joined(now, length).accounts()), later);
+    }
+
+    /** Replaces the front with accounts that cover the same numbers, and have no new key. */
+    void replace(Front front, List<Account> accounts) {
+        int keysGone = 0;
+        for (Account account : front.accounts()) {
+            tally(account, -1);
+            keysGone += account.key() == null ? 0 : 1;
+        }
+        firstSettledMillis = front.laterSettledMillis();
+        for (Account account : accounts) {
+            tally(account, 1);
+            keysGone -= account.key() == null ? 0 : 1;
+        }
+        parts = with(parts, 0, front.parts(), divided(accounts.toArray(new Account[0])));
+        staleKeys = (short) (staleKeys + keysGone);
+        if (keys != null && (staleKeys > count / 2 || keys.length > KeyFilter.words(count))) {
+            keys = null;
+            staleKeys = 0;
+            noteKeys(accounts());
+        }
     }
 
     private void tally(Account account, int sign) {
@@ -293,18 +374,13 @@ final class AccountPage {
         keys = filter;
     }
 
-    /** Puts small parts with these accounts in the place of {@code replaced} parts. */
-    private void replace(int from, int replaced, Account[] accounts) {
-        byte[][] now = parts;
-        byte[][] added = divided(accounts);
-        byte[][] next =
-                added.length == replaced
-                        ? now
-                        : Arrays.copyOf(now, now.length - replaced + added.length);
+    /** A new array, in which other parts have the place of {@code replaced} parts. */
+    private static byte[][] with(byte[][] parts, int from, int replaced, byte[][] added) {
+        byte[][] next = Arrays.copyOf(parts, parts.length - replaced + added.length);
         System.arraycopy(
-                now, from + replaced, next, from + added.length, now.length - from - replaced);
+                parts, from + replaced, next, from + added.length, parts.length - from - replaced);
         System.arraycopy(added, 0, next, from, added.length);
-        parts = next;
+        return next;
     }
 
     /** Parts of equal size, so that repeated inserts leave none less than half full. */
@@ -322,14 +398,6 @@ final class AccountPage {
     }
 
     private static byte[] pack(Account[] accounts) {
-        return PackedAccounts.pack(accounts, accounts.length);
-    }
-
-    private static Account[] unpack(byte[] packed) {
-        return PackedAccounts.unpack(reader(packed), ACCOUNTS_MAX);
-    }
-
-    private static ByteReader reader(byte[] packed) {
-        return new ByteReader(ByteBuffer.wrap(packed), BrokenStateException::new);
+        return PackedAccounts.of(accounts).pack();
     }
 }

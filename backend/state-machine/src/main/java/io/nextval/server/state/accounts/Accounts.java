@@ -119,7 +119,7 @@ public final class Accounts implements AccountList {
         }
     }
 
-    private void took(long accounts, long moreBytes, long opened, AccountBook book) {
+    void took(long accounts, long moreBytes, long opened, AccountBook book) {
         count += accounts;
         bytes += moreBytes;
         open += opened;
@@ -269,7 +269,7 @@ public final class Accounts implements AccountList {
     }
 
     /** Returns the page, which the caller may modify; a shared one is copied first. */
-    private AccountPage own(int index) {
+    AccountPage own(int index) {
         AccountPage page = page(index);
         if (page.owner != owner) {
             page = new AccountPage(owner, page);
@@ -370,7 +370,7 @@ public final class Accounts implements AccountList {
             found = all[AccountPage.floor(all, number, downwards)];
         } else {
             if (adjacent || page.open() > 0) {
-                page.divide();
+                page.divide(number, downwards);
             }
             found = page.floor(number, downwards);
         }
@@ -417,11 +417,18 @@ public final class Accounts implements AccountList {
         return Summaries.rangesOf(this).iterator();
     }
 
-    /** Settles an open or skipped number, or makes it void if there is a reason. */
-    public void end(long number, @Nullable String reason, AccountBook book) {
+    /**
+     * Settles an open or skipped number, or makes it void if there is a reason. Returns false if it
+     * has ended before.
+     */
+    public boolean end(long number, @Nullable String reason, AccountBook book) {
         Account found = Objects.requireNonNull(findAdjacent(number));
+        if (!found.open() && found.state() != Account.State.SKIPPED) {
+            return false;
+        }
         Account drawn = found.open() ? found : Account.drawn(number, 0, 0, null);
         put(drawn.ended(reason, book.wallMillis(), book.user()), found, book);
+        return true;
     }
 
     /**
@@ -468,7 +475,7 @@ public final class Accounts implements AccountList {
             if (orderInDoubt) {
                 page.compact();
             } else {
-                page.divide();
+                page.divide(account.number(), downwards);
             }
             took(-page.count(), -page.bytes(), -page.open(), book);
             if (!page.put(account, downwards)) {

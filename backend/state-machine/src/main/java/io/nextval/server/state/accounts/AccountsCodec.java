@@ -7,7 +7,6 @@ import io.nextval.server.state.view.Account;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
 
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -53,17 +52,14 @@ public final class AccountsCodec {
         for (int i = 0; i < pages; i++) {
             byte[] packed =
                     in.readBytes(in.readCount(PAGE_BYTES_MAX, 1, "bytes of accounts"), "accounts");
-            Account[] page =
-                    PackedAccounts.unpack(
-                            new ByteReader(ByteBuffer.wrap(packed), in::fail),
-                            AccountPage.ACCOUNTS_MAX);
+            Account[] page = PackedAccounts.read(packed, in::fail).accounts();
             // A page has one canonical encoding. This also detects invalid UTF-8.
             in.require(
-                    Arrays.equals(packed, PackedAccounts.pack(page, page.length)),
+                    Arrays.equals(packed, PackedAccounts.of(page).pack()),
                     "a page of accounts with a non-canonical encoding");
             if (!dated) {
                 Arrays.setAll(page, at -> page[at].undated());
-                packed = PackedAccounts.pack(page, page.length);
+                packed = PackedAccounts.of(page).pack();
             }
             check(in, page, accounts, dated);
             accounts.restored(page, packed, book);

@@ -50,12 +50,14 @@ public final class Summaries {
      * Summarizes settled accounts on the page that has this number, and returns how many.
      *
      * @param step the sequence's increment; numbers at another distance are not joined
-     * @param release is asked once for each settled account, which is summarized if it agrees
+     * @param untilMillis the time by which an account must have been settled
+     * @param release is asked once for each such account, which is summarized if it agrees
      */
     public static int summarize(
             Accounts accounts,
             long number,
             long step,
+            long untilMillis,
             Predicate<Account> release,
             AccountBook book) {
         int at = accounts.pageOf(number);
@@ -64,16 +66,37 @@ public final class Summaries {
         }
         int summarized = 0;
         List<Account> result = new ArrayList<>();
-        for (Account account : accounts.page(at).accounts()) {
-            boolean goes = account.state() == Account.State.SETTLED && release.test(account);
+        AccountPage page = accounts.own(at);
+        AccountPage.Front front = page.front(untilMillis);
+        for (Account account : front.accounts()) {
+            boolean goes =
+                    account.state() == Account.State.SETTLED
+                            && account.endedMillis() <= untilMillis
+                            && release.test(account);
             append(result, goes ? rangeOf(account, step) : account);
             summarized += goes ? 1 : 0;
         }
         if (summarized == 0) {
             return 0;
         }
+        int later = page.count() - front.accounts().size();
+        boolean joins =
+                at > 0
+                        && accounts.page(at - 1).count() + result.size() + later
+                                <= AccountPage.ACCOUNTS_MAX;
+        if (later > 0 && !joins) {
+            keepOneLastKey(result);
+            long bytesBefore = page.bytes();
+            page.replace(front, result);
+            accounts.took(
+                    result.size() - front.accounts().size(), page.bytes() - bytesBefore, 0, book);
+            return summarized;
+        } else if (later > 0) {
+            result.addAll(
+                    Arrays.asList(page.accounts()).subList(front.accounts().size(), page.count()));
+        }
         int from = at;
-        if (at > 0 && accounts.page(at - 1).count() + result.size() <= AccountPage.ACCOUNTS_MAX) {
+        if (joins) {
             from--;
             List<Account> both = new ArrayList<>(Arrays.asList(accounts.page(from).accounts()));
             result.forEach(account -> append(both, account));

@@ -84,50 +84,88 @@ public final class KeyTable {
             this.size = size;
             this.stamp = stamp;
         }
-
-        /** The index of the id, or {@code -1 - insertionPoint} if it is absent. */
-        int indexOf(long high, long low) {
-            int from = 0;
-            int to = size - 1;
-            while (from <= to) {
-                int middle = (from + to) >>> 1;
-                int order = compare(longs, middle * LONGS, high, low);
-                if (order == 0) {
-                    return middle;
-                } else if (order < 0) {
-                    from = middle + 1;
-                } else {
-                    to = middle - 1;
-                }
-            }
-            return -1 - from;
-        }
     }
 
+    /** A search costs what it reads from memory, so it reads only one page, and little of that. */
     private static final class Segment {
         Page[] pages;
+
+        /** The upper half of each page's first id. */
+        long[] firsts;
+
         int count;
         int stamp;
 
         Segment(Page[] pages, int count, int stamp) {
+            this(pages, new long[pages.length], count, stamp);
+            for (int at = 0; at < count; at++) {
+                noteFirst(at);
+            }
+        }
+
+        Segment(Page[] pages, long[] firsts, int count, int stamp) {
             this.pages = pages;
+            this.firsts = firsts;
             this.count = count;
             this.stamp = stamp;
         }
 
+        void noteFirst(int at) {
+            firsts[at] = pages[at].longs[0];
+        }
+
         /** The index of the page that would contain the id. */
         int pageOf(long high, long low) {
-            int from = 1;
-            int to = count - 1;
-            while (from <= to) {
-                int middle = (from + to) >>> 1;
-                if (compare(pages[middle].longs, 0, high, low) <= 0) {
-                    from = middle + 1;
-                } else {
-                    to = middle - 1;
-                }
+            int at = 0;
+            // The ids of a segment have the same sign.
+            for (int span = count; span > 1; span -= span >>> 1) {
+                at += firsts[at + (span >>> 1)] <= high ? span >>> 1 : 0;
             }
-            return from - 1;
+            while (at > 0 && firsts[at] == high && compare(pages[at].longs, 0, high, low) > 0) {
+                at--;
+            }
+            return at;
+        }
+
+        /**
+         * The index of the id on its page, or {@code -1 - insertionPoint} if it is absent. The
+         * search begins where evenly distributed ids would have it.
+         */
+        int indexOf(int at, long high, long low) {
+            Page page = pages[at];
+            long end = at + 1 < count ? firsts[at + 1] : high | ((1L << SEGMENT_SHIFT) - 1);
+            double share = (double) (high - firsts[at]) / (end - firsts[at] + 1.0);
+            int index = Math.max(0, Math.min(page.size, (int) (share * page.size)));
+            while (index < page.size && compare(page.longs, index * LONGS, high, low) < 0) {
+                index++;
+            }
+            while (index > 0 && compare(page.longs, (index - 1) * LONGS, high, low) >= 0) {
+                index--;
+            }
+            return index < page.size && compare(page.longs, index * LONGS, high, low) == 0
+                    ? index
+                    : -1 - index;
+        }
+
+        /** Inserts a page before the one with this index. */
+        void insert(int at, Page page) {
+            if (count == pages.length) {
+                pages = Arrays.copyOf(pages, count + count / 8 + 1);
+                firsts = Arrays.copyOf(firsts, pages.length);
+            }
+            System.arraycopy(pages, at, pages, at + 1, count - at);
+            System.arraycopy(firsts, at, firsts, at + 1, count - at);
+            pages[at] = page;
+            noteFirst(at);
+            count++;
+        }
+
+        void remove(int at) {
+            count--;
+            System.arraycopy(pages, at + 1, pages, at, count - at);
+            System.arraycopy(firsts, at + 1, firsts, at, count - at);
+            pages = Arrays.copyOf(pages, count);
+            firsts = Arrays.copyOf(firsts, count);
         }
     }
 
@@ -156,8 +194,9 @@ public final class KeyTable {
         if (segment == null) {
             return null;
         }
-        Page page = segment.pages[segment.pageOf(id.high(), id.low())];
-        int at = page.indexOf(id.high(), id.low()) * LONGS;
+        int pageIndex = segment.pageOf(id.high(), id.low());
+        Page page = segment.pages[pageIndex];
+        int at = segment.indexOf(pageIndex, id.high(), id.low()) * LONGS;
         return at < 0 ? null : new Kept(page.longs[at + 2], page.longs[at + 3]);
     }
 
@@ -168,7 +207,7 @@ public final class KeyTable {
     void put(long high, long low, long value, long mark) {
         Segment segment = own(segmentOf(high));
         int at = segment.pageOf(high, low);
-        int index = segment.pages[at].indexOf(high, low);
+        int index = segment.indexOf(at, high, low);
         if (index < 0) {
             index = -1 - index;
             if (segment.pages[at].size == PAGE_ENTRIES) {
@@ -181,11 +220,19 @@ public final class KeyTable {
             insert(own(segment, at), index);
             size++;
         }
-        long[] longs = own(segment, at).longs; // a split or insert may have replaced the array
+        set(segment, at, index, high, low, value, mark);
+    }
+
+    private void set(
+            Segment segment, int at, int index, long high, long low, long value, long mark) {
+        long[] longs = own(segment, at).longs;
         longs[index * LONGS] = high;
         longs[index * LONGS + 1] = low;
         longs[index * LONGS + 2] = value;
         longs[index * LONGS + 3] = mark;
+        if (index == 0) {
+            segment.noteFirst(at);
+        }
     }
 
     /** Removes an entry if it is there. */
@@ -196,10 +243,13 @@ public final class KeyTable {
         Segment segment = own(segmentOf(id.high()));
         int at = segment.pageOf(id.high(), id.low());
         Page page = own(segment, at);
-        int from = page.indexOf(id.high(), id.low()) * LONGS;
+        int from = segment.indexOf(at, id.high(), id.low()) * LONGS;
         page.size--;
         System.arraycopy(page.longs, from + LONGS, page.longs, from, page.size * LONGS - from);
         size--;
+        if (from == 0) {
+            segment.noteFirst(at);
+        }
         if (page.size == 0 && segment.count == 1) {
             segments[segmentOf(id.high())] = null;
         } else if (page.size < SPARSE_ENTRIES && segment.count > 1) {
@@ -219,15 +269,18 @@ public final class KeyTable {
         if (entries > PAGE_ENTRIES) {
             segment.pages[at] = part(both, 0, entries / 2);
             segment.pages[at + 1] = part(both, entries / 2, entries);
+            segment.noteFirst(at + 1);
         } else {
             segment.pages[at] = both;
-            segment.count--;
-            System.arraycopy(segment.pages, at + 2, segment.pages, at + 1, segment.count - at - 1);
-            segment.pages = Arrays.copyOf(segment.pages, segment.count);
+            segment.remove(at + 1);
         }
+        segment.noteFirst(at);
     }
 
-    /** Appends an entry from a snapshot; false if its id does not follow the previous one. */
+    /**
+     * Appends an entry from a snapshot; false if its id does not follow the previous one. Nothing
+     * else may have changed the table.
+     */
     boolean append(long high, long low, long value, long mark) {
         int order = Long.compareUnsigned(high, lastHigh);
         if (size > 0 && (order < 0 || (order == 0 && Long.compareUnsigned(low, lastLow) <= 0))) {
@@ -235,7 +288,14 @@ public final class KeyTable {
         }
         lastHigh = high;
         lastLow = low;
-        put(high, low, value, mark);
+        Segment segment = own(segmentOf(high));
+        if (segment.pages[segment.count - 1].size == PAGE_ENTRIES) {
+            segment.insert(segment.count, new Page(new long[GROWTH_ENTRIES * LONGS], 0, stamp));
+        }
+        int at = segment.count - 1;
+        insert(own(segment, at), segment.pages[at].size);
+        set(segment, at, segment.pages[at].size - 1, high, low, value, mark);
+        size++;
         return true;
     }
 
@@ -251,7 +311,7 @@ public final class KeyTable {
 
     /**
      * Splits a full page, and returns how many entries stay in it: half, or all if the new entry is
-     * the last of its segment, as when a snapshot is read.
+     * the last of its segment, so that ascending ids fill their pages.
      */
     private int split(Segment segment, int at, int index) {
         Page full = segment.pages[at];
@@ -261,12 +321,7 @@ public final class KeyTable {
         if (!atEnd) {
             segment.pages[at] = part(full, 0, kept);
         }
-        if (segment.count == segment.pages.length) {
-            segment.pages = Arrays.copyOf(segment.pages, segment.count + segment.count / 8 + 1);
-        }
-        System.arraycopy(segment.pages, at + 1, segment.pages, at + 2, segment.count - at - 1);
-        segment.pages[at + 1] = right;
-        segment.count++;
+        segment.insert(at + 1, right);
         return kept;
     }
 
@@ -341,7 +396,7 @@ public final class KeyTable {
         } else if (found.stamp != stamp) {
             if (isShared()) {
                 Page[] pages = Arrays.copyOf(found.pages, found.pages.length);
-                found = new Segment(pages, found.count, stamp);
+                found = new Segment(pages, found.firsts.clone(), found.count, stamp);
                 segments[index] = found;
             }
             found.stamp = stamp;

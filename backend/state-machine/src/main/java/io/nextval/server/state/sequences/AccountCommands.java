@@ -190,10 +190,7 @@ public final class AccountCommands {
         long ended = 0;
         for (long number : numbers) {
             // The same number may be named twice.
-            if (Ending.of(accounts, number, reason) != Ending.SAID_BEFORE) {
-                accounts.end(number, reason, table.accountBook());
-                ended++;
-            }
+            ended += accounts.end(number, reason, table.accountBook()) ? 1 : 0;
         }
         return new Answer.Granted(counter.id(), ended, 1, 0, null);
     }

@@ -134,6 +134,7 @@ public final class Invariants {
 
     private void keys(Map<Integer, Sequence> byHistory, long nowMillis) {
         Keys keys = table.keys();
+        PassedKeys passed = new PassedKeys(keys.tags().size());
         keys.table()
                 .look(
                         0,
@@ -149,7 +150,7 @@ public final class Invariants {
                             // number again.
                             boolean selects = sequence.counters() == null || fits(sequence, tag);
                             if (selects
-                                    && !hasPassedKey(sequence, tag, number)
+                                    && !passed.test(sequence, tag, number)
                                     && !keys.isExpired(high, low, number, mark, nowMillis)) {
                                 long counter =
                                         tag == Keys.NO_TAG
@@ -159,6 +160,43 @@ public final class Invariants {
                                 add(sequence, new Violation(counter, Rule.PAST_KEYS, number));
                             }
                         });
+    }
+
+    /**
+     * {@link #hasPassedKey} for millions of keys in random order. It remembers the furthest number
+     * that each counter was found to have passed, because a search for the counter of each key
+     * would take a quarter of a node's start.
+     */
+    private static final class PassedKeys {
+        private static final int SLOTS_MAX = 1 << 17;
+
+        /** For each slot the history, the key of the counter and the number. */
+        private final long[] slots;
+
+        PassedKeys(int keys) {
+            slots = new long[3 * Math.min(SLOTS_MAX, Integer.highestOneBit(keys | 1))];
+        }
+
+        boolean test(Sequence sequence, long tag, long number) {
+            if (sequence.counters() == null) {
+                return hasPassedKey(sequence, tag, number);
+            }
+            SequenceDefinition definition = sequence.definition();
+            long counter = CounterKeys.keyOfTag(tag, definition.numbering());
+            int at =
+                    3 * ((Long.hashCode(counter) + sequence.keyHistory()) & (slots.length / 3 - 1));
+            if (slots[at] == sequence.keyHistory()
+                    && slots[at + 1] == counter
+                    && Positions.hasPassed(slots[at + 2], true, definition.increment(), number)) {
+                return true;
+            } else if (!hasPassedKey(sequence, tag, number)) {
+                return false;
+            }
+            slots[at] = sequence.keyHistory();
+            slots[at + 1] = counter;
+            slots[at + 2] = number;
+            return true;
+        }
     }
 
     /** Whether a key of the sequence can have this tag. */

@@ -69,9 +69,8 @@ public final class Summarizing {
                         accounts,
                         number,
                         counter.definition().increment(),
-                        account ->
-                                account.endedMillis() <= untilMillis
-                                        && releaseKey(counter, account),
+                        untilMillis,
+                        account -> releaseKey(counter, account),
                         table.accountBook());
         return new Answer.Created(summarized);
     }

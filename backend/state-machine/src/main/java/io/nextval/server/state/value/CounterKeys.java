@@ -3,8 +3,10 @@ package io.nextval.server.state.value;
 import io.nextval.sql.Days;
 import io.nextval.sql.Numbering;
 
+import org.jspecify.annotations.Nullable;
+
 /**
- * The numbers that identify counters, and tie idempotency keys to them. Stateless.
+ * The numbers that identify counters, and tie idempotency keys to them. Thread-safe.
  *
  * <p>The <em>key</em> of a counter is the first day of its period, followed by 40 bits of the hash
  * of its series. Counters are stored in the order of their keys, so the oldest periods come first.
@@ -16,10 +18,24 @@ public final class CounterKeys {
     private static final long HASH = (1L << HASH_BITS) - 1;
     private static final long TAG = 1L << 62;
 
+    private record Hashed(String series, long hash) {}
+
+    /**
+     * The hashes of recent series, because one command needs the key of its counter several times.
+     * Threads may overwrite each other's entries, and no result depends on them.
+     */
+    private static final @Nullable Hashed[] RECENT = new @Nullable Hashed[1_024];
+
     private CounterKeys() {}
 
     public static long key(String series, int periodStart) {
-        return (long) periodStart << HASH_BITS | (KeyId.hash(series).low() & HASH);
+        int slot = series.hashCode() & (RECENT.length - 1);
+        Hashed hashed = RECENT[slot];
+        if (hashed == null || !hashed.series().equals(series)) {
+            hashed = new Hashed(series, KeyId.hash(series).low() & HASH);
+            RECENT[slot] = hashed;
+        }
+        return firstKey(periodStart) | hashed.hash();
     }
 
     /** The least key of a period. */

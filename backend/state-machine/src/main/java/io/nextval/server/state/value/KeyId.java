@@ -1,8 +1,6 @@
 package io.nextval.server.state.value;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.nextval.server.command.Sha256;
 
 /**
  * Identifies an idempotency key within a group: half of the key's SHA-256, XORed with a mask
@@ -16,14 +14,7 @@ public record KeyId(long high, long low) {
 
     /** The unmasked hash of a key, as stored in dumps. */
     public static KeyId hash(String key) {
-        byte[] hash;
-        try {
-            hash =
-                    MessageDigest.getInstance("SHA-256")
-                            .digest(key.getBytes(StandardCharsets.UTF_8));
-        } catch (NoSuchAlgorithmException e) {
-            throw new BrokenStateException("this JVM lacks the required algorithm SHA-256");
-        }
+        byte[] hash = Sha256.of(key);
         return new KeyId(bigEndian(hash, 0), bigEndian(hash, 8));
     }
 

@@ -159,6 +159,49 @@ class AccountsTest {
         }
     }
 
+    /** One replica has small parts, and the other has just read its pages from a snapshot. */
+    @Property(tries = 30)
+    void aSummaryDoesNotDependOnTheDivisionOfItsPage(@ForAll long seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        AccountBook book = new AccountBook();
+        Accounts accounts = new Accounts(false);
+        int age = random.nextInt(20, 900);
+        for (int number = 1; number <= 2_000; number++) {
+            book.at(1_000 + number);
+            accounts.drawn(number, 1, 1, "order " + number, Days.MIN + number / 9, book);
+            int late = Math.max(1, number - random.nextInt(40));
+            accounts.end(
+                    random.nextInt(50) == 0 ? late : number,
+                    random.nextInt(200) == 0 ? "lost" : null,
+                    book);
+            if (random.nextInt(25) == 0) {
+                AccountBook otherBook = new AccountBook();
+                Accounts other = restore(snapshot(accounts), false, otherBook);
+                long until = 1_000L + number - age;
+                assertThat(summarize(accounts, until, book))
+                        .isEqualTo(summarize(other, until, otherBook));
+                assertThat(snapshot(accounts)).isEqualTo(snapshot(other));
+                assertThat(book.heapBytes()).isEqualTo(otherBook.heapBytes());
+                assertThat(accounts.count()).isEqualTo(other.count());
+                assertThat(Summaries.duePages(accounts, until + 5))
+                        .isEqualTo(Summaries.duePages(other, until + 5));
+                assertThat(accounts.withKey("order " + late))
+                        .isEqualTo(other.withKey("order " + late));
+            }
+        }
+        assertThat(accounts.summarizedCount()).isGreaterThan(500);
+    }
+
+    private static int summarize(Accounts accounts, long untilMillis, AccountBook book) {
+        int summarized = 0;
+        for (Summaries.DuePage page : Summaries.duePages(accounts, untilMillis)) {
+            summarized +=
+                    Summaries.summarize(
+                            accounts, page.number(), 1, untilMillis, account -> true, book);
+        }
+        return summarized;
+    }
+
     private static int ended(List<Account> model) {
         int ended = 0;
         while (ended < model.size() && !model.get(ended).open()) {
