@@ -81,7 +81,7 @@ public record RowKey(String name, String id, int attempt) {
     }
 
     /** The name of a table that was emptied this many times. The texts sort by generation. */
-    static String withGeneration(String name, int generation) {
+    public static String withGeneration(String name, int generation) {
         return generation == 0 ? name : String.format(Locale.ROOT, "%s~%06d", name, generation);
     }
 
@@ -90,12 +90,12 @@ public record RowKey(String name, String id, int attempt) {
         return suffix.find() ? Integer.parseInt(suffix.group(1)) : 0;
     }
 
-    static String withoutGeneration(String name) {
+    public static String withoutGeneration(String name) {
         return GENERATION.matcher(name).replaceFirst("");
     }
 
     /** The database's part of a name. */
-    static String database(String name) {
+    public static String database(String name) {
         return name.substring(name.lastIndexOf('@') + 1).replaceFirst("[/~].*", "");
     }
 }

@@ -1,9 +1,12 @@
 package io.nextval.server.cli;
 
+import io.nextval.server.cli.documents.DescribedTable;
 import io.nextval.server.cli.documents.DocumentColumns;
+import io.nextval.server.cli.documents.DocumentSource;
 import io.nextval.server.cli.documents.DocumentSources;
 import io.nextval.server.cli.documents.SheetSelection;
 import io.nextval.server.cli.documents.States;
+import io.nextval.server.cli.tables.InvoiceTable;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.StartupException;
 import io.nextval.sql.QualifiedName;
@@ -18,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -121,26 +125,28 @@ final class DocumentOptions {
     private boolean lineItems;
 
     @Mixin private DatabaseOptions database = new DatabaseOptions();
+    @Mixin private TableOptions tables = new TableOptions();
 
     /** Adds the value of a released spelling of {@code --documents}. */
     void add(String source) {
         documents.add(source);
     }
 
-    /**
-     * The one sequence of a command: that of {@code --sequence}, or else of {@code --documents}.
-     */
+    /** The one sequence of a command: that of {@code --sequence}, or else of its documents. */
     QualifiedName only(@Nullable String sequence, String schema) {
         if (sequence != null) {
             return DatabaseOptions.sequence(sequence, schema, "--sequence");
         }
         List<Value> values = Value.all(documents, schema);
-        QualifiedName first = values.isEmpty() ? null : values.get(0).sequence();
-        if (first == null || !values.stream().allMatch(value -> first.equals(value.sequence()))) {
+        Set<QualifiedName> names = new LinkedHashSet<>(tables.sequences(null, schema));
+        boolean hasTable = !names.isEmpty();
+        values.forEach(value -> Optional.ofNullable(value.sequence()).ifPresent(names::add));
+        if (names.size() != 1
+                || !(hasTable || values.stream().allMatch(value -> value.sequence() != null))) {
             throw DatabaseOptions.usage(
-                    "name one sequence, with --sequence NAME or --documents NAME=SOURCE");
+                    "name one sequence, with --sequence NAME or --documents NAME=SOURCE, and give only its tables");
         }
-        return first;
+        return names.iterator().next();
     }
 
     /** The value of an option, and the sequence that it may begin with. */
@@ -226,23 +232,48 @@ final class DocumentOptions {
                         "--query must belong to one sequence that has --documents; write --query SEQUENCE=SQL");
             }
         }
+        Set<QualifiedName> exported = Set.copyOf(names);
+        names.addAll(tables.sequences(only, schema));
+        List<InvoiceTable> described =
+                tables.tables(
+                        only,
+                        schema,
+                        name -> tableColumns(new Selection(name, names, schema)),
+                        database.login(streams, environment));
         Map<QualifiedName, DocumentSources.Given> given = new LinkedHashMap<>();
         for (QualifiedName name : names) {
             Selection of = new Selection(name, names, schema);
+            List<DocumentSource> sources = new ArrayList<>();
+            described.stream()
+                    .filter(table -> table.sequence().equals(name))
+                    .forEach(table -> sources.add(new DescribedTable(table)));
+            if (exported.contains(name)) {
+                sources.addAll(
+                        database.sources(
+                                of.both(documents),
+                                of.one(query, "--query"),
+                                streams,
+                                environment));
+            }
             given.put(
                     name,
                     new DocumentSources.Given(
                             SheetSelection.apply(
                                     of.own(sheet).isEmpty() ? of.common(sheet) : of.own(sheet),
-                                    database.sources(
-                                            of.both(documents),
-                                            of.one(query, "--query"),
-                                            streams,
-                                            environment)),
+                                    sources),
                             columns(of),
                             AcceptOption.kinds(of.both(accepted))));
         }
         return new DocumentSources(given);
+    }
+
+    /** A column's type says whether it has texts, so both options name the same thing. */
+    private TableOptions.Columns tableColumns(Selection of) {
+        DocumentColumns columns = columns(of);
+        return new TableOptions.Columns(
+                columns.number() != null ? columns.number() : columns.code(),
+                columns.series(),
+                columns.date());
     }
 
     private DocumentColumns columns(Selection of) {

@@ -40,7 +40,7 @@ import java.util.concurrent.Callable;
             "Load idempotency keys and their numbers from CSV or a database into a sequence.",
             "Use it after a restore or a migration. number_for then returns the loaded"
                     + " number for each key, and the account of that number is settled, unless"
-                    + " its row has another state. If any"
+                    + " its row has another state, or the numbering after the commit must announce it. If any"
                     + " pair conflicts, nothing is loaded. Loading the same file again changes"
                     + " nothing. Requires a superuser."
         },
@@ -63,7 +63,7 @@ final class ReconcileCommand implements Callable<Integer> {
             names = "--sequence",
             paramLabel = "NAME",
             description =
-                    "Name of the sequence, in SQL syntax. Required unless --documents has it.")
+                    "Name of the sequence, in SQL syntax. Required unless --documents or a table has it.")
     private @Nullable String sequence;
 
     /** The released spelling of {@code --documents}. */
@@ -92,7 +92,7 @@ final class ReconcileCommand implements Callable<Integer> {
                             name, cluster.getSchema(), accept.values(), streams, environment);
             if (!sources.has(name)) {
                 throw DatabaseOptions.usage(
-                        "name the keys and their numbers with --documents SOURCE");
+                        "name the keys and their numbers with --documents SOURCE, or a table with --table-file FILE");
             }
             SequenceDefinition definition = Definitions.of(cluster, name);
             if (definition == null) {
@@ -106,6 +106,7 @@ final class ReconcileCommand implements Callable<Integer> {
                 summary.remarks().forEach(streams::warn);
                 load(merge, new ClusterWriter(cluster));
                 streams.report(summary.keys(name, dryRun));
+                summary.announcements().forEach(streams::report);
             }
             return 0;
         } catch (SQLException e) {

@@ -196,7 +196,7 @@ final class ExportedDocumentsIT {
         assertFails(2, restore(rows + ",R2026-2,Paid\n", states), "rows.csv:3", "another column");
         assertFails(2, restore(rows, " --states=s=Paid=settled"), "takes no SEQUENCE=");
         assertThat(verdict(restore(rows + ",Draft,Wax\n", states)))
-                .contains("which must be drafts: 1 (line 3)");
+                .contains("which must be drafts or wait for one: 1 (line 3)");
     }
 
     @Test

@@ -18,10 +18,7 @@ final class CounterFacts {
     boolean hasVoid;
     @Nullable Long forgotten;
 
-    /** The first number that has an account. */
-    @Nullable Long firstAccount;
-
-    /** The last number that is settled, summarized or open. */
+    /** The last number that is settled, summarized, or open and not awaited by a row. */
     @Nullable Long lastInUse;
 
     @Nullable Long lastDocument;

@@ -1,6 +1,7 @@
 package io.nextval.server.cli.documents;
 
 import io.nextval.numbering.KeyedDraws;
+import io.nextval.numbering.RowKey;
 import io.nextval.server.cli.spill.Codec;
 import io.nextval.server.command.AccountEntry;
 import io.nextval.server.monitoring.report.ReportedAccount;
@@ -24,6 +25,8 @@ import java.nio.ByteBuffer;
  * @param reason why it is void
  * @param source the file or the database, for messages
  * @param marks what tells its row from another one with the same number
+ * @param id that of its row, if the source has that instead of a key
+ * @param table the position, from 1, of its source among the described tables; or {@link #EXPORT}
  */
 public record Document(
         String key,
@@ -36,7 +39,12 @@ public record Document(
         Account.State state,
         String reason,
         String source,
-        RowMarks marks) {
+        RowMarks marks,
+        String id,
+        int table) {
+    /** The {@link #table} of a row of a file or a query. */
+    public static final int EXPORT = 0;
+
     static final Codec<Document> CODEC =
             new Codec<>() {
                 @Override
@@ -52,6 +60,8 @@ public record Document(
                     Codec.writeText(out, document.reason);
                     Codec.writeText(out, document.source);
                     document.marks.write(out);
+                    Codec.writeText(out, document.id);
+                    out.putInt(document.table);
                 }
 
                 @Override
@@ -67,9 +77,36 @@ public record Document(
                             Account.State.valueOf(Codec.readText(in)),
                             Codec.readText(in),
                             Codec.readText(in),
-                            RowMarks.read(in));
+                            RowMarks.read(in),
+                            Codec.readText(in),
+                            in.getInt());
                 }
             };
+
+    /** Returns a copy whose key has become the id of its row. */
+    Document withKeyAsId(int ofTable) {
+        return new Document(
+                "",
+                number,
+                line,
+                series,
+                day,
+                statedDay,
+                code,
+                state,
+                reason,
+                source,
+                marks.withId(key),
+                key,
+                ofTable);
+    }
+
+    /** Returns a copy with the key and the state that its account must get. */
+    Document as(String withKey, Account.State inState) {
+        return new Document(
+                withKey, number, line, series, day, statedDay, code, inState, reason, source, marks,
+                id, table);
+    }
 
     /** The row, as messages name it. */
     public String where() {
@@ -94,10 +131,21 @@ public record Document(
         return statedDay != Days.NONE && statedDay != day;
     }
 
+    /** What an export has in its key column. */
+    public String keyOrId() {
+        return key.isEmpty() && table == EXPORT ? id : key;
+    }
+
+    /** The bare id of a row matches the key that the driver's numbering has for that row. */
     public boolean hasOtherKeyThan(ReportedAccount account) {
-        return !key.isEmpty()
-                && !account.key().isEmpty()
-                && !KeyedDraws.Call.isAttemptOf(key, account.key());
+        String given = keyOrId();
+        if (given.isEmpty()
+                || account.key().isEmpty()
+                || KeyedDraws.Call.isAttemptOf(given, account.key())) {
+            return false;
+        }
+        RowKey ofRow = RowKey.parse(account.key());
+        return ofRow == null || !KnownNames.isSameId(ofRow.id(), given);
     }
 
     /**

@@ -85,6 +85,11 @@ final class DocumentCells {
         }
     }
 
+    /** Whether the key column has the id of a row that the numbering has drawn a number for. */
+    boolean hasRowId(List<String> row) {
+        return known.isRowId(row.get(KEY));
+    }
+
     void observeSeries(List<String> row) {
         seriesSpelling.observe(row.get(SERIES), known::hasSeries);
     }
@@ -185,7 +190,9 @@ final class DocumentCells {
                         state,
                         limited("reason", reason, CommandLimits.REASON_BYTES_MAX),
                         source,
-                        marks(row)));
+                        marks(row),
+                        "",
+                        Document.EXPORT));
     }
 
     private static String limited(String what, String text, int bytesMax) throws BadCell {

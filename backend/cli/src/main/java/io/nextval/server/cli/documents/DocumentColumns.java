@@ -24,4 +24,9 @@ public record DocumentColumns(
     public static final DocumentColumns USUAL =
             new DocumentColumns(
                     null, null, null, null, null, null, null, States.USUAL, false, false);
+
+    /** The options for exports do not apply to a described table, and its cells are exact. */
+    static final DocumentColumns OF_TABLE =
+            new DocumentColumns(
+                    null, null, null, null, null, null, null, States.USUAL, true, false);
 }

@@ -70,7 +70,7 @@ public final class DocumentJoin implements Closeable {
     private final SortedSpill<Document> documents;
     private final Numbering numbering;
     private final Function<Integer, Integer> periodStart;
-    private final RepeatedNumbers repeated = new RepeatedNumbers();
+    private RepeatedNumbers repeated = new RepeatedNumbers();
 
     /** The period of each date; the sort needs it for many comparisons. */
     private final Map<Integer, Integer> periods = new HashMap<>();
@@ -182,7 +182,9 @@ public final class DocumentJoin implements Closeable {
                         : direction * Long.compare(number, otherNumber);
     }
 
+    /** Visits everything. It may be called more than once. */
     public void visit(Visitor visitor) {
+        repeated = new RepeatedNumbers();
         Iterator<ReportedAccount> rest = accounts.iterator();
         ReportedAccount account = rest.hasNext() ? rest.next() : null;
         boolean matched = false;

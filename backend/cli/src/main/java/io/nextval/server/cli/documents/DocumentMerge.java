@@ -36,7 +36,6 @@ import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -67,6 +66,8 @@ public final class DocumentMerge implements RecordSink, Closeable {
     private final Map<CounterChoice, CounterFacts> counters = new LinkedHashMap<>();
     private final NewRecords added;
     private final MergeSummary summary = new MergeSummary();
+    private final FirstAccounts firstAccounts;
+    private final Announcements announcements;
 
     /**
      * @param reason what the accounts record for numbers that are on no document
@@ -91,6 +92,8 @@ public final class DocumentMerge implements RecordSink, Closeable {
         this.keys = new KeyMerge(name, definition, purpose);
         this.added = new NewRecords(name);
         this.objections = new Objections(name);
+        this.firstAccounts = new FirstAccounts(definition);
+        this.announcements = new Announcements(name, firstAccounts, known);
     }
 
     /** Takes a record. Its positions must be exact, without a margin. */
@@ -119,6 +122,7 @@ public final class DocumentMerge implements RecordSink, Closeable {
         counter.position = at;
         counter.latestDay = at.day();
         known.add(at.series(), "");
+        firstAccounts.addCounter(at.day());
     }
 
     private CounterChoice choice(String series, int day) {
@@ -135,6 +139,7 @@ public final class DocumentMerge implements RecordSink, Closeable {
             accounts.add(of, entry);
         }
         Summary range = entry.summary();
+        firstAccounts.add(of, entry, known.addText(range == null ? entry.key() : range.lastKey()));
         if (range != null && range.keyDigest() != null) {
             summary.hasKeys = true;
             known.add(of.series(), range.lastKey());
@@ -150,8 +155,13 @@ public final class DocumentMerge implements RecordSink, Closeable {
     public MergeSummary merge(DocumentSources.Given given, PositionRule rule) throws IOException {
         try (Documents documents = new Documents()) {
             documents.read(given, definition, purpose, () -> {});
-            documents.resolve(known, join::add);
+            OldRows old = new OldRows(firstAccounts, this::isPassed, join::add);
+            documents.resolve(known, old);
+            accounts.flush();
+            announcements.survey(documents.unnumbered(), given.sources().size(), join);
+            summary.hasExports = documents.unnumbered().size() < given.sources().size();
             summary.remarks.addAll(documents.remarks());
+            summary.remarks.addAll(old.remarks());
             summary.withoutNumber = documents.withoutNumber();
             summary.cautions = documents.cautions();
             documents
@@ -159,7 +169,6 @@ public final class DocumentMerge implements RecordSink, Closeable {
                     .forEach(sign -> objections.add(new Doubt(Doubt.Kind.MISSING, sign)));
         }
         Merger merger = new Merger(rule);
-        accounts.flush();
         join.visit(merger);
         merger.unreached.values().forEach(document -> merger.conflict(document, advice(document)));
         summary.newKeys = keys.merge(added::add, objections);
@@ -181,7 +190,22 @@ public final class DocumentMerge implements RecordSink, Closeable {
         summary.acceptedDoubts = objections.summary();
         summary.counters = numbering.hasCounters() ? counters.size() : 0;
         summary.margin = rule.margin();
+        summary.announcements = announcements.conclude();
         return summary;
+    }
+
+    /** Whether the records have an account for every number that was drawn up to a document's. */
+    private boolean isPassed(Document document) {
+        CounterFacts counter = counters.get(choice(document.series(), document.day()));
+        return definition.accounts()
+                && (counter == null
+                        ? firstAccounts.precedesStart(document)
+                                || (!moves && firstAccounts.seemsOld(document))
+                        : counter.forgotten == null
+                                && CounterPositions.hasPassed(
+                                        counter.position,
+                                        document.number(),
+                                        definition.increment()));
     }
 
     private String advice(Document ahead) {
@@ -223,12 +247,14 @@ public final class DocumentMerge implements RecordSink, Closeable {
         public void account(ReportedAccount account, boolean hasDocument) {
             CounterFacts counter =
                     requireNonNull(counters.get(choice(account.series(), account.period())));
-            counter.firstAccount =
-                    Objects.requireNonNullElse(counter.firstAccount, account.number());
             counter.hasVoid |= account.state() == Account.State.VOID;
             if (account.state() == Account.State.OPEN) {
-                counter.lastInUse = account.number();
-                summary.stillOpen += hasDocument ? 0 : 1;
+                if (hasDocument
+                        || !announcements.isAwaited(
+                                account, counter.lastDocument != null, summary.withoutNumber)) {
+                    counter.lastInUse = account.number();
+                    summary.stillOpen += hasDocument ? 0 : 1;
+                }
             } else if (account.state() == Account.State.SETTLED) {
                 counter.lastInUse = account.number();
                 summary.settledWithoutDocument += hasDocument ? 0 : 1;
@@ -330,17 +356,35 @@ public final class DocumentMerge implements RecordSink, Closeable {
                 }
             } else if (account == null || account.state() == Account.State.SKIPPED) {
                 summary.misdated += document.dateContradictsText() ? 1 : 0;
-                addNumber(choice, counter, document);
+                addNumber(choice, counter, withNewAccount(counter, document, account));
             } else if (account.summary() != null) {
                 addToRange(counter, document, account);
             } else {
                 summary.misdated += document.hasOtherDateThan(account) ? 1 : 0;
                 counter.doubtDate(evidence.misdated(document, account));
-                complete(choice, document, account);
+                complete(choice, announcements.withAccount(document, account), account);
             }
             if (counter != null) {
                 counter.lastDocument = document.number();
             }
+        }
+
+        /**
+         * Only a number that was drawn after the records were written can lack its announcement.
+         */
+        private Document withNewAccount(
+                CounterFacts counter, Document document, @Nullable ReportedAccount skipped) {
+            Position recorded = counter.recorded;
+            boolean isLost =
+                    skipped != null
+                            ? Announcements.coversLostNumbers(skipped)
+                            : recorded == null
+                                    || !CounterPositions.hasPassed(
+                                            recorded, document.number(), definition.increment());
+            return isLost && definition.accounts()
+                    ? announcements.withLostAccount(
+                            document, recorded == null, rule.isClosed(document.day()))
+                    : document;
         }
 
         /** Null if CLOSE BEFORE has freed the counter. */
@@ -415,8 +459,12 @@ public final class DocumentMerge implements RecordSink, Closeable {
 
         private void move(
                 CounterChoice choice, CounterFacts counter, Document document, long next) {
+            boolean isOld =
+                    document.table() != Document.EXPORT
+                            && counter.recorded == null
+                            && firstAccounts.seemsOld(document);
             counter.jump =
-                    counter.jump != null
+                    counter.jump != null || isOld
                             ? counter.jump
                             : evidence.jump(choice, counter, document, next);
             counter.moved = true;
@@ -429,7 +477,7 @@ public final class DocumentMerge implements RecordSink, Closeable {
                             true);
             summary.newest = summary.later++ == 0 ? new LastDocuments() : summary.newest;
             summary.newest.add(choice, document);
-            summary.laterWithoutKey += document.key().isEmpty() ? 1 : 0;
+            summary.laterWithoutKey += document.key().isEmpty() && document.id().isEmpty() ? 1 : 0;
             summary.skipped += (document.number() - next) / definition.increment();
         }
 
@@ -442,7 +490,7 @@ public final class DocumentMerge implements RecordSink, Closeable {
                         "was drawn with the key "
                                 + LogText.quoted(account.key())
                                 + ", not "
-                                + LogText.quoted(document.key()));
+                                + LogText.quoted(document.keyOrId()));
                 return;
             } else if (ended
                     && account.state() != Account.State.OPEN
@@ -521,5 +569,6 @@ public final class DocumentMerge implements RecordSink, Closeable {
         join.close();
         keys.close();
         added.close();
+        announcements.close();
     }
 }

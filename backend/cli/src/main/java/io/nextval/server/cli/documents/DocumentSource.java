@@ -85,10 +85,25 @@ public interface DocumentSource {
             return database.shown();
         }
 
+        /** Reads a result. */
+        interface Rows {
+            void read(ResultSet rows) throws SQLException;
+        }
+
+        /** Prepares to read a result, with the connection that the query will use. */
+        interface Preparation {
+            Rows with(Connection connection) throws SQLException;
+        }
+
         @Override
         public void readInto(DocumentTable table) throws IOException {
+            run(connection -> rows -> read(rows, table));
+        }
+
+        void run(Preparation preparation) throws IOException {
             try (Connection connection = database.connect()) {
                 connection.setReadOnly(true);
+                Rows reader = preparation.with(connection);
                 connection.setAutoCommit(false); // pgjdbc streams only within a transaction
                 try (Statement query = connection.createStatement()) {
                     // MySQL's driver streams only with this value.
@@ -97,7 +112,7 @@ public interface DocumentSource {
                                     ? Integer.MIN_VALUE
                                     : FETCH_ROWS);
                     try (ResultSet rows = query.executeQuery(sql)) {
-                        read(rows, table);
+                        reader.read(rows);
                     }
                 } finally {
                     connection.rollback(); // some drivers ignore setReadOnly, and commit when they
@@ -147,7 +162,7 @@ public interface DocumentSource {
             }
         }
 
-        private static long number(String cell) throws BadCell {
+        static long number(String cell) throws BadCell {
             try {
                 return new BigDecimal(cell.strip()).longValueExact();
             } catch (ArithmeticException | NumberFormatException e) {

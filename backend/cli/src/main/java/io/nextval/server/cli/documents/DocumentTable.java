@@ -48,6 +48,10 @@ public final class DocumentTable implements Closeable {
     private final Set<String> warnings = new LinkedHashSet<>();
     private @Nullable Header header;
     private boolean ofFile = true;
+
+    /** Null unless the source is a described table. */
+    private @Nullable UnnumberedRows unnumbered;
+
     private boolean hasOddSpelling;
     private long unterminatedLine;
     private boolean endsWithinRow;
@@ -109,6 +113,16 @@ public final class DocumentTable implements Closeable {
         this.purpose = purpose;
         this.progress = progress;
         this.dates = new Dates(definition.numbering().zone());
+    }
+
+    /** Makes these the rows of a described table, and returns where those without a number go. */
+    UnnumberedRows describeAs(DescribedTable source) {
+        unnumbered = new UnnumberedRows(source);
+        return unnumbered;
+    }
+
+    @Nullable UnnumberedRows unnumbered() {
+        return unnumbered;
     }
 
     /** Finds the columns, before the first row. */
@@ -265,7 +279,8 @@ public final class DocumentTable implements Closeable {
      * @throws StartupException naming the line, if a cell is invalid
      */
     void resolve(int index, KnownNames known, Documents.Sink to) {
-        if (rows.size() == 0 && purpose == Purpose.RECONCILE) {
+        boolean hasPairs = purpose == Purpose.RECONCILE && unnumbered == null;
+        if (rows.size() == 0 && hasPairs) {
             throw wrong(0, new BadCell("it has no row with a key and a number"));
         }
         DocumentCells cells =
@@ -282,8 +297,24 @@ public final class DocumentTable implements Closeable {
             forEachRow(cells, cells::observeSeries);
             forEachRow(cells, cells::observeKey);
         }
-        forEachRow(cells, row -> cells.read(row, respells, purpose == Purpose.RECONCILE, to));
+        Documents.Sink sink =
+                unnumbered == null && hasRowIds(cells, known)
+                        ? new RowIds(Document.EXPORT, to)
+                        : to;
+        forEachRow(cells, row -> cells.read(row, respells, hasPairs, sink));
         warnings.addAll(cells.warnings());
+    }
+
+    /** Whether the key column has ids, as in {@code SELECT id AS key} of a numbered table. */
+    private boolean hasRowIds(DocumentCells cells, KnownNames known) {
+        if (header().key >= 0 && known.hasRowKeys() && !known.hasOtherKeys()) {
+            for (List<String> row : rows) {
+                if (cells.hasRowId(row)) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     private interface RowStep {
@@ -305,10 +336,12 @@ public final class DocumentTable implements Closeable {
         return Stream.of(
                         notes.describe(name + ": titles, totals and footers left out"),
                         withoutNumber.describe(
-                                name + ": rows without a number, such as drafts, left out"),
+                                name
+                                        + ": rows without a number, such as drafts and documents that wait for one, left out"),
                         takenForVoid.describe(
                                 name
                                         + ": rows taken for void by a status that --states does not map"),
+                        unnumbered == null ? Stream.<String>empty() : unnumbered.remarks().stream(),
                         warnings.stream())
                 .flatMap(lines -> lines);
     }
@@ -334,7 +367,8 @@ public final class DocumentTable implements Closeable {
     /** What may hide a lost document, although it is usually harmless. */
     Stream<String> cautions() {
         return Stream.concat(
-                withoutNumber.describe(name + " has rows without a number, which must be drafts"),
+                withoutNumber.describe(
+                        name + " has rows without a number, which must be drafts or wait for one"),
                 unterminatedLine == 0
                         ? Stream.empty()
                         : Stream.of(
@@ -346,7 +380,7 @@ public final class DocumentTable implements Closeable {
 
     Optional<String> signOfLoss() {
         return rows.size() == 0
-                ? Optional.of(name + " has no documents")
+                ? Optional.of(name + " has no documents").filter(sign -> unnumbered == null)
                 : !endsWithinRow || purpose != Purpose.RESTORE
                         ? Optional.empty()
                         : Optional.of(
@@ -381,5 +415,8 @@ public final class DocumentTable implements Closeable {
     @Override
     public void close() {
         rows.close();
+        if (unnumbered != null) {
+            unnumbered.close();
+        }
     }
 }

@@ -7,6 +7,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The one reader of a sequence's documents, for all commands. One thread. */
 public final class Documents implements Closeable {
@@ -25,6 +26,11 @@ public final class Documents implements Closeable {
         default boolean foreignCode(String where, String series, int day, String code, String key) {
             return false;
         }
+
+        /** As {@link #foreignCode}, for a row of a {@link DescribedTable}. */
+        default boolean foreignRow(String where, String series, int day, String code, String id) {
+            return foreignCode(where, series, day, code, "");
+        }
     }
 
     /**
@@ -42,7 +48,13 @@ public final class Documents implements Closeable {
         for (DocumentSource source : given.sources()) {
             DocumentTable table =
                     new DocumentTable(
-                            source.name(), given.columns(), definition, purpose, progress);
+                            source.name(),
+                            source instanceof DescribedTable
+                                    ? DocumentColumns.OF_TABLE
+                                    : given.columns(),
+                            definition,
+                            purpose,
+                            progress);
             tables.add(table);
             source.readInto(table);
         }
@@ -50,9 +62,16 @@ public final class Documents implements Closeable {
 
     /** Passes on the documents, spelled as the sequence knows them. */
     public void resolve(KnownNames known, Sink to) {
+        int described = 0;
         for (int i = 0; i < tables.size(); i++) {
-            tables.get(i).resolve(i, known, to);
+            DocumentTable table = tables.get(i);
+            table.resolve(i, known, table.unnumbered() == null ? to : new RowIds(++described, to));
         }
+    }
+
+    /** Returns the rows without a number of each described table, see {@link Document#table}. */
+    public List<UnnumberedRows> unnumbered() {
+        return tables.stream().flatMap(table -> Stream.ofNullable(table.unnumbered())).toList();
     }
 
     /** The rows that were left out, and warnings; complete after {@link #resolve}. */

@@ -102,8 +102,8 @@ record Evidence(PositionRule rule, int today) {
             return counter.lastInUse;
         } else if (counter.forgotten != null) {
             return counter.forgotten;
-        } else if (counter.firstAccount != null) {
-            return before(counter.firstAccount);
+        } else if (rule.definition().accounts()) {
+            return null; // the numbers before a counter's first account do not count
         } else if (at.called()) {
             return at.value();
         }

@@ -29,6 +29,8 @@ public final class MergeSummary {
     long misdated;
     long unchecked;
     boolean hasKeys;
+    boolean hasExports;
+    List<String> announcements = List.of();
     List<String> newSeries = List.of();
     String acceptedDoubts = "";
 
@@ -74,7 +76,7 @@ public final class MergeSummary {
     /** What the operator must check, line by line. */
     List<String> verdict(QualifiedName name) {
         List<String> lines = newest.lines(name.toSql() + " continues without a margin");
-        if (later == 0) {
+        if (later == 0 && hasExports) {
             lines.add(
                     "  warning: no document lies beyond the last known position. Is the export current?");
         }
@@ -104,6 +106,7 @@ public final class MergeSummary {
                                     ? " and " + (newSeries.size() - SERIES_NAMED_MAX) + " more"
                                     : ""));
         }
+        announcements.forEach(line -> lines.add("  " + line));
         cautions.forEach(caution -> lines.add("  warning: " + caution));
         if (!acceptedDoubts.isEmpty()) {
             lines.add("  warning: accepted without evidence: " + acceptedDoubts);
@@ -120,6 +123,11 @@ public final class MergeSummary {
     /** The rows that were left out, and warnings. */
     public List<String> remarks() {
         return remarks;
+    }
+
+    /** What becomes of the calls of a listener, line by line. */
+    public List<String> announcements() {
+        return announcements;
     }
 
     /** The result of a reconciliation, in one line. */

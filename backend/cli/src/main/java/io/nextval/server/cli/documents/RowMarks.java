@@ -52,6 +52,11 @@ record RowMarks(
                 declared);
     }
 
+    /** Returns a copy that a further cell identifies. */
+    RowMarks withId(String more) {
+        return new RowMarks(label, id + more, customer, date, item, source, declared);
+    }
+
     void write(ByteBuffer out) {
         Codec.ROW.write(out, List.of(label, id, customer, date, item));
         out.putInt(source);

@@ -1,0 +1,166 @@
+package io.nextval.server.cli.documents;
+
+import io.nextval.numbering.RowKey;
+import io.nextval.server.monitoring.report.ReportedAccount;
+import io.nextval.server.state.view.Account;
+import io.nextval.sql.QualifiedName;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/**
+ * Keeps a {@link DocumentMerge} from cancelling the calls of a listener. The driver's numbering
+ * announces a document only while its number is open under the key of its row. So such a number
+ * stays open, a lost one is opened again, and a document for which neither is possible is listed in
+ * a file. One thread.
+ */
+final class Announcements implements Closeable {
+    private final FirstAccounts first;
+    private final KnownNames known;
+    private final UnannouncedFile file;
+    private TableKeys keys = new TableKeys(List.of());
+    private boolean hasTables;
+    private boolean hasExports;
+    private long keptOpen;
+    private long reopened;
+    private long awaited;
+    private long withoutEvidence;
+
+    Announcements(QualifiedName name, FirstAccounts first, KnownNames known) {
+        this.first = first;
+        this.known = known;
+        this.file = new UnannouncedFile(name);
+    }
+
+    /** Learns the keys of the tables' rows, before any other call. */
+    void survey(List<UnnumberedRows> tables, int sources, DocumentJoin join) throws IOException {
+        hasTables = !tables.isEmpty();
+        hasExports = tables.size() < sources;
+        if (hasTables) {
+            keys = new TableKeys(tables);
+            join.visit(keys);
+            keys.resolve();
+        }
+    }
+
+    /**
+     * Whether a skipped range stands for numbers that an earlier restore or recovery has lost. Any
+     * other has the numbers of another system, whose documents no listener must get.
+     */
+    static boolean coversLostNumbers(ReportedAccount skipped) {
+        return Stream.of("margin of a restore", "margin of nextval recover", "on no document at ")
+                .anyMatch(skipped.reason()::startsWith);
+    }
+
+    /** Returns a document that has an account, with the state that its number must get. */
+    Document withAccount(Document document, ReportedAccount account) {
+        boolean settles =
+                account.state() == Account.State.OPEN && document.state() == Account.State.SETTLED;
+        RowKey key = settles ? RowKey.parse(account.key()) : null;
+        if (key == null) {
+            return document;
+        } else if (document.id().isEmpty() || KnownNames.isSameId(document.id(), key.id())) {
+            keptOpen++;
+            return document.as(document.key(), Account.State.OPEN);
+        }
+        // The key names another row, which must not get this number too.
+        file.add(document, "its number was drawn for the id " + key.id());
+        return document;
+    }
+
+    /**
+     * Returns a document whose account is lost, with the key and the state that its number must
+     * get.
+     *
+     * @param ofUnknownCounter whether the records lack its counter
+     * @param isClosed whether its period is closed, and so must have no open number
+     */
+    Document withLostAccount(Document document, boolean ofUnknownCounter, boolean isClosed) {
+        boolean isRow = document.table() != Document.EXPORT;
+        boolean hasRowKey = RowKey.parse(document.key()) != null;
+        if (document.state() != Account.State.SETTLED) {
+            return document;
+        } else if (!isRow && !hasRowKey && !known.hasRowKeys() && !hasTables) {
+            withoutEvidence += known.hasOtherKeys() || !document.key().isEmpty() ? 0 : 1;
+            return document;
+        } else if (ofUnknownCounter && first.seemsOld(document)) {
+            file.add(document, "it is probably older than the first account");
+            return document;
+        } else if (isClosed) {
+            file.add(document, "its period is closed");
+            return document;
+        } else if (hasRowKey || (isRow && !document.id().isEmpty())) {
+            reopened++;
+            return document.as(
+                    hasRowKey ? document.key() : keys.newKey(document), Account.State.OPEN);
+        } else if (document.key().isEmpty() || !known.hasOtherKeys()) {
+            file.add(document, "the key of its row is unknown");
+        }
+        return document;
+    }
+
+    /**
+     * Whether an open number without a document is no sign of missing documents, because the
+     * numbering has drawn it for a row that still waits. An export cannot prove that, so it must
+     * show that it covers the counter, or that it has a row without a number.
+     *
+     * @param rowsWithoutNumber of the exports
+     */
+    boolean isAwaited(
+            ReportedAccount account, boolean counterHasDocuments, long rowsWithoutNumber) {
+        boolean isAwaited =
+                keys.isAwaited(account)
+                        || (hasExports
+                                && (counterHasDocuments || rowsWithoutNumber > awaited)
+                                && RowKey.parse(account.key()) != null);
+        awaited += isAwaited ? 1 : 0;
+        return isAwaited;
+    }
+
+    /** Writes the file, if a document is listed, and returns the lines of the verdict. */
+    List<String> conclude() throws IOException {
+        List<String> lines = new ArrayList<>();
+        if (keptOpen + reopened > 0) {
+            lines.add(
+                    String.format(
+                            Locale.ROOT,
+                            "Start the numbering before you audit or close a period. It will announce and settle the documents whose numbers are open: %,d. The listener may hear of some for the second time.",
+                            keptOpen + reopened));
+        }
+        if (awaited > 0) {
+            lines.add(
+                    String.format(
+                            Locale.ROOT,
+                            hasExports
+                                    ? "Check that the export is current. Open numbers that are on no document, and that the numbering stores if their rows still wait: %,d."
+                                    : "No action is needed for the open numbers whose rows still wait, because the numbering stores them: %,d.",
+                            awaited));
+        }
+        if (file.count() > 0) {
+            lines.add(
+                    String.format(
+                            Locale.ROOT,
+                            "warning: check whether your listener has handled the documents that are settled without a call to it: %,d. They are listed in %s",
+                            file.count(),
+                            file.write()));
+        }
+        if (withoutEvidence > 0) {
+            lines.add(
+                    String.format(
+                            Locale.ROOT,
+                            "If the newer documents were numbered after their commit, give their table with --table-file instead. Otherwise no listener is called for them: %,d.",
+                            withoutEvidence));
+        }
+        keys.cautions().forEach(caution -> lines.add("warning: " + caution));
+        return lines;
+    }
+
+    @Override
+    public void close() {
+        file.close();
+    }
+}

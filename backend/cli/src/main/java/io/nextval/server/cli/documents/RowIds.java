@@ -1,0 +1,20 @@
+package io.nextval.server.cli.documents;
+
+/**
+ * Passes on the documents of a source whose key column has the ids of rows, not idempotency keys.
+ *
+ * @param table see {@link Document#table}
+ */
+record RowIds(int table, Documents.Sink to) implements Documents.Sink {
+    @Override
+    public void document(Document document) {
+        to.document(document.withKeyAsId(table));
+    }
+
+    @Override
+    public boolean foreignCode(String where, String series, int day, String code, String id) {
+        return table == Document.EXPORT
+                ? to.foreignCode(where, series, day, code, id)
+                : to.foreignRow(where, series, day, code, id);
+    }
+}
