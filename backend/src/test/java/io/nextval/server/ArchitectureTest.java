@@ -6,6 +6,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
@@ -184,7 +185,8 @@ final class ArchitectureTest {
     @Test
     void componentsUseOnlyLowerLayers() {
         for (JavaClass type : CLASSES) {
-            if (type.getPackageName().startsWith(SERVER)) {
+            if (type.getPackageName().startsWith(SERVER)
+                    && !type.getSimpleName().equals("package-info")) {
                 assertThat(LAYERS)
                         .as("the layer of %s", type.getName())
                         .anyMatch(layer -> type.getName().startsWith(SERVER + layer + "."));
@@ -244,6 +246,26 @@ final class ArchitectureTest {
                                         DescribedPredicate.not(
                                                 JavaClass.Predicates.simpleName(
                                                         "OfflineTransfers"))))
+                .check(CLASSES);
+    }
+
+    /** The meaning of these fields depends on the task, and only its view knows it. */
+    @Test
+    void tasksReadTheirFindingsThroughTypedViews() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage(SERVER + "command..")
+                .should()
+                .callCodeUnitWhere(
+                        DescribedPredicate.<JavaCall<?>>describe(
+                                "it creates a Finding or reads its untyped fields",
+                                call ->
+                                        call.getTargetOwner()
+                                                        .getName()
+                                                        .equals(SERVER + "command.Finding")
+                                                && call.getName()
+                                                        .matches(
+                                                                "<init>|count|names|notOwned|passedOver|limit")))
                 .check(CLASSES);
     }
 

@@ -3,18 +3,12 @@ package io.nextval.server.command;
 import java.util.List;
 
 /**
- * The result of a group's prepare step in a task.
+ * The result of a group's prepare step in a task, as log entries and messages between nodes hold
+ * it. Only {@code heldMillis} means the same for all tasks. Code outside this package builds and
+ * reads the other fields through the task's {@link TaskFinding}, or through the methods here that
+ * both kinds of transfer share.
  *
- * @param count for sequences, how many of the named ones are missing; for schemas, how many
- *     sequences they contain, or for a grant how many of those are skipped
- * @param names all missing sequences; for schemas, the first few of those counted
- * @param notOwned the named sequences that the caller does not own; for a grant, those on which the
- *     caller has no privilege at all (for schemas, only the first few)
  * @param heldMillis the time from now until the leases on the locked sequences expire
- * @param passedOver the named sequences whose grants the caller may not change; for a rename, the
- *     new name if it is taken
- * @param limit the grant limit that would be exceeded, a protected sequence that the task would
- *     drop, or why a transfer is refused; otherwise empty
  */
 public record Finding(
         long count,
@@ -23,6 +17,9 @@ public record Finding(
         long heldMillis,
         List<Target> passedOver,
         String limit) {
+
+    /** The finding of a group that has nothing to report, in any task. */
+    public static final Finding NOTHING = new Finding(0, List.of());
 
     /** The encodings of a finding. Each includes the fields of the previous one. */
     public enum Form {
@@ -59,12 +56,12 @@ public record Finding(
         }
     }
 
-    /** A finding with only the missing sequences, or only the contents of schemas. */
+    /** A finding of the form {@link Form#NAMES}. */
     public Finding(long count, List<Target> names) {
         this(count, names, List.of(), 0);
     }
 
-    /** A finding without the fields that grants need. */
+    /** A finding with the fields of the form {@link Form#OWNERS}. */
     public Finding(long count, List<Target> names, List<Target> notOwned, long heldMillis) {
         this(count, names, notOwned, heldMillis, List.of(), "");
     }
@@ -72,6 +69,11 @@ public record Finding(
     /** The finding that aborts a {@link Task.Transfer} for this reason. */
     public static Finding refusal(String reason) {
         return new Finding(0, List.of(), List.of(), 0, List.of(), reason);
+    }
+
+    /** The finding of a transfer's source, once it has sent a copy of this many sequences. */
+    public static Finding copied(long sequences, long heldMillis) {
+        return new Finding(sequences, List.of(), List.of(), heldMillis);
     }
 
     /** Whether this finding lets a {@link Task.Transfer} proceed. */

@@ -100,9 +100,7 @@ public final class TransferProtocol<E extends Exception> {
             if (copy.answer instanceof Answer.Done) {
                 export.writeTo(chunkBytes, copy);
             }
-            Finding sent =
-                    new Finding(
-                            size.sequences(), List.of(), List.of(), frozen.finding().heldMillis());
+            Finding sent = Finding.copied(size.sequences(), frozen.finding().heldMillis());
             return copy.answer instanceof Answer.Prepared received
                     ? new DecideTaskCommand(task.id(), List.of(sent, received.finding()))
                     : null;

@@ -127,7 +127,7 @@ final class GroupReconciler {
     private static Finding prepare(OfflineGroup group, Command prepare) {
         return group.apply(prepare) instanceof Answer.Prepared prepared
                 ? prepared.finding()
-                : new Finding(0, List.of(), List.of(), 0);
+                : Finding.NOTHING;
     }
 
     private static void finish(OfflineGroup group, long task, boolean commit) {

@@ -1,9 +1,9 @@
 package io.nextval.server.state.catalog;
 
-import io.nextval.server.command.Finding;
 import io.nextval.server.command.GrantChange;
 import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
+import io.nextval.server.command.TaskFinding;
 import io.nextval.server.state.access.AccessRefusals;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Answers;
@@ -25,13 +25,13 @@ import java.util.Set;
 final class GrantVerdict {
     private GrantVerdict() {}
 
-    static Verdict of(Task.GrantOnSequences task, List<Finding> findings) {
+    static Verdict of(Task.GrantOnSequences task, List<TaskFinding.GrantOnSequences> findings) {
         Set<Target> missing = new HashSet<>();
         Set<Target> denied = new HashSet<>();
         Set<Target> passedOver = new HashSet<>();
-        for (Finding finding : findings) {
-            missing.addAll(finding.names());
-            denied.addAll(finding.notOwned());
+        for (TaskFinding.GrantOnSequences finding : findings) {
+            missing.addAll(finding.missing());
+            denied.addAll(finding.denied());
             passedOver.addAll(finding.passedOver());
         }
         for (Target sequence : task.sequences()) {
@@ -49,17 +49,18 @@ final class GrantVerdict {
                 warnings.add(passedOver('"' + sequence.name() + '"', task));
             }
         }
-        return verdict(findings, warnings);
+        return verdict(
+                Verdict.first(findings, TaskFinding.GrantOnSequences::exceededLimit), warnings);
     }
 
-    static Verdict of(Task.GrantInSchemas task, List<Finding> findings) {
+    static Verdict of(Task.GrantInSchemas task, List<TaskFinding.GrantInSchemas> findings) {
         List<SequenceName> denied = new ArrayList<>();
         List<SequenceName> passedOver = new ArrayList<>();
         long count = 0;
-        for (Finding finding : findings) {
-            count += finding.count();
-            add(passedOver, finding.names());
-            add(denied, finding.notOwned());
+        for (TaskFinding.GrantInSchemas finding : findings) {
+            count += finding.passedOver();
+            add(passedOver, finding.firstPassedOver());
+            add(denied, finding.firstDenied());
         }
         if (!denied.isEmpty()) {
             return denied(denied.get(0).name());
@@ -72,7 +73,8 @@ final class GrantVerdict {
         if (count > named) {
             warnings.add(passedOver((count - named) + " other sequences", task));
         }
-        return verdict(findings, warnings);
+        return verdict(
+                Verdict.first(findings, TaskFinding.GrantInSchemas::exceededLimit), warnings);
     }
 
     private static void add(List<SequenceName> names, List<Target> more) {
@@ -94,11 +96,9 @@ final class GrantVerdict {
     }
 
     /** Limits are checked last, because PostgreSQL does not have them. */
-    private static Verdict verdict(List<Finding> findings, List<NoticeText> warnings) {
-        for (Finding finding : findings) {
-            if (!finding.limit().isEmpty()) {
-                return refused(AccessRefusals.limitOfGrants(finding.limit()));
-            }
+    private static Verdict verdict(String exceededLimit, List<NoticeText> warnings) {
+        if (!exceededLimit.isEmpty()) {
+            return refused(AccessRefusals.limitOfGrants(exceededLimit));
         }
         return new Verdict(true, new Answer.Done(Answers.few(warnings)));
     }

@@ -2,6 +2,7 @@ package io.nextval.server.state.catalog;
 
 import io.nextval.server.command.Finding;
 import io.nextval.server.command.Task;
+import io.nextval.server.command.TaskFinding;
 import io.nextval.server.state.access.AccessRefusals;
 import io.nextval.server.state.access.Caller;
 import io.nextval.server.state.value.Answer;
@@ -178,14 +179,17 @@ public final class Placement implements PlacementInfo {
             if (commit) {
                 slots = SlotRuns.moved(slots, move);
             }
-            long sequences = findings.isEmpty() ? 0 : findings.get(0).count();
+            long sequences =
+                    findings.isEmpty()
+                            ? 0
+                            : TaskFinding.MoveSlots.of(findings.get(0)).copiedSequences();
             addMove(
                     new MoveInfo(
                             id,
                             move,
                             sequences,
                             wallMillis,
-                            commit ? "" : Verdict.refusalOf(findings)));
+                            commit ? "" : Verdict.refusalOfMove(findings)));
         }
     }
 

@@ -4,6 +4,7 @@ import io.nextval.server.command.Finding;
 import io.nextval.server.command.SchemaRef;
 import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
+import io.nextval.server.command.TaskFinding;
 import io.nextval.server.state.access.AccessRefusals;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Answers;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -24,6 +26,7 @@ import java.util.function.Predicate;
  * function of the task and the groups' findings.
  */
 record Verdict(boolean commit, Answer answer) {
+    private static final String UNPREPARED = "no group has prepared it";
 
     /**
      * Decides on any task.
@@ -33,36 +36,43 @@ record Verdict(boolean commit, Answer answer) {
      */
     static Verdict of(TaskInfo task, List<Finding> findings, Predicate<String> ownSchemas) {
         if (task.task() instanceof Task.DropSchemas drop) {
-            return of(drop, task.schemas(), findings);
+            return of(drop, task.schemas(), read(findings, TaskFinding.DropSchemas::of));
         } else if (task.task() instanceof Task.DropSequences drop) {
-            return of(drop, findings, ownSchemas);
+            return of(drop, read(findings, TaskFinding.DropSequences::of), ownSchemas);
         } else if (task.task() instanceof Task.GrantOnSequences grant) {
-            return GrantVerdict.of(grant, findings);
+            return GrantVerdict.of(grant, read(findings, TaskFinding.GrantOnSequences::of));
         } else if (task.task() instanceof Task.CreateSequences create) {
-            return of(create, findings);
+            return of(create, read(findings, TaskFinding.CreateSequences::of));
         } else if (task.task() instanceof Task.RenameSequence rename) {
-            return of(rename, findings);
+            return of(rename, read(findings, TaskFinding.RenameSequence::of));
         } else if (task.task() instanceof Task.MoveSlots) {
-            return new Verdict(refusalOf(findings).isEmpty(), Answers.DONE);
+            return new Verdict(refusalOfMove(findings).isEmpty(), Answers.DONE);
         }
-        return GrantVerdict.of((Task.GrantInSchemas) task.task(), findings);
+        return GrantVerdict.of(
+                (Task.GrantInSchemas) task.task(), read(findings, TaskFinding.GrantInSchemas::of));
     }
 
-    /** Why a group has refused a transfer; empty if none has. */
-    static String refusalOf(List<Finding> findings) {
+    private static <T extends TaskFinding> List<T> read(
+            List<Finding> findings, Function<Finding, T> view) {
+        return findings.stream().map(view).toList();
+    }
+
+    /** The first of the groups' texts that is not empty; empty if all are. */
+    static <T extends TaskFinding> String first(List<T> findings, Function<T, String> text) {
+        return findings.stream().map(text).filter(each -> !each.isEmpty()).findFirst().orElse("");
+    }
+
+    /** Why a slot move is aborted; empty if it commits. */
+    static String refusalOfMove(List<Finding> findings) {
         return findings.isEmpty()
-                ? "no group has prepared it"
-                : findings.stream()
-                        .map(Finding::limit)
-                        .filter(limit -> !limit.isEmpty())
-                        .findFirst()
-                        .orElse("");
+                ? UNPREPARED
+                : first(read(findings, TaskFinding.MoveSlots::of), TaskFinding.MoveSlots::refusal);
     }
 
-    private static Verdict of(Task.RenameSequence task, List<Finding> findings) {
+    private static Verdict of(Task.RenameSequence task, List<TaskFinding.RenameSequence> findings) {
         SequenceName name = new SequenceName(task.from().schema(), task.from().name());
-        for (Finding finding : findings) {
-            if (!finding.names().isEmpty()) {
+        for (TaskFinding.RenameSequence finding : findings) {
+            if (!finding.missing().isEmpty()) {
                 return new Verdict(
                         false,
                         task.ifExists()
@@ -70,11 +80,14 @@ record Verdict(boolean commit, Answer answer) {
                                 : Refusals.unknownRelation(name));
             } else if (!finding.notOwned().isEmpty()) {
                 return new Verdict(false, AccessRefusals.mustOwn("sequence " + name.name()));
-            } else if (!finding.passedOver().isEmpty()) {
+            } else if (!finding.taken().isEmpty()) {
                 return new Verdict(false, taken(task));
             }
         }
-        String refusal = refusalOf(findings);
+        String refusal =
+                findings.isEmpty()
+                        ? UNPREPARED
+                        : first(findings, TaskFinding.RenameSequence::refusal);
         return refusal.isEmpty()
                 ? new Verdict(true, Answers.DONE)
                 : new Verdict(
@@ -103,9 +116,10 @@ record Verdict(boolean commit, Answer answer) {
     }
 
     /** Decides how many are created, given the names that are free. */
-    private static Verdict of(Task.CreateSequences task, List<Finding> findings) {
+    private static Verdict of(
+            Task.CreateSequences task, List<TaskFinding.CreateSequences> findings) {
         Set<Target> free = new HashSet<>();
-        findings.forEach(finding -> free.addAll(finding.names()));
+        findings.forEach(finding -> free.addAll(finding.free()));
         int count = 0;
         while (count < task.sequences().size()
                 && free.remove(task.sequences().get(count).target())) {
@@ -116,11 +130,13 @@ record Verdict(boolean commit, Answer answer) {
 
     /** Decides on DROP SEQUENCE, given the names that are missing or belong to other users. */
     private static Verdict of(
-            Task.DropSequences task, List<Finding> findings, Predicate<String> ownSchemas) {
+            Task.DropSequences task,
+            List<TaskFinding.DropSequences> findings,
+            Predicate<String> ownSchemas) {
         Set<Target> missing = new HashSet<>();
         Set<Target> notOwned = new HashSet<>();
-        for (Finding finding : findings) {
-            missing.addAll(finding.names());
+        for (TaskFinding.DropSequences finding : findings) {
+            missing.addAll(finding.missing());
             notOwned.addAll(finding.notOwned());
         }
         List<NoticeText> notices = new ArrayList<>();
@@ -135,16 +151,21 @@ record Verdict(boolean commit, Answer answer) {
                 return new Verdict(false, AccessRefusals.mustOwn("sequence " + sequence.name()));
             }
         }
-        return dropUnlessProtected(findings, Answers.few(notices));
+        return dropUnlessProtected(
+                first(findings, TaskFinding.DropSequences::protectedSequence),
+                Answers.few(notices));
     }
 
     /** Decides on DROP SCHEMA for the schemas that exist, given the sequences in them. */
-    static Verdict of(Task.DropSchemas task, List<SchemaRef> schemas, List<Finding> findings) {
+    static Verdict of(
+            Task.DropSchemas task,
+            List<SchemaRef> schemas,
+            List<TaskFinding.DropSchemas> findings) {
         long count = 0;
         List<SequenceName> names = new ArrayList<>();
-        for (Finding finding : findings) {
-            count += finding.count();
-            for (Target dependent : finding.names()) {
+        for (TaskFinding.DropSchemas finding : findings) {
+            count += finding.sequences();
+            for (Target dependent : finding.firstSequences()) {
                 names.add(new SequenceName(dependent.schema(), dependent.name()));
             }
         }
@@ -165,7 +186,8 @@ record Verdict(boolean commit, Answer answer) {
                             SqlState.SUCCESSFUL_COMPLETION,
                             "drop cascades to " + count + " other objects"));
         }
-        return dropUnlessProtected(findings, notices);
+        return dropUnlessProtected(
+                first(findings, TaskFinding.DropSchemas::protectedSequence), notices);
     }
 
     /** Notices for the schemas that are named but do not exist. */
@@ -184,10 +206,9 @@ record Verdict(boolean commit, Answer answer) {
         return Answers.few(notices);
     }
 
-    private static Verdict dropUnlessProtected(List<Finding> findings, List<NoticeText> notices) {
-        String name = findings.isEmpty() ? "" : refusalOf(findings);
-        return name.isEmpty()
+    private static Verdict dropUnlessProtected(String protectedSequence, List<NoticeText> notices) {
+        return protectedSequence.isEmpty()
                 ? new Verdict(true, new Answer.Done(notices))
-                : new Verdict(false, Refusals.isProtected(name, "be dropped"));
+                : new Verdict(false, Refusals.isProtected(protectedSequence, "be dropped"));
     }
 }

@@ -1,8 +1,8 @@
 package io.nextval.server.state.sequences;
 
-import io.nextval.server.command.Finding;
 import io.nextval.server.command.NewSequence;
 import io.nextval.server.command.Target;
+import io.nextval.server.command.TaskFinding;
 import io.nextval.server.state.memory.HeapBytes;
 import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.value.Slots;
@@ -32,7 +32,7 @@ final class Creations {
     }
 
     /** Finds the sequences whose creation would neither fail nor give a notice. */
-    Finding free(List<NewSequence> sequences) {
+    TaskFinding.CreateSequences free(List<NewSequence> sequences) {
         List<Target> free = new ArrayList<>();
         long held = 0;
         long bytes = 0;
@@ -53,7 +53,7 @@ final class Creations {
                 held = Math.max(held, table.droppedBlocks().untilMillis(name) - nowMillis);
             }
         }
-        return new Finding(free.size(), free, List.of(), held);
+        return new TaskFinding.CreateSequences(free, held);
     }
 
     /** Creates all of them. One that already exists was created by the same command. */

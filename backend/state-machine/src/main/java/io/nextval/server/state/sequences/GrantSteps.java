@@ -1,9 +1,9 @@
 package io.nextval.server.state.sequences;
 
-import io.nextval.server.command.Finding;
 import io.nextval.server.command.GrantChange;
 import io.nextval.server.command.Privileges;
 import io.nextval.server.command.Target;
+import io.nextval.server.command.TaskFinding;
 import io.nextval.server.state.access.AccessRefusals;
 import io.nextval.server.state.value.BrokenStateException;
 import io.nextval.server.state.value.Refusals;
@@ -51,7 +51,7 @@ final class GrantSteps {
     }
 
     /** Prepares the change for sequences that the statement lists by name. */
-    Finding named(List<Target> targets, long nowMillis) {
+    TaskFinding.GrantOnSequences named(List<Target> targets, long nowMillis) {
         List<Target> missing = new ArrayList<>();
         List<Sequence> existing = new ArrayList<>();
         for (Target target : new LinkedHashSet<>(targets)) {
@@ -63,24 +63,22 @@ final class GrantSteps {
             }
         }
         Found found = find(existing, nowMillis);
-        return new Finding(
-                missing.size(),
+        return new TaskFinding.GrantOnSequences(
                 missing,
                 targets(found.denied),
-                found.heldMillis,
                 targets(found.passedOver),
+                found.heldMillis,
                 found.limit);
     }
 
     /** Prepares the change for all sequences of some schemas. */
-    Finding all(Collection<Sequence> sequences, long nowMillis) {
+    TaskFinding.GrantInSchemas all(Collection<Sequence> sequences, long nowMillis) {
         Found found = find(sequences, nowMillis);
-        return new Finding(
+        return new TaskFinding.GrantInSchemas(
                 found.passedOver.size(),
                 first(found.passedOver),
                 first(found.denied),
                 found.heldMillis,
-                List.of(),
                 found.limit);
     }
 

@@ -1,7 +1,6 @@
 package io.nextval.server.state.sequences;
 
 import io.nextval.server.command.CreateStepCommand;
-import io.nextval.server.command.Finding;
 import io.nextval.server.command.FinishTaskCommand;
 import io.nextval.server.command.GrantChange;
 import io.nextval.server.command.NewSequence;
@@ -9,6 +8,7 @@ import io.nextval.server.command.PrepareTaskCommand;
 import io.nextval.server.command.SchemaRef;
 import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
+import io.nextval.server.command.TaskFinding;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Answers;
 import io.nextval.server.state.value.SequenceName;
@@ -56,27 +56,18 @@ public final class TaskSteps {
         if (granting != null) {
             mark(false);
             GrantSteps steps = of(granting);
-            Finding finding =
+            TaskFinding finding =
                     named
                             ? steps.named(command.sequences(), nowMillis)
                             : steps.all(inLockedSchemas(), nowMillis);
             steps.reserve(locked());
-            return new Answer.Prepared(finding);
+            return new Answer.Prepared(finding.stored());
         }
         table.reserveGrants(0);
         mark(true);
-        Finding found =
-                named
-                        ? named(command.sequences(), command.userId(), nowMillis)
-                        : contents(nowMillis);
-        return new Answer.Prepared(
-                new Finding(
-                        found.count(),
-                        found.names(),
-                        found.notOwned(),
-                        found.heldMillis(),
-                        List.of(),
-                        firstProtected()));
+        TaskFinding finding =
+                named ? prepareDrop(command, nowMillis) : prepareDropOfSchemas(nowMillis);
+        return new Answer.Prepared(finding.stored());
     }
 
     /** The name, as SQL, of a locked sequence that must not be dropped; empty if there is none. */
@@ -130,9 +121,9 @@ public final class TaskSteps {
         if (refusal != null) {
             return refusal;
         }
-        Finding free = creations.free(command.sequences());
-        locks.lock(command.task(), free.names(), List.of(), null);
-        return new Answer.Prepared(free);
+        TaskFinding.CreateSequences finding = creations.free(command.sequences());
+        locks.lock(command.task(), finding.free(), List.of(), null);
+        return new Answer.Prepared(finding.stored());
     }
 
     /** Rebuilds the lock flags or grant reservation of the running task, which snapshots omit. */
@@ -177,7 +168,14 @@ public final class TaskSteps {
         return locks.schemas().isEmpty() ? List.of() : table.inSchemas(locks::coversSchema);
     }
 
-    Finding named(List<Target> targets, long userId, long nowMillis) {
+    /**
+     * The result of looking up sequences that a task is about to drop or rename.
+     *
+     * @param heldMillis the time until the leases under these names expire
+     */
+    record Lookup(List<Target> missing, List<Target> notOwned, long heldMillis) {}
+
+    Lookup lookUp(List<Target> targets, long userId, long nowMillis) {
         List<Target> missing = new ArrayList<>();
         List<Target> notOwned = new ArrayList<>();
         long held = 0;
@@ -195,10 +193,16 @@ public final class TaskSteps {
                 notOwned.add(target);
             }
         }
-        return new Finding(missing.size(), missing, notOwned, held);
+        return new Lookup(missing, notOwned, held);
     }
 
-    private Finding contents(long nowMillis) {
+    private TaskFinding.DropSequences prepareDrop(PrepareTaskCommand command, long nowMillis) {
+        Lookup found = lookUp(command.sequences(), command.userId(), nowMillis);
+        return new TaskFinding.DropSequences(
+                found.missing(), found.notOwned(), found.heldMillis(), firstProtected());
+    }
+
+    private TaskFinding.DropSchemas prepareDropOfSchemas(long nowMillis) {
         List<SequenceName> names = new ArrayList<>();
         long held = 0;
         for (Sequence sequence : inLockedSchemas()) {
@@ -211,7 +215,7 @@ public final class TaskSteps {
                 names.subList(0, Math.min(names.size(), StateLimits.DEPENDENTS_NAMED_MAX))) {
             first.add(new Target(name.schema(), name.name()));
         }
-        return new Finding(names.size(), first, List.of(), held);
+        return new TaskFinding.DropSchemas(names.size(), first, held, firstProtected());
     }
 
     public Answer finish(FinishTaskCommand command, long nowMillis) {

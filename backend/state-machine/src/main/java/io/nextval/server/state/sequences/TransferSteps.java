@@ -6,6 +6,7 @@ import io.nextval.server.command.FreezeCommand;
 import io.nextval.server.command.OfferCommand;
 import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
+import io.nextval.server.command.TaskFinding;
 import io.nextval.server.command.TransferSize;
 import io.nextval.server.state.memory.HeapBytes;
 import io.nextval.server.state.sequences.Transfers.Incoming;
@@ -62,11 +63,15 @@ public final class TransferSteps {
             return Finding.refusal("group " + table.group() + " does not own these slots");
         }
         lock(task, move, List.of());
-        return new Finding(0, List.of());
+        return Finding.NOTHING;
     }
 
     private Finding freeze(FreezeCommand command, Task.RenameSequence rename, long nowMillis) {
-        Finding found = tasks.named(List.of(rename.from()), command.userId(), nowMillis);
+        TaskSteps.Lookup old = tasks.lookUp(List.of(rename.from()), command.userId(), nowMillis);
+        Finding found =
+                new TaskFinding.RenameSequence(
+                                old.missing(), old.notOwned(), List.of(), old.heldMillis(), "")
+                        .stored();
         if (!found.allowsTransfer()) {
             return found;
         } else if (!table.owns(slot(rename.to()))) {
@@ -82,19 +87,19 @@ public final class TransferSteps {
             return Finding.refusal("the cluster's memory budget has no room for a longer name");
         }
         lock(command.task(), rename, List.of(rename.from(), rename.to()));
-        return new Finding(
-                0, List.of(), List.of(), Math.max(found.heldMillis(), free.heldMillis()));
+        return TaskFinding.RenameSequence.allowed(Math.max(found.heldMillis(), free.heldMillis()))
+                .stored();
     }
 
     /** Whether a name is free, and for how long drivers may still have blocks under it. */
     private Finding newName(Target to, long nowMillis) {
         if (table.look(name(to)) != null) {
-            return new Finding(0, List.of(), List.of(), 0, List.of(to), "");
+            return TaskFinding.RenameSequence.nameTaken(to).stored();
         } else if (!table.hasIdsLeft(slot(to))) {
             return Finding.refusal("slot " + slot(to) + " has no ids left");
         }
         long held = Math.max(0, table.droppedBlocks().untilMillis(name(to)) - nowMillis);
-        return new Finding(0, List.of(), List.of(), held);
+        return TaskFinding.RenameSequence.allowed(held).stored();
     }
 
     private void lock(long task, Task.Transfer transfer, List<Target> names) {
@@ -216,7 +221,7 @@ public final class TransferSteps {
         return new Answer.Prepared(
                 transfers.current() instanceof Task.RenameSequence rename
                         ? newName(rename.to(), nowMillis)
-                        : new Finding(0, List.of()));
+                        : Finding.NOTHING);
     }
 
     /** Ends the transfer of the task that holds the locks. */
