@@ -184,14 +184,10 @@ public final class ClusterView {
     }
 
     /**
-     * True if the schema exists as far as this node knows. A schema that was just created elsewhere
-     * may be missing: call {@link #findSchema} before reporting that it does not exist.
+     * The schema's id, or -1 if this node's catalog does not have it. A schema that was just
+     * created elsewhere may be missing: call {@link #findSchema} before reporting that it does not
+     * exist.
      */
-    public boolean hasSchema(String schema) {
-        return schemaId(schema) >= 0;
-    }
-
-    /** The schema's id, or -1 if this node's catalog does not have it; see {@link #hasSchema}. */
     public long schemaId(String schema) {
         return idOf(schema, schemas());
     }

@@ -97,19 +97,9 @@ public record NodeConfig(
         return copy(draft -> draft.join = nodes);
     }
 
-    /** Returns a copy with another lease time for cached blocks. */
-    public NodeConfig withBlockValidityMillis(long millis) {
-        return copy(draft -> draft.blockValidityMillis = millis);
-    }
-
     /** Returns a copy for a node that runs in the JVM of an application. */
     public NodeConfig asEmbedded() {
         return copy(draft -> draft.embedded = true);
-    }
-
-    /** Returns a copy with another threshold for logging slow calls. */
-    public NodeConfig withSlowCallMillis(long millis) {
-        return copy(draft -> draft.slowCallMillis = millis);
     }
 
     /** Returns a copy that also serves the PostgreSQL protocol. */
@@ -146,22 +136,20 @@ public record NodeConfig(
                 http,
                 peers,
                 draft.security,
-                draft.blockValidityMillis,
+                blockValidityMillis,
                 draft.join,
                 draft.zone,
                 draft.embedded,
-                draft.slowCallMillis,
+                slowCallMillis,
                 draft.postgres);
     }
 
     /** The components that a copy can change, initially those of this configuration. */
     private final class Draft {
         SecurityConfig security = security();
-        long blockValidityMillis = blockValidityMillis();
         List<HostPort> join = join();
         String zone = zone();
         boolean embedded = embedded();
-        long slowCallMillis = slowCallMillis();
         @Nullable HostPort postgres = postgres();
     }
 }

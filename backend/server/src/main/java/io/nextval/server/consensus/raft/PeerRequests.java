@@ -111,25 +111,9 @@ public final class PeerRequests {
                         BatchCodec.encode(new Batch(logTimeMillis.getAsLong(), commands)));
     }
 
-    /** The stale read with which the first release asks for the incarnation of a node. */
-    public static Message whoIs(String id) {
-        return Message.valueOf(id);
-    }
-
     /** The answer of a peer whose log has entries that it has not applied yet. */
     static Message unsure() {
         return Message.valueOf(UNSURE);
-    }
-
-    /** Whether the peer could not answer yet, see {@link #unsure}. */
-    public static boolean isUnsure(Message answer) {
-        return answer.getContent().toStringUtf8().equals(UNSURE);
-    }
-
-    /** The incarnation in a peer's answer to {@link #whoIs}, empty if it knows none. */
-    public static String incarnation(Message answer) {
-        String text = answer.getContent().toStringUtf8();
-        return text.startsWith(KNOWN) ? text.substring(KNOWN.length()) : "";
     }
 
     /** Why a command was rejected, according to its reply; empty if it was accepted. */
@@ -201,6 +185,7 @@ public final class PeerRequests {
                 : null;
     }
 
+    /** Answers the first release, which sends the id of a node to ask for its incarnation. */
     static Message answer(Message request, GroupState state) {
         String id = request.getContent().toString(StandardCharsets.UTF_8);
         for (NodeRecord node : state.nodes()) {

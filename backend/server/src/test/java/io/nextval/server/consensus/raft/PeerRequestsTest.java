@@ -79,7 +79,7 @@ class PeerRequestsTest {
             Message answer = PeerRequests.answer(Message.valueOf("reads " + kind + "?"));
             assertThat(requireNonNull(answer, kind).getContent().toStringUtf8()).isEqualTo("yes");
         }
-        assertThat(PeerRequests.answer(PeerRequests.whoIs("n3"))).isNull();
+        assertThat(PeerRequests.answer(Message.valueOf("n3"))).isNull();
     }
 
     private static boolean acceptable(Command command, boolean allSupport) {
