@@ -69,7 +69,7 @@ class NoQuorumFaultIT {
         assertThat(second.kill()).isEqualTo(137);
         assertKnowsThatItIsAlone(third);
         assertThat(status(cluster))
-                .contains("not well: node n1 does not answer; node n2 does not answer;")
+                .contains("action needed: node n1 does not answer; node n2 does not answer;")
                 .contains("the catalog has no leader", "group 1 has no leader", "exit code 1");
 
         long begin = System.nanoTime();

@@ -60,7 +60,8 @@ class StatusFaultIT {
                                     assertThat(status(script, cluster.url(), ""))
                                             .endsWith("exit code 0\n")
                                             .containsPattern("[1-9][0-9,.]* numbers/s, [1-9]")
-                                            .doesNotContain("not well"));
+                                            .contains("healthy: no action is needed\n")
+                                            .doesNotContain("action needed"));
             assertThat(status(script, cluster.url(), "--format json"))
                     .contains("\"well\": true, \"problems\": []")
                     .contains("\"tolerated_failures\": 1")
@@ -80,7 +81,7 @@ class StatusFaultIT {
                 assertThat(first.kill()).isEqualTo(137);
                 awaitSeen(seen, "\"seen_by\": \"n[23]\", \"well\": false.*node n1 does not answer");
                 assertThat(status(script, cluster.url(), ""))
-                        .contains("no answer: ", "not well: node n1 does not answer")
+                        .contains("no answer: ", "action needed: node n1 does not answer")
                         .endsWith("exit code 1\n");
                 cluster.restart(first);
                 awaitSeen(seen, "\"seen_by\": \"n[23]\", \"well\": true");

@@ -139,6 +139,6 @@ final class StatusCommand implements Callable<Integer> {
     }
 
     private static int exitCode(@Nullable ClusterStatus status) {
-        return status != null && status.well() ? 0 : StartupException.EXIT_FAILURE;
+        return status != null && status.healthy() ? 0 : StartupException.EXIT_FAILURE;
     }
 }

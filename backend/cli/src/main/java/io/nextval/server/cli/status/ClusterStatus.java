@@ -72,7 +72,7 @@ public record ClusterStatus(
     }
 
     /** Whether the cluster is healthy. */
-    public boolean well() {
+    public boolean healthy() {
         return problems.isEmpty();
     }
 

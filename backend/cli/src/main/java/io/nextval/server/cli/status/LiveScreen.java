@@ -138,7 +138,7 @@ public final class LiveScreen implements AutoCloseable {
         List<String> lines = ScreenText.of(status, clock, size.getColumns(), size.getRows());
         StringBuilder frame = new StringBuilder(HOME);
         for (int i = 0; i < lines.size(); i++) {
-            boolean red = colours && lines.get(i).startsWith(StatusText.NOT_WELL);
+            boolean red = colours && lines.get(i).startsWith(StatusText.ACTION_NEEDED);
             frame.append(i == 0 ? "" : "\r\n")
                     .append(red ? RED : "")
                     .append(lines.get(i))

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Lays out a status for a screen of a given size. Space for the problems is reserved first; the
- * plot gets the lines that are left over.
+ * Lays out a status for a screen of a given size. The problems come first, and the plot gets the
+ * lines that are left over.
  */
 final class ScreenText {
     private static final int HISTORY_SECONDS = 300;
@@ -16,6 +16,10 @@ final class ScreenText {
     private static final int PLOT_LINES_MAX = 12;
     private static final int EVENTS_MAX = 15;
     private static final int WRAPPED_MIN = 20;
+
+    /** On a lower screen, the plot needs the lines that would explain the table of groups. */
+    private static final int EXPLAINED_HEIGHT_MIN = 30;
+
     private static final String CAPTION = "numbers/s in the last 5 minutes";
     private static final String MORE = "…";
 
@@ -40,13 +44,13 @@ final class ScreenText {
 
     private List<String> lines(String clock) {
         StatusText text = new StatusText(status, width);
-        List<String> problems = problems();
+        List<String> problems = problems(text.problemPrefix());
         List<String> tables = new ArrayList<>();
         if (!status.nodes().isEmpty()) {
             tables.add("");
             tables.addAll(text.nodes());
             tables.add("");
-            tables.addAll(text.groups());
+            tables.addAll(text.groups(height >= EXPLAINED_HEIGHT_MIN));
             if (!status.planner().actions().isEmpty()) {
                 tables.add("");
                 tables.addAll(text.actions());
@@ -72,12 +76,12 @@ final class ScreenText {
         if (!events.isEmpty()) {
             events.add(0, "");
         }
-        List<String> all = new ArrayList<>(head);
+        List<String> all = new ArrayList<>(problems);
+        all.add("");
+        all.addAll(head);
         all.addAll(plot(left - events.size()));
         all.addAll(tables);
         all.addAll(events);
-        all.add("");
-        all.addAll(problems);
         return all.stream().limit(height).map(StatusText::plain).map(this::cut).toList();
     }
 
@@ -98,26 +102,26 @@ final class ScreenText {
     }
 
     /** Lists the problems in at most half of the screen, with their advice if it fits. */
-    private List<String> problems() {
+    private List<String> problems(String prefix) {
         List<String> lines = new ArrayList<>();
-        if (status.well()) {
-            lines.add("the cluster is healthy");
+        if (status.healthy()) {
+            lines.add(StatusText.HEALTHY);
             return lines;
         }
         boolean roomy = status.problems().size() * 2 <= height / 2;
         for (Problem problem : status.problems()) {
             if (roomy) {
-                wrap(StatusText.NOT_WELL + problem.text(), lines);
+                wrap(prefix + problem.text(), lines);
                 wrap(problem.advice().isEmpty() ? "" : "  " + problem.advice(), lines);
             } else {
-                lines.add(StatusText.NOT_WELL + problem.text());
+                lines.add(prefix + problem.text());
             }
         }
         int most = Math.max(1, height / 2);
         if (lines.size() > most) {
             int left = lines.size() - most + 1;
             lines = new ArrayList<>(lines.subList(0, most - 1));
-            lines.add(StatusText.NOT_WELL + left + " more");
+            lines.add(prefix + left + " more");
         }
         return lines;
     }

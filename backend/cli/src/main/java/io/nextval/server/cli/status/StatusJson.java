@@ -31,7 +31,7 @@ public final class StatusJson {
         fields.put("time", now.truncatedTo(ChronoUnit.SECONDS));
         fields.put("cluster", nullIfEmpty(status.cluster()));
         fields.put("seen_by", nullIfEmpty(status.seenBy()));
-        fields.put("well", status.well());
+        fields.put("well", status.healthy());
         fields.put("problems", status.problems().stream().map(StatusJson::problem).toList());
         fields.put("nodes", status.nodes().stream().map(StatusJson::node).toList());
         fields.put("groups", status.groups().stream().map(StatusJson::group).toList());

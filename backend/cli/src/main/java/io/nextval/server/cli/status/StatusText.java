@@ -10,6 +10,7 @@ import io.nextval.server.cli.status.ClusterStatus.Rates;
 import io.nextval.server.cluster.MoveProgress;
 import io.nextval.server.clusterstatus.FaultTolerance;
 import io.nextval.server.clusterstatus.PlannerStatus;
+import io.nextval.server.clusterstatus.Problem.Kind;
 
 import org.jspecify.annotations.Nullable;
 
@@ -29,8 +30,19 @@ public final class StatusText {
     /** A lag of fewer entries is not shown: it is normal while the log keeps growing. */
     private static final long BEHIND_MIN = 100;
 
-    /** The prefix of the first line of {@link #problems}. Scripts depend on it. */
-    static final String NOT_WELL = "not well: ";
+    /** The first line if the cluster has no problem. */
+    static final String HEALTHY = "healthy: no action is needed";
+
+    /** Precedes the problems, unless they all end by themselves. */
+    static final String ACTION_NEEDED = "action needed: ";
+
+    private static final String STARTING = "starting, check again shortly: ";
+
+    /** Explains the terms in the table of groups. */
+    static final List<String> GROUP_TERMS =
+            List.of(
+                    "The catalog is the group that stores the nodes, schemas and users.",
+                    "Slots are a group's share of the sequence names, out of 4096.");
 
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cntrl}\\x80-\\x9f]");
 
@@ -54,18 +66,18 @@ public final class StatusText {
     /** All parts in order, for output without --watch. */
     public static List<String> of(ClusterStatus status) {
         StatusText text = new StatusText(status, Integer.MAX_VALUE);
-        List<String> lines = new ArrayList<>(text.head());
+        List<String> lines = new ArrayList<>(text.verdict());
         List<List<String>> parts =
                 List.of(
+                        text.head(),
                         text.nodes(),
-                        text.groups(),
+                        text.groups(true),
                         text.actions(),
                         text.endings(),
-                        text.events(EVENTS),
-                        text.problems());
+                        text.events(EVENTS));
         for (List<String> part : parts) {
             if (!part.isEmpty()) {
-                lines.addAll(lines.isEmpty() ? List.of() : List.of(""));
+                lines.add("");
                 lines.addAll(part);
             }
         }
@@ -158,8 +170,10 @@ public final class StatusText {
     /**
      * The groups, and below them how many more failures the weakest tolerates, the leader zone, the
      * spare groups and any slot moves.
+     *
+     * @param explained whether {@link #GROUP_TERMS} follow the table
      */
-    List<String> groups() {
+    List<String> groups(boolean explained) {
         Columns table =
                 new Columns()
                         .text("group")
@@ -181,6 +195,10 @@ public final class StatusText {
                             behind(group)));
         }
         List<String> lines = new ArrayList<>(table.lines(width));
+        if (explained && !status.groups().isEmpty()) {
+            lines.add("");
+            lines.addAll(GROUP_TERMS);
+        }
         FaultTolerance tolerance = status.tolerance();
         if (tolerance != null) {
             lines.addAll(List.of("", tolerance.text()));
@@ -254,16 +272,26 @@ public final class StatusText {
                 .toList();
     }
 
-    /** Returns all problems on one line, which scripts parse, followed by the advice for each. */
-    List<String> problems() {
-        List<String> lines = new ArrayList<>();
-        if (status.well()) {
-            return lines;
+    /** The words in front of the problems, which say whether the user must do anything. */
+    String problemPrefix() {
+        boolean starting =
+                status.problems().stream()
+                        .allMatch(problem -> problem.kind().equals(Kind.NO_SLOTS.label()));
+        return starting ? STARTING : ACTION_NEEDED;
+    }
+
+    /**
+     * Says that the cluster is healthy, or gives all problems on one line and then their advice.
+     */
+    private List<String> verdict() {
+        if (status.healthy()) {
+            return List.of(HEALTHY);
         }
+        List<String> lines = new ArrayList<>();
         lines.add(
                 status.problems().stream()
                         .map(Problem::text)
-                        .collect(Collectors.joining("; ", NOT_WELL, "")));
+                        .collect(Collectors.joining("; ", problemPrefix(), "")));
         for (Problem problem : status.problems()) {
             if (!problem.advice().isEmpty()) {
                 lines.add("  " + problem.subject() + ": " + problem.advice());

@@ -25,7 +25,7 @@ class ScreenTextTest {
                 .hasSizeLessThanOrEqualTo(height)
                 .allMatch(line -> line.codePointCount(0, line.length()) <= width);
         if (height >= 5) {
-            assertThat(lines).anyMatch(line -> line.startsWith("not well"));
+            assertThat(lines.get(0)).startsWith("action needed");
         }
     }
 
@@ -33,10 +33,16 @@ class ScreenTextTest {
     void showsAPlotIfItFits() {
         List<String> lines = ScreenText.of(Examples.limping(), CLOCK, 80, 24);
 
-        assertThat(lines.get(1)).startsWith("12,346 numbers/s").endsWith(CLOCK).hasSize(80);
+        assertThat(lines.get(4)).startsWith("12,346 numbers/s").endsWith(CLOCK).hasSize(80);
         assertThat(lines).contains("          numbers/s in the last 5 minutes");
         assertThat(ScreenText.of(Examples.limping(), CLOCK, 80, 16))
                 .noneMatch(line -> line.contains("5 minutes"));
+    }
+
+    @Test
+    void explainsTheGroupsIfTheScreenIsTall() {
+        assertThat(ScreenText.of(Examples.limping(), CLOCK, 80, 50))
+                .anyMatch(line -> line.startsWith("The catalog is"));
     }
 
     @Test
@@ -59,8 +65,8 @@ class ScreenTextTest {
 
         List<String> lines = ScreenText.of(ill, CLOCK, 80, 24);
 
-        assertThat(lines.get(lines.size() - 1)).isEqualTo("not well: 19 more");
-        assertThat(lines).contains("not well: node n10 is slow").hasSize(24);
+        assertThat(lines.get(11)).isEqualTo("action needed: 19 more");
+        assertThat(lines).contains("action needed: node n10 is slow").hasSize(24);
     }
 
     @Test
@@ -76,7 +82,7 @@ class ScreenTextTest {
                         List.of(),
                         List.of(),
                         List.of());
-        assertThat(ScreenText.of(well, CLOCK, 80, 24)).endsWith("the cluster is healthy");
+        assertThat(ScreenText.of(well, CLOCK, 80, 24)).startsWith("healthy: no action is needed");
 
         Problem silence = new Problem("no_answer", "the cluster", "no node answers", "");
         ClusterStatus gone =
@@ -90,7 +96,7 @@ class ScreenTextTest {
                         List.of(),
                         List.of(silence));
         assertThat(ScreenText.of(gone, CLOCK, 80, 24))
-                .last()
-                .isEqualTo("not well: no node answers");
+                .first()
+                .isEqualTo("action needed: no node answers");
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nextval.server.cli.status.ClusterStatus.Ending;
 import io.nextval.server.cli.status.ClusterStatus.Event;
 import io.nextval.server.cli.status.ClusterStatus.Member;
+import io.nextval.server.cli.status.ClusterStatus.Problem;
 import io.nextval.server.clusterstatus.ActionStatus;
 import io.nextval.server.clusterstatus.PlannerStatus;
 
@@ -27,6 +28,9 @@ class StatusTextTest {
         assertThat(String.join("\n", StatusText.of(Examples.limping())))
                 .isEqualTo(
                         """
+                        action needed: node n2 does not answer
+                          node n2: look whether it runs
+
                         cluster 7862a40b-86b2-47ab-b892-7a892ffcc47d, seen by node n1
                         12,346 numbers/s, 1,235 calls/s
 
@@ -40,10 +44,10 @@ class StatusTextTest {
                         catalog  -      n1      n1 n2 n3          -  n4 48,211
                         1        4096   n1      n1 n2 n3     12,346  n4 48,211
 
-                        the cluster cannot tolerate a node failure
+                        The catalog is the group that stores the nodes, schemas and users.
+                        Slots are a group's share of the sequence names, out of 4096.
 
-                        not well: node n2 does not answer
-                          node n2: look whether it runs\
+                        the cluster cannot tolerate a node failure\
                         """);
     }
 
@@ -62,12 +66,37 @@ class StatusTextTest {
                         List.of());
 
         assertThat(StatusText.of(older))
+                .startsWith("healthy: no action is needed", "")
                 .contains(
                         "n1    db1:7650  up, version 0.1.0, leaving",
                         "n2    db2:7650  up, version 0.1.0, learner until a third node joins",
                         "catalog  -      n1      n1               -  -",
                         "1        4096   (none)                   -  -")
-                .noneMatch(line -> line.contains("numbers/s,") || line.contains("not well"));
+                .noneMatch(line -> line.contains("numbers/s,") || line.contains("action needed"));
+    }
+
+    @Test
+    void asksOnlyForPatienceWhileANewClusterAssignsItsSlots() {
+        Problem starting = new Problem("no_slots", "group 1", "group 1 has no slots yet", "");
+        Problem down = new Problem("node_down", "node n2", "node n2 does not answer", "");
+
+        assertThat(StatusText.of(withProblems(starting)))
+                .startsWith("starting, check again shortly: group 1 has no slots yet");
+        assertThat(StatusText.of(withProblems(down, starting)))
+                .startsWith("action needed: node n2 does not answer; group 1 has no slots yet");
+    }
+
+    private static ClusterStatus withProblems(Problem... problems) {
+        ClusterStatus one = Examples.limping();
+        return new ClusterStatus(
+                one.cluster(),
+                "n1",
+                one.nodes(),
+                one.groups(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(problems));
     }
 
     @Test
@@ -87,7 +116,7 @@ class StatusTextTest {
                         "shop.done    100.0 %  ended",
                         "shop.full     99.2 %  -",
                         "shop.slow     92.0 %  4 weeks",
-                        "not well: node n2 does not answer; sequence shop.done has used 100.0 % of"
+                        "action needed: node n2 does not answer; sequence shop.done has used 100.0 % of"
                                 + " its numbers; sequence shop.full has used 99.2 % of its numbers;"
                                 + " sequence shop.fast will be exhausted in 3 days");
     }
@@ -165,7 +194,7 @@ class StatusTextTest {
                         ClusterStatus.Moves.NONE,
                         new PlannerStatus("a\nb", List.of(4, 5), Map.of(), actions));
 
-        assertThat(status.well()).isTrue();
+        assertThat(status.healthy()).isTrue();
         assertThat(StatusText.of(status))
                 .endsWith(
                         "the leader zone is a?b",
