@@ -3,6 +3,8 @@ package io.nextval.server.cli.console;
 import static io.nextval.server.cli.console.TypedConsole.CTRL_D;
 import static io.nextval.server.cli.console.TypedConsole.PROMPT;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.nextval.server.cli.connect.Target;
 
 import org.junit.jupiter.api.Tag;
@@ -28,6 +30,39 @@ final class ConsoleCatalogIT {
             console.see(PROMPT).type("\\d none\r").see("Did not find any sequence named \"none\".");
             console.see(PROMPT).type("\\dn\r").see("List of schemas\n").see("public");
             console.see("(1 row)").see(PROMPT).type(CTRL_D).awaitEnd();
+        }
+    }
+
+    @Test
+    void listsUsersAndPrivileges() throws Exception {
+        try (TypedConsole console = new TypedConsole(MEMORY, null)) {
+            console.see(PROMPT)
+                    .type("CREATE USER du_app; CREATE USER du_boss SUPERUSER; CREATE USER du_eye;")
+                    .type("GRANT pg_monitor TO du_eye; CREATE SEQUENCE dp_a; CREATE SEQUENCE dp_b;")
+                    .type("ALTER SEQUENCE dp_a OWNER TO du_boss;")
+                    .type("GRANT USAGE, SELECT ON SEQUENCE dp_a TO du_app; \\format csv\r")
+                    .see("Output format is csv.");
+            console.see(PROMPT).type("\\du du_*\r").see(PROMPT);
+            assertThat(console.screen())
+                    .contains(
+                            """
+                            Role name,Attributes,Member of
+                            du_app,,
+                            du_boss,Superuser,
+                            du_eye,,pg_monitor
+                            """);
+            console.type("\\dp public.dp_?\r")
+                    .see(
+                            """
+                            Schema,Name,Type,Access privileges
+                            public,dp_a,sequence,"du_boss=rwU/du_boss, du_app=rU/du_boss"
+                            public,dp_b,sequence,
+                            """);
+            console.see(PROMPT).type("\\format table\r").see("Output format is table.");
+            console.see(PROMPT).type("\\du\r").see("List of roles\n").see("du_app");
+            console.see(PROMPT).type("\\z\r").see("Access privileges\n").see("dp_a");
+            console.see(PROMPT).type("\\dp none\r").see("(0 rows)");
+            console.see(PROMPT).type(CTRL_D).awaitEnd();
         }
     }
 

@@ -19,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** The console on a terminal of which a test types the keys and reads the screen. */
@@ -36,6 +37,11 @@ final class TypedConsole implements AutoCloseable {
     private int seen;
 
     TypedConsole(Target target, @Nullable Path history) throws IOException, SQLException {
+        this(target, history, Map.of());
+    }
+
+    TypedConsole(Target target, @Nullable Path history, Map<String, String> environment)
+            throws IOException, SQLException {
         terminal = new ExternalTerminal("test", "xterm", keys, screen, StandardCharsets.UTF_8);
         terminal.setSize(new Size(160, 50));
         PrintWriter unused = new PrintWriter(new StringWriter());
@@ -45,7 +51,7 @@ final class TypedConsole implements AutoCloseable {
                 CompletableFuture.runAsync(
                         () -> {
                             try (session) {
-                                Console.run(terminal, session, history, true);
+                                Console.run(terminal, session, history, environment, true);
                             } catch (IOException | SQLException e) {
                                 throw new IllegalStateException(e);
                             }

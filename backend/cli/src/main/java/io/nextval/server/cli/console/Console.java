@@ -17,6 +17,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The interactive console of {@code nextval sql}. */
@@ -33,8 +34,13 @@ public final class Console {
     private final LineReader reader;
     private final MetaCommands commands;
     private final Foreground foreground;
+    private final Editor editor;
 
-    private Console(Terminal terminal, SqlSession session, @Nullable Path history) {
+    /** The unfinished statement that the editor has left for the next prompt; may be empty. */
+    private String draft = "";
+
+    private Console(Terminal terminal, SqlSession session, @Nullable Path history, Editor editor) {
+        this.editor = editor;
         this.terminal = terminal;
         this.session = session;
         this.names = new KnownNames(session.target());
@@ -59,18 +65,22 @@ public final class Console {
                         .encoding(StandardCharsets.UTF_8)
                         .nativeSignals(true)
                         .build()) {
-            run(terminal, session, history, errorsToTerminal);
+            run(terminal, session, history, System.getenv(), errorsToTerminal);
         }
     }
 
     static void run(
-            Terminal terminal, SqlSession session, @Nullable Path history, boolean errorsToTerminal)
+            Terminal terminal,
+            SqlSession session,
+            @Nullable Path history,
+            Map<String, String> environment,
+            boolean errorsToTerminal)
             throws IOException {
         if (terminal.getWidth() <= 0) {
             terminal.setSize(DEFAULT_SIZE);
         }
         session.output().attach(terminal.writer(), errorsToTerminal ? terminal.writer() : null);
-        Console console = new Console(terminal, session, history);
+        Console console = new Console(terminal, session, history, new Editor(environment));
         try {
             console.loop();
         } catch (InterruptedException e) {
@@ -115,7 +125,9 @@ public final class Console {
         while (true) {
             String text;
             try {
-                text = reader.readLine(PROMPT);
+                String begun = draft;
+                draft = "";
+                text = reader.readLine(PROMPT, null, begun);
             } catch (UserInterruptException e) {
                 continue;
             } catch (EndOfFileException e) {
@@ -128,10 +140,55 @@ public final class Console {
             if (word.equals("help")) {
                 text = "\\?";
             }
-            if (runAll(text)) {
+            EditCommand edit = EditCommand.of(text);
+            if (edit == null ? runAll(text) : edit(edit)) {
                 return;
             }
         }
+    }
+
+    /**
+     * Runs the statements in front of the command, then the editor, and then the complete
+     * statements that it has saved. Returns true if the console should exit.
+     */
+    private boolean edit(EditCommand command) throws InterruptedException {
+        try {
+            if (runFinished(command.before())) {
+                return true;
+            } else if (session.isCancelled()) {
+                return false;
+            }
+            String saved =
+                    command.file().isEmpty()
+                            ? editor.editText(
+                                    draft.isEmpty() ? lastStatement() : draft, command.line())
+                            : editor.editFile(
+                                    Path.of(command.file()), command.line(), session.encoding());
+            if (saved == null) {
+                return false;
+            }
+            String text = saved.stripTrailing();
+            if (!text.isEmpty()) {
+                reader.getHistory().add(text);
+            }
+            return runFinished(text);
+        } catch (IOException | IllegalArgumentException e) {
+            session.output().printError("ERROR:  \\e: " + MetaCommands.reason(e));
+            return false;
+        }
+    }
+
+    /** Like {@link #runAll}, but keeps an unfinished statement at the end as the draft. */
+    private boolean runFinished(String text) throws IOException, InterruptedException {
+        int end = StatementReader.unfinishedFrom(text);
+        draft = text.substring(end).strip();
+        return runAll(text.substring(0, end));
+    }
+
+    /** The last statement with its semicolon, which must not land in a comment at its end. */
+    private String lastStatement() {
+        String last = commands.last();
+        return last.isEmpty() ? "" : last + (StatementReader.endsInPlainSql(last) ? ";" : "\n;");
     }
 
     /** Runs the input; returns true if the console should exit. */

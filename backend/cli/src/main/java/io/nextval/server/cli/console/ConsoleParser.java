@@ -50,7 +50,8 @@ final class ConsoleParser implements Parser {
     @Override
     public ParsedLine parse(String line, int cursor, ParseContext context) {
         if (context == ParseContext.ACCEPT_LINE || context == ParseContext.SECONDARY_PROMPT) {
-            String mark = isWord(line) || line.isBlank() ? "" : StatementReader.mark(line);
+            boolean ends = isWord(line) || line.isBlank() || EditCommand.of(line) != null;
+            String mark = ends ? "" : StatementReader.mark(line);
             if (!mark.isEmpty()) {
                 throw new EOFError(-1, -1, "the statement is incomplete", mark);
             }

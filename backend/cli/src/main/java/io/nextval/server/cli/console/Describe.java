@@ -8,7 +8,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code \ds}, {@code \d} and {@code \dn}: queries over the catalog, printed like any other. */
+/** The commands that begin with {@code \d}: queries over the catalog, printed like any other. */
 final class Describe {
     private static final String FROM = " FROM pg_sequences WHERE ";
 
@@ -42,6 +42,17 @@ final class Describe {
     private static final String SCHEMAS =
             "SELECT schema_name AS \"Name\" FROM information_schema.schemata WHERE schema_name NOT"
                     + " IN ('information_schema', 'pg_catalog', 'nextval') AND ";
+    private static final String USERS =
+            "SELECT rolname AS \"Role name\","
+                    + " CASE WHEN rolsuper THEN 'Superuser' END AS \"Attributes\","
+                    + " CASE WHEN m.roleid IS NOT NULL THEN 'pg_monitor' END AS \"Member of\""
+                    + " FROM pg_roles r LEFT JOIN pg_auth_members m ON m.\"member\" = r.oid"
+                    + " WHERE rolcanlogin AND ";
+    private static final String PRIVILEGES =
+            "SELECT nspname AS \"Schema\", relname AS \"Name\", 'sequence' AS \"Type\","
+                    + " array_to_string(relacl, ', ') AS \"Access privileges\""
+                    + " FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace"
+                    + " WHERE relkind = 'S' AND ";
 
     private final SqlSession session;
 
@@ -65,6 +76,28 @@ final class Describe {
                 names.parameters(),
                 "List of schemas",
                 "");
+    }
+
+    boolean users(String pattern) {
+        NamePattern names = NamePattern.parse(pattern);
+        if (!names.schema().isEmpty()) {
+            throw new IllegalArgumentException(
+                    "a user has no schema; put a name that contains a dot in double quotes");
+        }
+        return session.run(
+                USERS + names.condition("", "rolname") + " ORDER BY 1",
+                names.parameters(),
+                " ".repeat(12) + "List of roles",
+                "");
+    }
+
+    boolean privileges(String pattern) {
+        NamePattern names = NamePattern.parse(pattern);
+        return session.list(
+                PRIVILEGES + names.condition("nspname", "relname"),
+                names.parameters(),
+                List.of("nspname", "relname"),
+                " ".repeat(14) + "Access privileges");
     }
 
     /** Prints a table for each sequence that matches the pattern. */

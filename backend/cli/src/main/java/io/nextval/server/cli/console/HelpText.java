@@ -27,6 +27,10 @@ final class HelpText {
               \\d [NAME]                describe a sequence
               \\dn [PATTERN]            list schemas
 
+            Users and privileges
+              \\du [PATTERN]            list users
+              \\dp [PATTERN]            list the privileges on sequences
+
             Results
               \\format [FORMAT]         set the output format: table, csv, raw-csv or json
               \\pset format FORMAT      same as \\format
@@ -37,6 +41,7 @@ final class HelpText {
               \\o [FILE]                write results to FILE; without FILE, to standard output
 
             Input
+              \\e [FILE] [LINE]         edit the current or last statement, or FILE, and run it
               \\i FILE                  run the statements in FILE
               \\echo TEXT               print TEXT
               \\s                       show the command history

@@ -55,9 +55,14 @@ final class MetaCommands {
         history = printHistory;
     }
 
-    /** Sets the statement that {@code \watch} repeats. */
+    /** Sets the statement that {@code \watch} repeats and {@code \e} edits. */
     void remember(String sql) {
         last = sql;
+    }
+
+    /** The last statement, without its semicolon; empty if none has run. */
+    String last() {
+        return last;
     }
 
     /**
@@ -109,6 +114,15 @@ final class MetaCommands {
             case "\\dn" -> {
                 return describe.schemas(first);
             }
+            case "\\du", "\\dg" -> {
+                return describe.users(first);
+            }
+            case "\\dp", "\\z" -> {
+                return describe.privileges(first);
+            }
+            case "\\e", "\\edit" ->
+                    throw new IllegalArgumentException(
+                            "this command works only at the prompt, in the last line of the input");
             case "\\conninfo" -> printConnection(out);
             case "\\timing" -> {
                 display.timing(MetaWords.flag(first, display.timing()));
@@ -212,7 +226,7 @@ final class MetaCommands {
         }
     }
 
-    private static String reason(Exception e) {
+    static String reason(Exception e) {
         String text = String.valueOf(e.getMessage());
         return e instanceof NoSuchFileException
                 ? text + " does not exist"
@@ -230,7 +244,10 @@ final class MetaCommands {
                 "\\conninfo",
                 "\\d",
                 "\\dn",
+                "\\dp",
                 "\\ds",
+                "\\du",
+                "\\e",
                 "\\echo",
                 "\\format",
                 "\\h",

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.Reader;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -159,6 +160,26 @@ public final class StatementReader {
             return "\"";
         }
         return endsOutsideQuotes(text, "*/") ? "*" : "$";
+    }
+
+    /**
+     * Returns the offset of the last lines of a text that wait for their semicolon; the length of
+     * the text if no statement is unfinished.
+     */
+    static int unfinishedFrom(String text) throws IOException {
+        StatementReader reader = new StatementReader(new BufferedReader(Reader.nullReader()));
+        for (String line : text.split("\n", -1)) {
+            reader.add(line);
+        }
+        // The pending text has one line feed more than the original.
+        return reader.inStatement() ? text.length() + 1 - reader.pending.length() : text.length();
+    }
+
+    /** Whether the end of a text is outside quotes, comments and console commands. */
+    static boolean endsInPlainSql(String text) {
+        String lastLine = text.substring(text.lastIndexOf('\n') + 1);
+        return !endsAtCommand(lastLine + " x")
+                && Script.split(text + " x;x").size() == Script.split(text + " x").size() + 1;
     }
 
     /** Whether a semicolon would end the statement after {@code closing} is appended. */
