@@ -30,7 +30,12 @@ final class ManualTest {
     private static final Pattern VERSION =
             Pattern.compile("nextval(?:-[a-z]+)*[-:](\\d+\\.\\d+\\.\\d+)");
 
-    private static final Pattern CITATION = Pattern.compile("(docs/[\\w/-]+\\.md)");
+    private static final Pattern CITATION = Pattern.compile("(docs/[\\w/-]+\\.md(?:#[\\w-]+)?)");
+    private static final Pattern NAMED_ANCHOR = Pattern.compile("<a id=\"([^\"]+)\"></a>");
+
+    /** Where the source continues a string literal on the next line. */
+    private static final Pattern CONCATENATION = Pattern.compile("\"\\s*\\+\\s*\"");
+
     private static final Pattern COMMIT =
             Pattern.compile("(a1944e3|5b4221f3|115272bc|077db2ad|0a8a31f6)");
     private static final List<String> MODULES =
@@ -94,19 +99,50 @@ final class ManualTest {
     }
 
     @Test
-    void everyPageThatTheProductCitesExists() throws IOException {
+    void theProductCitesOnlyCurrentPagesAndTheirHeadings() throws IOException {
         List<String> cited = new ArrayList<>();
         for (String module : MODULES) {
             for (Path file : files(ROOT.resolve(module).resolve("src"), "")) {
                 if (Files.isRegularFile(file)
                         && ROOT.resolve(module).relativize(file).startsWith("src/main")) {
-                    cited.addAll(
-                            matches(CITATION, Files.readString(file, StandardCharsets.ISO_8859_1)));
+                    cited.addAll(citations(Files.readString(file, StandardCharsets.ISO_8859_1)));
                 }
             }
         }
 
-        assertThat(cited).isNotEmpty().allSatisfy(page -> assertThat(ROOT.resolve(page)).exists());
+        assertThat(cited).isNotEmpty();
+        assertThat(outdated(cited)).isEmpty();
+    }
+
+    @Test
+    void theCheckOfCitationsFindsAMovedPageAMissingPageAndAMissingHeading() throws IOException {
+        String source =
+                """
+                "see docs/sql.md, docs/none.md and docs/changelog.md#releases. See docs/"
+                        + "changelog.md#none."
+                """;
+
+        assertThat(outdated(citations(source)))
+                .containsExactly("docs/sql.md", "docs/none.md", "docs/changelog.md#none");
+    }
+
+    private static List<String> citations(String source) {
+        return matches(CITATION, CONCATENATION.matcher(source).replaceAll(""));
+    }
+
+    /** The citations whose page is missing, has moved, or lacks the heading. */
+    private static List<String> outdated(List<String> citations) throws IOException {
+        List<String> outdated = new ArrayList<>();
+        for (String citation : citations) {
+            String[] parts = citation.split("#", -1);
+            Path page = ROOT.resolve(parts[0]);
+            if (!Files.exists(page)
+                    || Files.readString(page).startsWith("# Moved\n")
+                    || (parts.length > 1 && !anchors(page).contains(parts[1]))) {
+                outdated.add(citation);
+            }
+        }
+        return outdated;
     }
 
     @Test
@@ -169,13 +205,13 @@ final class ManualTest {
     }
 
     private static List<String> anchors(Path page) throws IOException {
-        return matches(HEADING, prose(page)).stream()
-                .map(
-                        title ->
-                                title.toLowerCase(Locale.ROOT)
-                                        .replaceAll("[^\\w -]", "")
-                                        .replace(' ', '-'))
-                .toList();
+        String prose = prose(page);
+        List<String> anchors = new ArrayList<>(matches(NAMED_ANCHOR, prose));
+        for (String title : matches(HEADING, NAMED_ANCHOR.matcher(prose).replaceAll(""))) {
+            anchors.add(
+                    title.toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").replace(' ', '-'));
+        }
+        return anchors;
     }
 
     private static String prose(Path page) throws IOException {

@@ -105,7 +105,7 @@ public final class StatementReader {
             "a query with sequence functions may also use only constants, parameters and casts";
 
     private static final String AROUND =
-            "docs/sql.md lists what a query with sequence functions may contain";
+            "docs/reference/expressions.md lists what a query with sequence functions may contain";
 
     private final SourceText source;
     private final Names names;

@@ -315,7 +315,7 @@ final class PlanErrors {
         return new QueryException(
                 SqlState.FEATURE_NOT_SUPPORTED,
                 "a query of this form is not supported",
-                "docs/sql.md lists the supported query features",
+                "docs/reference/queries.md lists the supported query features",
                 line,
                 column);
     }

@@ -137,7 +137,7 @@ final class TimeCalls {
         return new QueryException(
                 state,
                 message,
-                "docs/dates.md lists the operators and functions of dates",
+                "docs/reference/dates.md lists the operators and functions of dates",
                 position.getLineNum(),
                 position.getColumnNum());
     }

@@ -66,7 +66,7 @@ final class TimeForms {
                 || call.getOperator() instanceof SqlOverlapsOperator) {
             throw refused(
                     call.getOperator().getName().toLowerCase(Locale.ROOT) + " of this form",
-                    "docs/dates.md lists the operators and functions of dates",
+                    "docs/reference/dates.md lists the operators and functions of dates",
                     position);
         } else if (call.getOperator().getName().equals(AT_TIME_ZONE)) {
             return Functions.call("timezone", position, List.of(call.operand(1), call.operand(0)));
