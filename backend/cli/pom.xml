@@ -75,11 +75,10 @@
       <groupId>org.hdrhistogram</groupId>
       <artifactId>HdrHistogram</artifactId>
     </dependency>
-    <!-- For `nextval import`. -->
+    <!-- For the application's database. `nextval number` uses its API for notifications. -->
     <dependency>
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
-      <scope>runtime</scope>
       <exclusions>
         <exclusion>
           <!-- annotations for a checker, which nothing reads at run time -->

@@ -43,6 +43,8 @@
         <include>README.md</include>
         <include>*/README.md</include>
         <include>*/*.sql</include>
+        <include>*/*.py</include>
+        <include>*/*.table</include>
         <include>*/src/main/**</include>
       </includes>
       <excludes>

@@ -3,8 +3,6 @@ package io.nextval.jdbc;
 import static java.util.Objects.requireNonNull;
 
 import io.nextval.numbering.Document;
-import io.nextval.numbering.DocumentTable.Dates;
-import io.nextval.numbering.DocumentTable.Shape;
 import io.nextval.numbering.Log;
 import io.nextval.numbering.Numberer;
 import io.nextval.numbering.SequenceName;
@@ -278,24 +276,9 @@ public final class DocumentNumberer implements AutoCloseable {
                             .describe(connections, SequenceName.of("", sequence, table), database);
             return new DocumentNumberer(
                     new UrlConnector(new NextvalDriver(), url, (Properties) login.clone()),
-                    new SqlTable(
-                            connections,
-                            description,
-                            name -> createStatement(name, description.shape())),
+                    new SqlTable(connections, description, description.shape()::createStatement),
                     listener,
                     interval);
-        }
-
-        /** Only the user knows the format, the period and the time zone, so these are examples. */
-        private static String createStatement(SequenceName sequence, Shape shape) {
-            boolean isDated = shape.dates() != Dates.NONE;
-            return "CREATE SEQUENCE "
-                    + sequence.readable()
-                    + (shape.hasSeries() ? " WITH SERIES" : "")
-                    + (isDated ? " PER YEAR" : "")
-                    + (shape.dates() == Dates.SET_IF_NULL ? " TIME ZONE 'UTC'" : "")
-                    + (shape.storesText() ? isDated ? " FORMAT '{YYYY}-{N}'" : " FORMAT '{N}'" : "")
-                    + " WITH ACCOUNTS PROTECTED, with the format and the period that you need";
         }
     }
 }

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** The {@link Ledger} of a cluster, through SQL. Thread-safe. */
-final class ClusterLedger implements Ledger {
+public final class ClusterLedger implements Ledger {
     private static final int DRAW_SECONDS = 10;
 
     /** Bounds the time of a search by name, which no index serves. */
@@ -30,7 +30,7 @@ final class ClusterLedger implements Ledger {
     private final RangeCalls ranges;
     private final KeyedDraws draws;
 
-    ClusterLedger(AccountCalls accounts, KeyedDraws draws) {
+    public ClusterLedger(AccountCalls accounts, KeyedDraws draws) {
         this.accounts = accounts;
         this.ranges = new RangeCalls(accounts);
         this.draws = draws;

@@ -34,7 +34,22 @@ public interface DocumentTable {
     }
 
     /** The columns of the table. */
-    record Shape(boolean storesText, boolean hasSeries, Dates dates) {}
+    record Shape(boolean storesText, boolean hasSeries, Dates dates) {
+        /**
+         * Returns a statement for a suitable sequence. Its format, period and time zone are
+         * examples.
+         */
+        public String createStatement(SequenceName sequence) {
+            boolean isDated = dates != Dates.NONE;
+            return "CREATE SEQUENCE "
+                    + sequence.readable()
+                    + (hasSeries ? " WITH SERIES" : "")
+                    + (isDated ? " PER YEAR" : "")
+                    + (dates == Dates.SET_IF_NULL ? " TIME ZONE 'UTC'" : "")
+                    + (storesText ? isDated ? " FORMAT '{YYYY}-{N}'" : " FORMAT '{N}'" : "")
+                    + " WITH ACCOUNTS PROTECTED, with the format and the period that you need";
+        }
+    }
 
     /** The dates from the first to the last, both included. */
     record Days(LocalDate first, LocalDate last) {}
@@ -126,6 +141,15 @@ public interface DocumentTable {
 
     /** Called before the first draw from a sequence. It may create the sequence, or refuse it. */
     default void prepare(SequenceName sequence) throws SQLException {}
+
+    /**
+     * Called whenever a pass holds a row.
+     *
+     * @param earlier the row with the number that it may have had; null if that is unknown
+     * @param release the key that gives the row a new number; null if no key would
+     */
+    default void held(
+            Document row, String reason, @Nullable Document earlier, @Nullable RowKey release) {}
 
     /** An error that only some of a statement's rows have caused. */
     final class RowRefusal extends SQLException {

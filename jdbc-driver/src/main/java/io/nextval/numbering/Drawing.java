@@ -41,7 +41,7 @@ final class Drawing {
     final List<Draw> withdrawn = new ArrayList<>();
 
     final Map<Document, SQLException> refused = new LinkedHashMap<>();
-    final Map<Document, String> held = new LinkedHashMap<>();
+    final Map<Document, KnownKeys.Hold> held = new LinkedHashMap<>();
 
     private final DocumentTable table;
     private final Ledger ledger;
@@ -276,7 +276,7 @@ final class Drawing {
                     } else if (verdict instanceof KnownKeys.DrawAgain next) {
                         again.put(row, next.key());
                     } else if (verdict instanceof KnownKeys.Hold hold) {
-                        held.put(row, hold.reason());
+                        held.put(row, hold);
                     } else {
                         waiting.add(row);
                     }

@@ -71,7 +71,9 @@ final class KnownKeys {
 
     record DrawAgain(RowKey key) implements Verdict {}
 
-    record Hold(String reason) implements Verdict {}
+    /** See {@link DocumentTable#held}. */
+    record Hold(String reason, @Nullable Document earlier, @Nullable RowKey release)
+            implements Verdict {}
 
     KnownKeys(
             DocumentTable table,
@@ -306,23 +308,25 @@ final class KnownKeys {
         Account account = known.account;
         String value = account.value(table.shape().storesText());
         LocalDate drawnFor = dateOf(account);
+        Document earlier = row.numbered(value, drawnFor == null ? row.date() : drawnFor);
+        RowKey release = known.key().release(names.origin().place());
         return new Hold(
                 "it has no number, but its key has %s, %s. If it is the same document, run in the database: %s; If it is another document, run in Nextval: %s; See docs/incidents/held-documents.md"
                         .formatted(
                                 value,
                                 finding,
-                                table.updateStatement(
-                                        row.numbered(
-                                                value, drawnFor == null ? row.date() : drawnFor)),
-                                releaseStatement(account.sequence(), row, known.key(), names)));
+                                table.updateStatement(earlier),
+                                releaseStatement(account.sequence(), row, release)),
+                earlier,
+                release);
     }
 
     /** The statement with which an operator gives a held row a new number. */
-    static String releaseStatement(SequenceName sequence, Document row, RowKey key, Names names) {
+    static String releaseStatement(SequenceName sequence, Document row, RowKey release) {
         return "SELECT nextcode(%s, key => %s%s%s)"
                 .formatted(
                         literal(sequence.readable()),
-                        literal(key.release(names.origin().place()).text()),
+                        literal(release.text()),
                         row.series() == null ? "" : ", series => " + literal(row.series()),
                         row.date() == null ? "" : ", on_date => '" + row.date() + "'");
     }

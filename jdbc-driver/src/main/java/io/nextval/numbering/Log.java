@@ -6,6 +6,8 @@ import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
@@ -15,7 +17,7 @@ public final class Log {
     private static final int REMEMBERED_MAX = 10_000;
     private static final int FRAMES_MAX = 5;
 
-    private final Logger logger;
+    private final BiConsumer<Level, String> out;
     private final Map<String, String> lastFailures = new ConcurrentHashMap<>();
 
     public Log(String name) {
@@ -23,7 +25,14 @@ public final class Log {
     }
 
     public Log(Logger logger) {
-        this.logger = logger;
+        this.out = logger::log;
+    }
+
+    /**
+     * For a program with another logging library. Numbering after the commit logs only warnings.
+     */
+    public Log(Consumer<String> warnings) {
+        this.out = (level, message) -> warnings.accept(message);
     }
 
     /** User text must not start a log line of its own. */
@@ -32,7 +41,7 @@ public final class Log {
     }
 
     public void write(Level level, String message) {
-        logger.log(level, oneLine(message));
+        out.accept(level, oneLine(message));
     }
 
     /** Warns that an action has failed, unless its last attempt failed in the same way. */

@@ -118,7 +118,7 @@ public final class Numberer {
         this.searchEndNanos = notBeforeNanos + SEARCH_WAIT_NANOS;
     }
 
-    /** Searches now, and at each interval. */
+    /** Searches now, and at each interval. A further call only repeats the search. */
     public void start() {
         search.request();
         parts.announcer.start();
@@ -140,6 +140,11 @@ public final class Numberer {
                 .summary()
                 .plus(parts.backlog.summary())
                 .plus(parts.announcer.summary());
+    }
+
+    /** Whether the last attempt to search, to draw or to settle has failed for the whole table. */
+    public boolean isFailing() {
+        return !parts.outages.isEmpty();
     }
 
     /** Signals that these rows may be due. Never blocks. */

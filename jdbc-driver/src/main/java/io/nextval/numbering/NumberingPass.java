@@ -258,7 +258,7 @@ final class NumberingPass {
     }
 
     /** Holds only rows that the primary shows unchanged, after their accounts were read. */
-    private void hold(Map<Document, String> held, Sequence sequence, Names names)
+    private void hold(Map<Document, KnownKeys.Hold> held, Sequence sequence, Names names)
             throws SQLException {
         List<Document> documents = List.copyOf(held.keySet());
         if (!names.isProven()) {
@@ -274,9 +274,10 @@ final class NumberingPass {
         Map<Object, Document> now =
                 table.read(documents.stream().map(Document::id).toList(), Freshness.LOCKED);
         held.forEach(
-                (row, reason) -> {
+                (row, hold) -> {
                     if (row.equals(now.get(row.id()))) {
-                        rows.hold(row.id(), reason, stamp);
+                        rows.hold(row.id(), hold.reason(), stamp);
+                        table.held(row, hold.reason(), hold.earlier(), hold.release());
                     } else {
                         postponeLocked(row.id());
                     }

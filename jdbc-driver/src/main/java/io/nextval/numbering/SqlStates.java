@@ -19,7 +19,7 @@ public final class SqlStates {
     }
 
     /** Whether the cluster has refused a value, a counter or an account. */
-    static boolean isRefusal(Throwable error) {
+    public static boolean isRefusal(Throwable error) {
         return of(error).matches("(22|54|55)...");
     }
 

@@ -123,7 +123,9 @@ final class SummarizedKeys {
                         "it may have lost a summarized number, and the numbers cannot be compared: "
                                 + e.getMessage()
                                 + ". Grant SELECT on the sequence "
-                                + sequence.name().readable());
+                                + sequence.name().readable(),
+                        null,
+                        null);
             }
         }
 
@@ -249,15 +251,16 @@ final class SummarizedKeys {
         }
 
         private Hold hold(Document row, RowKey key, String finding, @Nullable String value) {
+            Document earlier = row.numbered(value != null ? value : "<number>", row.date());
+            RowKey release = key.release(names.origin().place());
             return new Hold(
                     "it has no number, but %s. If it was issued with a number, run in the database: %s; If it is a new document, run in Nextval: %s; See docs/incidents/held-documents.md"
                             .formatted(
                                     finding,
-                                    table.updateStatement(
-                                            row.numbered(
-                                                    value != null ? value : "<number>",
-                                                    row.date())),
-                                    KnownKeys.releaseStatement(sequence.name(), row, key, names)));
+                                    table.updateStatement(earlier),
+                                    KnownKeys.releaseStatement(sequence.name(), row, release)),
+                    value != null ? earlier : null,
+                    release);
         }
     }
 

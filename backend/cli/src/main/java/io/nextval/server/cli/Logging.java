@@ -32,7 +32,8 @@ public final class Logging {
         boolean server = args.length > 0 && args[0].equals(ServerCommand.NAME);
         if (System.getProperty(LEVEL_PROPERTY) == null) {
             boolean verbose = Arrays.asList(args).contains(RootCommand.VERBOSE);
-            String quiet = server ? "INFO" : "ERROR";
+            boolean number = args.length > 0 && args[0].equals(NumberCommand.NAME);
+            String quiet = server || number ? "INFO" : "ERROR";
             System.setProperty(LEVEL_PROPERTY, verbose ? "DEBUG" : quiet);
         }
         if (System.getProperty(LaunchSettings.LOG_FILE_PROPERTY) == null) {

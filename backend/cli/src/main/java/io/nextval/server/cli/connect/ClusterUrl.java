@@ -46,6 +46,17 @@ public final class ClusterUrl {
         return addresses;
     }
 
+    /** Returns the decoded text between the hosts and the properties; empty if there is none. */
+    static String path(String url) {
+        return url.startsWith(PREFIX)
+                ? decoded(
+                        url.substring(PREFIX.length())
+                                .replaceFirst("(?s)\\?.*", "")
+                                .replaceFirst("[^/]*/?", "")
+                                .replace("+", "%2B"))
+                : "";
+    }
+
     /** Returns the decoded properties after the question mark, in a modifiable map. */
     static Map<String, String> properties(String url) {
         Map<String, String> properties = new LinkedHashMap<>();

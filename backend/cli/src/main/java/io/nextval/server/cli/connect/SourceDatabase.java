@@ -69,7 +69,21 @@ public record SourceDatabase(
                     "the driver failed for " + shown() + ": " + words(e),
                     e);
         }
-        throw new StartupException(
+        throw noDriver();
+    }
+
+    /** Returns the driver for the URL. Each call loads the jars again. */
+    public Driver driver() throws IOException, SQLException {
+        for (Driver driver : drivers()) {
+            if (driver.acceptsURL(url)) {
+                return driver;
+            }
+        }
+        throw noDriver();
+    }
+
+    private StartupException noDriver() {
+        return new StartupException(
                 StartupException.EXIT_USAGE,
                 "no driver for "
                         + shown()

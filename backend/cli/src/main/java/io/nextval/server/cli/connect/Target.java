@@ -1,6 +1,7 @@
 package io.nextval.server.cli.connect;
 
 import io.nextval.jdbc.NextvalDriver;
+import io.nextval.routing.SearchPath;
 import io.nextval.server.config.StartupException;
 import io.nextval.sql.SqlState;
 
@@ -8,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.regex.Pattern;
@@ -74,6 +76,16 @@ public record Target(String url, @Nullable String user, @Nullable String passwor
      * driver on the class path, which takes longer than the statement.
      */
     public Connection connect() throws SQLException {
+        Connection connection = new NextvalDriver().connect(url, login());
+        if (connection == null) {
+            throw new SQLException(
+                    "the driver does not accept the URL " + shownUrl(), SqlState.UNABLE_TO_CONNECT);
+        }
+        return connection;
+    }
+
+    /** Returns the user and the password as the driver's properties. */
+    public Properties login() {
         Properties properties = new Properties();
         if (user != null) {
             properties.setProperty("user", user);
@@ -81,12 +93,15 @@ public record Target(String url, @Nullable String user, @Nullable String passwor
         if (password != null) {
             properties.setProperty("password", password);
         }
-        Connection connection = new NextvalDriver().connect(url, properties);
-        if (connection == null) {
-            throw new SQLException(
-                    "the driver does not accept the URL " + shownUrl(), SqlState.UNABLE_TO_CONNECT);
-        }
-        return connection;
+        return properties;
+    }
+
+    /** Returns the schema of a new connection, without opening one. */
+    public String schema() {
+        String path =
+                ClusterUrl.properties(url).getOrDefault("currentSchema", ClusterUrl.path(url));
+        List<String> schemas = path.isEmpty() ? null : SearchPath.of(path);
+        return schemas == null || schemas.isEmpty() ? "public" : schemas.get(0);
     }
 
     /** Returns advice to append to a failure with this SQLSTATE if credentials are missing. */

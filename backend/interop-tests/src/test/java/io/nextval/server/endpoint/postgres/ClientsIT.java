@@ -9,7 +9,6 @@ import io.nextval.server.config.SecurityConfig;
 import io.nextval.server.config.TlsConfig;
 import io.nextval.testkit.FreePorts;
 import io.nextval.timeouts.Timeouts;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -27,7 +26,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -192,27 +190,6 @@ final class ClientsIT {
             row.append(outcome.text.contains(check + ": ok") ? " yes |" : " |");
         }
         ROWS.put(client, row.toString());
-    }
-
-    @Test
-    void theRecipeOfTheManualNumbersCommittedRows() throws Exception {
-        String recipe =
-                Files.readString(DOC.resolveSibling("gap-free-jdbc.md"))
-                        .replaceAll("(?s).*```python\n(.*?)```.*", "$1");
-        assumeThat(run(List.of("/usr/bin/python3", "-c", "import psycopg")).code)
-                .as("psycopg is installed")
-                .isZero();
-        try (EmbeddedPostgres postgres =
-                EmbeddedPostgres.builder().setPGStartupWait(Duration.ofSeconds(60)).start()) {
-            Outcome outcome =
-                    run(
-                            List.of(
-                                    "/usr/bin/python3",
-                                    "-c",
-                                    recipe + Files.readString(resource("gap-free.py")),
-                                    Integer.toString(postgres.getPort())));
-            assertThat(outcome.code).as(outcome.text).isZero();
-        }
     }
 
     @Test

@@ -1,0 +1,78 @@
+package io.nextval.server.cli.number;
+
+import io.nextval.numbering.Document;
+import io.nextval.server.cli.tables.InvoiceTable;
+import io.nextval.server.endpoint.http.Json;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Objects;
+
+/**
+ * The payloads of PostgreSQL's notifications about one table. Thread-safe.
+ *
+ * @param table with its schema, as in {@code public.invoice}
+ * @param hasTrigger whether a trigger of the table names the channel {@link #DUE}
+ */
+record Channels(DatabasePool pool, String table, boolean hasTrigger) {
+    /** The application's trigger sends {@code SCHEMA.TABLE:ID} here when a row needs a number. */
+    static final String DUE = "nextval_due";
+
+    /** The application receives a JSON object here for each numbered document. */
+    static final String NUMBERED = "nextval_numbered";
+
+    private static final String LOOKUP =
+            """
+            SELECT n.nspname || '.' || c.relname,
+                   EXISTS (SELECT 1 FROM pg_trigger t JOIN pg_proc p ON p.oid = t.tgfoid
+                            WHERE t.tgrelid = c.oid AND t.tgenabled <> 'D' AND strpos(p.prosrc, ?) > 0)
+              FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
+             WHERE c.oid = to_regclass(?)
+            """;
+
+    static Channels of(InvoiceTable table, DatabasePool pool) throws SQLException {
+        return pool.lend(
+                connection -> {
+                    try (PreparedStatement query = connection.prepareStatement(LOOKUP)) {
+                        query.setString(1, DUE);
+                        query.setString(2, table.name());
+                        try (ResultSet row = query.executeQuery()) {
+                            return row.next()
+                                    ? new Channels(pool, row.getString(1), row.getBoolean(2))
+                                    : new Channels(pool, table.name(), false);
+                        }
+                    }
+                });
+    }
+
+    /** Returns the id in a payload of {@link #DUE}; null if the payload is about another table. */
+    @Nullable String idOf(String payload) {
+        return payload.startsWith(table + ':') ? payload.substring(table.length() + 1) : null;
+    }
+
+    /** Returns once PostgreSQL has queued the notification for all sessions that listen. */
+    void announce(Document document) throws SQLException {
+        String payload =
+                Json.DEFAULT.object(
+                        json -> {
+                            json.writeStringField("table", table);
+                            json.writeStringField("id", document.id().toString());
+                            json.writeStringField("number", document.number());
+                            json.writeStringField("series", document.series());
+                            json.writeStringField("date", Objects.toString(document.date(), null));
+                        });
+        boolean unused =
+                pool.lend(
+                        connection -> {
+                            try (PreparedStatement notify =
+                                    connection.prepareStatement("SELECT pg_notify(?, ?)")) {
+                                notify.setString(1, NUMBERED);
+                                notify.setString(2, payload);
+                                return notify.execute();
+                            }
+                        });
+    }
+}

@@ -1,0 +1,62 @@
+package io.nextval.server.cli.number;
+
+import io.nextval.numbering.Document;
+import io.nextval.numbering.SqlStates;
+import io.nextval.numbering.sql.SqlTable;
+import io.nextval.numbering.sql.TableDescription;
+import io.nextval.server.cli.tables.InvoiceTable;
+import io.nextval.server.config.StartupException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.SQLException;
+
+/**
+ * A described table that its database has confirmed. Thread-safe.
+ *
+ * @param channels null unless the database is PostgreSQL
+ */
+record CheckedTable(SqlTable rows, @Nullable Channels channels) {
+
+    /** Checks the table and its columns. */
+    static CheckedTable of(InvoiceTable table, DatabasePool pool) throws SQLException {
+        TableDescription description = table.describe(pool);
+        return new CheckedTable(
+                new SqlTable(pool, description, description.shape()::createStatement),
+                pool.isPostgres() ? Channels.of(table, pool) : null);
+    }
+
+    /** As {@link #of}, for a command that does not wait for the database. */
+    static CheckedTable orFail(InvoiceTable table, DatabasePool pool) {
+        try {
+            return of(table, pool);
+        } catch (SQLException e) {
+            throw failure(table, e);
+        }
+    }
+
+    /** Whether an error of {@link #of} may end without a change of the set-up. */
+    static boolean isOutage(SQLException e) {
+        return e instanceof DatabasePool.Unreachable
+                ? !SqlStates.of(e).matches("(28|3D|42)...")
+                : SqlStates.of(e).matches("(08|53|57)...");
+    }
+
+    /** Gives an error of {@link #of} its exit code. */
+    static StartupException failure(InvoiceTable table, SQLException e) {
+        return e instanceof DatabasePool.Unreachable || isOutage(e)
+                ? new StartupException(StartupException.EXIT_ADDRESS, table.database().words(e), e)
+                : new StartupException(
+                        StartupException.EXIT_USAGE,
+                        "cannot number %s: %s; correct the table or its description"
+                                .formatted(table, table.database().words(e)),
+                        e);
+    }
+
+    /** Tells the application of a numbered document, if the database has a way to do that. */
+    void announce(Document document) throws SQLException {
+        if (channels != null) {
+            channels.announce(document);
+        }
+    }
+}

@@ -1,0 +1,131 @@
+package io.nextval.server.cli.number;
+
+import io.nextval.numbering.Backlog.Summary;
+import io.nextval.server.cli.tables.InvoiceTable;
+import io.nextval.server.cli.terminal.Streams;
+import io.nextval.server.config.StartupException;
+
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * The modes of {@code nextval number} that report on all tables and then end. Each returns its exit
+ * code. A table that fails does not keep the others from their turn.
+ *
+ * @param patience how long a table may make no progress
+ */
+public record Jobs(Resources resources, Duration patience, Streams streams) {
+
+    private interface Job {
+        /** Returns whether nothing needs attention. */
+        boolean run(InvoiceTable table) throws InterruptedException;
+    }
+
+    /** Numbers, announces and settles what is due now. */
+    public int once() throws InterruptedException {
+        return forEachTable(this::once);
+    }
+
+    /** Shows what {@link #once} would do. */
+    public int dryRun() throws InterruptedException {
+        Forecast forecast = new Forecast(resources.cluster());
+        int exitCode = forEachTable(table -> dryRun(table, forecast));
+        forecast.lines().forEach(streams::report);
+        streams.report("This was a dry run: nothing was drawn or changed.");
+        return exitCode;
+    }
+
+    /** Lists the held rows. */
+    public int held() throws InterruptedException {
+        return forEachTable(this::held);
+    }
+
+    private int forEachTable(Job job) throws InterruptedException {
+        int exitCode = StartupException.EXIT_OK;
+        for (InvoiceTable table : resources.tables()) {
+            try {
+                exitCode = Math.max(exitCode, job.run(table) ? 0 : StartupException.EXIT_FAILURE);
+            } catch (StartupException e) {
+                streams.warn("nextval: " + e.getMessage());
+                exitCode = Math.max(exitCode, e.exitCode());
+            }
+        }
+        return exitCode;
+    }
+
+    private boolean once(InvoiceTable table) throws InterruptedException {
+        CheckedTable checked = CheckedTable.orFail(table, resources.pool(table));
+        AtomicLong completed = new AtomicLong();
+        SingleRun run =
+                new SingleRun(
+                        checked.rows(),
+                        resources.ledger(),
+                        document -> {
+                            checked.announce(document);
+                            completed.incrementAndGet();
+                        },
+                        resources.log());
+        Summary rest = run.run(patience, true);
+        boolean isComplete =
+                !run.isFailing() && rest.waiting() + rest.unannounced() + rest.missing() == 0;
+        streams.report(
+                table
+                        + (isComplete
+                                ? ": nothing is left to do"
+                                : ": work remains; the warnings say why"));
+        streams.report("  rows numbered: " + completed.get());
+        reportRest(rest);
+        count("numbers that are not announced", rest.unannounced());
+        count("open numbers without a row", rest.missing());
+        return isComplete;
+    }
+
+    private boolean dryRun(InvoiceTable table, Forecast forecast) throws InterruptedException {
+        Rehearsal rehearsal = Rehearsal.of(table, resources, forecast, patience);
+        Summary rest = rehearsal.rest();
+        long due = rehearsal.drawn() + rehearsal.resumed() + rest.waiting();
+        streams.report(table + ": " + (due == 1 ? "1 row is due" : due + " rows are due"));
+        count("rows that would get a new number", rehearsal.drawn());
+        count("rows that would get a number that was drawn for them before", rehearsal.resumed());
+        reportRest(rest);
+        rest.problems().forEach(problem -> streams.report("  " + problem));
+        reportCut(rehearsal);
+        return rest.waiting() == 0;
+    }
+
+    private boolean held(InvoiceTable table) throws InterruptedException {
+        Rehearsal rehearsal =
+                Rehearsal.of(table, resources, new Forecast(resources.cluster()), patience);
+        int count = rehearsal.held().size();
+        streams.report(
+                table
+                        + ": "
+                        + (count == 0
+                                ? "no row is held"
+                                : (count == 1 ? "1 row is" : count + " rows are")
+                                        + " held; release each with --release ID --as same, or with --release ID --as new"));
+        rehearsal.held().forEach((id, row) -> streams.report("  id " + id + ": " + row.reason()));
+        count("rows that could not be checked, because they are locked", rehearsal.undecided());
+        reportCut(rehearsal);
+        return count == 0 && rehearsal.undecided() == 0 && !rehearsal.isCut();
+    }
+
+    private void reportRest(Summary rest) {
+        count("rows that are held", rest.held());
+        count("rows that cannot be numbered as they are", rest.refused());
+        count("rows that still wait", rest.waiting() - rest.held() - rest.refused());
+    }
+
+    private void reportCut(Rehearsal rehearsal) {
+        if (rehearsal.isCut()) {
+            streams.report(
+                    "  Only the first " + RehearsedTable.ROWS_MAX + " due rows were checked.");
+        }
+    }
+
+    private void count(String what, long count) {
+        if (count > 0) {
+            streams.report("  " + what + ": " + count);
+        }
+    }
+}

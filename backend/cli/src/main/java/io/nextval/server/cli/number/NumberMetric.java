@@ -1,0 +1,101 @@
+package io.nextval.server.cli.number;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.DoubleBinaryOperator;
+import java.util.function.ToDoubleFunction;
+
+/**
+ * The metrics of {@code nextval number}. Those of documents have the names that the driver's meters
+ * have in Prometheus, so one alert serves both.
+ */
+enum NumberMetric {
+    NUMBERING_UP(
+            "1 if the table's last search, draw and settling have succeeded",
+            Math::min,
+            status -> status.isUp() ? 1 : 0),
+    NUMBERING_LISTENING(
+            "1 if a connection waits for PostgreSQL's notifications",
+            Math::min,
+            status -> status.isListening() ? 1 : 0),
+    DOCUMENTS_ANNOUNCED_TOTAL(
+            "Numbered documents that this process has announced",
+            Double::sum,
+            TableStatus::announced),
+    DOCUMENTS_WAITING(
+            "Committed documents without a number",
+            Double::sum,
+            status -> status.summary().waiting()),
+    DOCUMENTS_REFUSED(
+            "Waiting documents that cannot be numbered as they are",
+            Double::sum,
+            status -> status.summary().refused()),
+    DOCUMENTS_HELD(
+            "Waiting documents that disagree with their accounts",
+            Double::sum,
+            status -> status.summary().held()),
+    DOCUMENTS_UNANNOUNCED(
+            "Numbered documents that wait for their announcement",
+            Double::sum,
+            status -> status.summary().unannounced()),
+    DOCUMENTS_MISSING(
+            "Open numbers whose documents are not in their table",
+            Double::sum,
+            status -> status.summary().missing()),
+    DOCUMENTS_OLDEST_SECONDS(
+            "How long the oldest document has been waiting",
+            Math::max,
+            status -> status.summary().oldestSeconds());
+
+    private final String help;
+
+    /** Combines tables whose labels are equal, because their URLs differ only in properties. */
+    @SuppressWarnings("ImmutableEnumChecker")
+    private final DoubleBinaryOperator merge;
+
+    @SuppressWarnings("ImmutableEnumChecker")
+    private final ToDoubleFunction<TableStatus> value;
+
+    NumberMetric(String help, DoubleBinaryOperator merge, ToDoubleFunction<TableStatus> value) {
+        this.help = help;
+        this.merge = merge;
+        this.value = value;
+    }
+
+    String exposedName() {
+        return "nextval_" + name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns all metrics in the text format of Prometheus. */
+    static String page(List<TableStatus> tables) {
+        StringBuilder page = new StringBuilder();
+        for (NumberMetric metric : values()) {
+            String name = metric.exposedName();
+            page.append("# HELP " + name + ' ' + metric.help + '\n');
+            page.append("# TYPE " + name + (name.endsWith("_total") ? " counter\n" : " gauge\n"));
+            Map<String, Double> samples = new LinkedHashMap<>();
+            for (TableStatus table : tables) {
+                samples.merge(
+                        labels(table),
+                        metric.value.applyAsDouble(table),
+                        metric.merge::applyAsDouble);
+            }
+            samples.forEach((labels, sample) -> page.append(name + labels + ' ' + sample + '\n'));
+        }
+        return page.toString();
+    }
+
+    private static String labels(TableStatus status) {
+        return "{database=%s,table=%s,sequence=%s}"
+                .formatted(
+                        quoted(status.table().database().shown()),
+                        quoted(status.table().name()),
+                        quoted(status.table().sequenceName().readable()));
+    }
+
+    private static String quoted(String text) {
+        return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"';
+    }
+}

@@ -1,0 +1,142 @@
+package io.nextval.server.cli.number;
+
+import io.nextval.numbering.Backlog.Summary;
+import io.nextval.numbering.Numberer;
+import io.nextval.numbering.Workers;
+import io.nextval.server.cli.tables.InvoiceTable;
+import io.nextval.server.config.HostPort;
+import io.nextval.server.threads.DaemonThreads;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Numbers tables until the shutdown. Each table starts by itself, so a database that is down delays
+ * no other.
+ */
+public final class NumberService {
+    private static final Duration POLLING = Duration.ofSeconds(1);
+    private static final Duration WITH_TRIGGER = Duration.ofSeconds(10);
+    private static final long RETRY_MILLIS = 1_000;
+
+    private final Resources resources;
+    private final @Nullable Duration interval;
+    private final Shutdown shutdown;
+    private final List<Table> tables;
+    private final Map<DatabasePool, CommitListener> listeners = new ConcurrentHashMap<>();
+
+    private static final class Table {
+        final InvoiceTable described;
+        final AtomicLong announced = new AtomicLong();
+        volatile @Nullable Numberer numberer;
+
+        Table(InvoiceTable described) {
+            this.described = described;
+        }
+    }
+
+    /**
+     * Starts nothing yet.
+     *
+     * @param interval the time between two searches; null for the default of each table
+     */
+    public NumberService(Resources resources, @Nullable Duration interval, Shutdown shutdown) {
+        this.resources = resources;
+        this.interval = interval;
+        this.shutdown = shutdown;
+        this.tables = resources.tables().stream().map(Table::new).toList();
+    }
+
+    /**
+     * Numbers until the shutdown, and then completes the work that is due, for ten seconds at most.
+     *
+     * @param http the address for health and metrics; null for none
+     */
+    public void run(@Nullable HostPort http) throws InterruptedException {
+        try (StatusPort port = http == null ? null : new StatusPort(http, this::status);
+                Workers workers = new Workers(resources.cluster(), resources.log())) {
+            if (port != null) {
+                Resources.LOG.info("health and metrics are at http://{}", port.address());
+            }
+            for (Table table : tables) {
+                DaemonThreads.unstarted("start", () -> start(table, workers)).start();
+            }
+            shutdown.await();
+        }
+        Resources.LOG.info("stopped");
+    }
+
+    /** A wrong description ends the command, but only at its start, while an operator watches. */
+    private void start(Table table, Workers workers) {
+        InvoiceTable described = table.described;
+        boolean isFirst = true;
+        do {
+            try {
+                number(table, CheckedTable.of(described, resources.pool(described)), workers);
+                return;
+            } catch (SQLException e) {
+                if (isFirst && !CheckedTable.isOutage(e)) {
+                    shutdown.fail(CheckedTable.failure(described, e));
+                } else if (!shutdown.hasBegun()) {
+                    resources.log().failed("start to number " + described + ", and will retry", e);
+                }
+            } catch (RuntimeException e) {
+                shutdown.fail(e);
+            }
+            isFirst = false;
+        } while (!shutdown.awaitMillis(RETRY_MILLIS));
+    }
+
+    private void number(Table table, CheckedTable checked, Workers workers) {
+        Channels channels = checked.channels();
+        boolean hasTrigger = channels != null && channels.hasTrigger();
+        Duration pause = interval != null ? interval : hasTrigger ? WITH_TRIGGER : POLLING;
+        Numberer numberer =
+                workers.number(
+                        checked.rows(),
+                        document -> {
+                            checked.announce(document);
+                            table.announced.incrementAndGet();
+                        },
+                        pause);
+        if (channels != null) {
+            listeners
+                    .computeIfAbsent(channels.pool(), this::listen)
+                    .add(channels, checked.rows(), numberer);
+        }
+        table.numberer = numberer;
+        Resources.LOG.info(
+                "numbering {} from the sequence {}, {}with a search every {} ms",
+                table.described,
+                table.described.sequenceName().readable(),
+                hasTrigger ? "at each notification of its trigger and " : "",
+                pause.toMillis());
+    }
+
+    private CommitListener listen(DatabasePool pool) {
+        CommitListener listener = new CommitListener(pool, resources.log(), shutdown);
+        DaemonThreads.unstarted("listen", listener::run).start();
+        return listener;
+    }
+
+    private List<TableStatus> status() {
+        return tables.stream().map(this::status).toList();
+    }
+
+    private TableStatus status(Table table) {
+        Numberer numberer = table.numberer;
+        CommitListener listener = listeners.get(resources.pool(table.described));
+        return new TableStatus(
+                table.described,
+                numberer != null && !numberer.isFailing(),
+                listener != null && listener.isListening(),
+                table.announced.get(),
+                numberer == null ? Summary.EMPTY : numberer.summary());
+    }
+}

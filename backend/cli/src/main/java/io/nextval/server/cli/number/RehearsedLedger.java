@@ -1,0 +1,156 @@
+package io.nextval.server.cli.number;
+
+import io.nextval.numbering.Account;
+import io.nextval.numbering.AccountCalls;
+import io.nextval.numbering.KeyedDraws.Call;
+import io.nextval.numbering.KeyedDraws.Drawn;
+import io.nextval.numbering.Ledger;
+import io.nextval.numbering.NumberRef;
+import io.nextval.numbering.Range;
+import io.nextval.numbering.SequenceName;
+import io.nextval.numbering.SqlStates;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * A ledger that reads the cluster, but draws, settles and voids nothing. A known key gets the
+ * number of its account, and a new one the number that {@link Forecast} expects. For one thread.
+ */
+final class RehearsedLedger implements Ledger {
+    private final Ledger ledger;
+    private final Forecast forecast;
+
+    /** A pass looks up the accounts of its last draw, to learn their dates. */
+    private final List<Account> lastDrawn = new ArrayList<>();
+
+    private int newCount;
+
+    RehearsedLedger(Ledger ledger, Forecast forecast) {
+        this.ledger = ledger;
+        this.forecast = forecast;
+    }
+
+    /** How many new numbers would have been drawn. */
+    int newCount() {
+        return newCount;
+    }
+
+    @Override
+    public List<Drawn> draw(
+            SequenceName sequence, boolean asText, List<Call> calls, boolean inOrder)
+            throws SQLException {
+        Set<String> series = calls.stream().map(Call::seriesOrEmpty).collect(Collectors.toSet());
+        Map<List<String>, Account> known = new HashMap<>();
+        ledger.ofKeys(sequence, series, calls.stream().map(Call::key).toList(), false)
+                .forEach(account -> known.put(List.of(account.series(), account.key()), account));
+        lastDrawn.clear();
+        List<Drawn> outcomes = new ArrayList<>();
+        for (Call call : calls) {
+            Account account = known.get(List.of(call.seriesOrEmpty(), call.key()));
+            outcomes.add(
+                    account != null
+                            ? new Drawn(account.value(asText), false, null)
+                            : drawNew(sequence, asText, call));
+        }
+        return outcomes;
+    }
+
+    private Drawn drawNew(SequenceName sequence, boolean asText, Call call) throws SQLException {
+        try {
+            Account account = forecast.next(sequence, asText, call);
+            lastDrawn.add(account);
+            newCount++;
+            return new Drawn(account.value(asText), true, null);
+        } catch (SQLException e) {
+            if (!SqlStates.isRefusal(e)) {
+                throw e;
+            }
+            return new Drawn("", false, e);
+        }
+    }
+
+    @Override
+    public long end(List<NumberRef> numbers, @Nullable String reason) {
+        return 0;
+    }
+
+    /** Open numbers on rows that have them are no part of a rehearsal. */
+    @Override
+    public void open(SequenceName sequence, AccountCalls.Pages pages) {}
+
+    @Override
+    public List<Account> ofKeys(
+            SequenceName sequence, Set<String> series, List<String> keys, boolean openOnly)
+            throws SQLException {
+        List<Account> found = new ArrayList<>(ledger.ofKeys(sequence, series, keys, openOnly));
+        lastDrawn.stream().filter(account -> keys.contains(account.key())).forEach(found::add);
+        return found;
+    }
+
+    @Override
+    public @Nullable Sequence describe(SequenceName name) throws SQLException {
+        return ledger.describe(name);
+    }
+
+    @Override
+    public Collection<SequenceName> ofTenants(SequenceName pattern) throws SQLException {
+        return ledger.ofTenants(pattern);
+    }
+
+    @Override
+    public List<Account> find(SequenceName sequence, String series, Object codeOrNumber)
+            throws SQLException {
+        return ledger.find(sequence, series, codeOrNumber);
+    }
+
+    @Override
+    public List<Account> laterAttempts(SequenceName sequence, String series, boolean openOnly)
+            throws SQLException {
+        return ledger.laterAttempts(sequence, series, openOnly);
+    }
+
+    @Override
+    public List<Account> latest(SequenceName sequence, String series, int count)
+            throws SQLException {
+        return ledger.latest(sequence, series, count);
+    }
+
+    @Override
+    public List<Account> around(Account account, int count) throws SQLException {
+        return ledger.around(account, count);
+    }
+
+    @Override
+    public List<Account> ofName(SequenceName sequence, String name, boolean open, int count)
+            throws SQLException {
+        return ledger.ofName(sequence, name, open, count);
+    }
+
+    @Override
+    public List<Range> ranges(SequenceName sequence, String series, @Nullable LocalDate from)
+            throws SQLException {
+        return ledger.ranges(sequence, series, from);
+    }
+
+    @Override
+    public List<Range> rangesOfName(SequenceName sequence, String name, int count)
+            throws SQLException {
+        return ledger.rangesOfName(sequence, name, count);
+    }
+
+    @Override
+    public @Nullable Long numberOf(SequenceName sequence, String series, String text)
+            throws SQLException {
+        return ledger.numberOf(sequence, series, text);
+    }
+}

@@ -1,0 +1,108 @@
+package io.nextval.server.cli.number;
+
+import io.nextval.numbering.Document;
+import io.nextval.numbering.DocumentTable;
+import io.nextval.numbering.KeyedDraws.Call;
+import io.nextval.numbering.KeyedDraws.Drawn;
+import io.nextval.numbering.RowKey;
+import io.nextval.server.cli.number.RehearsedTable.HeldRow;
+import io.nextval.server.cli.tables.InvoiceTable;
+import io.nextval.server.cli.terminal.Streams;
+import io.nextval.server.config.StartupException;
+
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * Carries out an operator's decision about held rows of one table. It runs one of the two
+ * statements that the row's message offers, and leaves announcing and settling to the numbering,
+ * which may be an application with a listener.
+ */
+public record Release(Resources resources, InvoiceTable table, Streams streams) {
+
+    /** What a held row is, compared with the document that its key's number was drawn for. */
+    public enum Decision {
+        /** It is that document, and gets its number back. */
+        SAME,
+        /** It is another document, and gets a new number. */
+        NEW
+    }
+
+    /** Releases the rows, or none of them if one is not held. */
+    public void run(List<String> ids, Decision decision, Duration patience)
+            throws SQLException, InterruptedException {
+        Rehearsal rehearsal =
+                Rehearsal.of(table, resources, new Forecast(resources.cluster()), patience);
+        Set<HeldRow> rows = new LinkedHashSet<>();
+        for (String id : ids) {
+            rows.add(releasable(rehearsal, id, decision));
+        }
+        for (HeldRow held : rows) {
+            streams.report(
+                    decision == Decision.SAME
+                            ? storeEarlier(rehearsal.rows(), Objects.requireNonNull(held.earlier()))
+                            : drawNew(rehearsal.rows(), held));
+        }
+    }
+
+    private HeldRow releasable(Rehearsal rehearsal, String id, Decision decision) {
+        Object typed = rehearsal.rows().id(id);
+        HeldRow held = typed == null ? null : rehearsal.held().get(typed);
+        if (held == null) {
+            throw refusal(id, "it is not held; --held lists the rows that are");
+        } else if (held.release() == null) {
+            throw refusal(id, held.reason());
+        } else if (decision == Decision.SAME && held.earlier() == null) {
+            throw refusal(id, "the cluster does not know its earlier number: " + held.reason());
+        }
+        return held;
+    }
+
+    private StartupException refusal(String id, String reason) {
+        return new StartupException(
+                StartupException.EXIT_FAILURE,
+                "nothing was released, because of %s %s: %s".formatted(table.name(), id, reason));
+    }
+
+    private String storeEarlier(DocumentTable rows, Document earlier) throws SQLException {
+        int count =
+                resources
+                        .pool(table)
+                        .lend(
+                                connection -> {
+                                    try (Statement update = connection.createStatement()) {
+                                        return update.executeUpdate(rows.updateStatement(earlier));
+                                    }
+                                });
+        if (count == 0) {
+            throw new StartupException(
+                    StartupException.EXIT_FAILURE,
+                    "%s %s was not changed; check the row, and list the held rows again with --held"
+                            .formatted(table.name(), earlier.id()));
+        }
+        return "%s %s has its number %s again."
+                .formatted(table.name(), earlier.id(), earlier.number());
+    }
+
+    private String drawNew(DocumentTable rows, HeldRow held) throws SQLException {
+        Document row = held.row();
+        RowKey key = Objects.requireNonNull(held.release());
+        Call call = new Call(key.text(), row.series(), Objects.toString(row.date(), null));
+        Drawn drawn =
+                resources
+                        .draws()
+                        .draw(rows.sequence(), rows.shape().storesText(), List.of(call), false, 0)
+                        .get(0);
+        SQLException refusal = drawn.refusal();
+        if (refusal != null) {
+            throw refusal;
+        }
+        return "%s %s gets the new number %s. The next search of the numbering stores and announces it; if no numbering runs, run nextval number --once."
+                .formatted(table.name(), row.id(), drawn.value());
+    }
+}

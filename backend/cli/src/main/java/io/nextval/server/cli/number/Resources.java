@@ -1,0 +1,81 @@
+package io.nextval.server.cli.number;
+
+import static java.util.Objects.requireNonNull;
+
+import io.nextval.jdbc.NextvalDriver;
+import io.nextval.numbering.AccountCalls;
+import io.nextval.numbering.ClusterLedger;
+import io.nextval.numbering.Connector;
+import io.nextval.numbering.KeyedDraws;
+import io.nextval.numbering.Ledger;
+import io.nextval.numbering.Log;
+import io.nextval.numbering.UrlConnector;
+import io.nextval.server.cli.connect.SourceDatabase;
+import io.nextval.server.cli.connect.Target;
+import io.nextval.server.cli.tables.InvoiceTable;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The cluster, the databases and the log that the tables of one command share. Thread-safe. */
+public final class Resources implements AutoCloseable {
+    static final Logger LOG = LoggerFactory.getLogger("io.nextval.number");
+
+    private final List<InvoiceTable> tables;
+    private final UrlConnector cluster;
+    private final Map<SourceDatabase, DatabasePool> pools = new HashMap<>();
+    private final Log log = new Log(message -> LOG.warn("{}", message));
+
+    /** Neither the cluster nor a database need be reachable. */
+    public Resources(Target target, List<InvoiceTable> tables) throws IOException, SQLException {
+        this.tables = List.copyOf(tables);
+        this.cluster = new UrlConnector(new NextvalDriver(), target.url(), target.login());
+        try {
+            for (InvoiceTable table : tables) {
+                if (!pools.containsKey(table.database())) {
+                    pools.put(table.database(), new DatabasePool(table.database()));
+                }
+            }
+        } catch (IOException | SQLException | RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
+
+    List<InvoiceTable> tables() {
+        return tables;
+    }
+
+    /** Returns the connections to the cluster. */
+    public Connector cluster() {
+        return cluster;
+    }
+
+    Ledger ledger() {
+        return new ClusterLedger(new AccountCalls(cluster, log), draws());
+    }
+
+    KeyedDraws draws() {
+        return new KeyedDraws(cluster, log);
+    }
+
+    DatabasePool pool(InvoiceTable table) {
+        return requireNonNull(pools.get(table.database()));
+    }
+
+    Log log() {
+        return log;
+    }
+
+    @Override
+    public void close() {
+        pools.values().forEach(DatabasePool::close);
+        cluster.close();
+    }
+}

@@ -1,0 +1,14 @@
+package io.nextval.server.cli.number;
+
+import io.nextval.numbering.Backlog.Summary;
+import io.nextval.server.cli.tables.InvoiceTable;
+
+/**
+ * What health and metrics show of one table.
+ *
+ * @param isUp whether the numbering has started, and its last attempts have succeeded
+ * @param isListening whether a connection waits for PostgreSQL's notifications
+ * @param announced how many numbered documents this process has announced
+ */
+record TableStatus(
+        InvoiceTable table, boolean isUp, boolean isListening, long announced, Summary summary) {}
