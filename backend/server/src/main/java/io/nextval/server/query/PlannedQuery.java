@@ -47,6 +47,15 @@ record PlannedQuery(
         return reads(CatalogView.Fill::ofCatalog);
     }
 
+    /** True if the query reads the sequences for a dump. */
+    boolean readsDump() {
+        return scans.stream()
+                .anyMatch(
+                        scan ->
+                                scan.relation() instanceof Relation.View view
+                                        && view.view() == CatalogView.DUMP_SEQUENCES);
+    }
+
     /** True if the status of all nodes is needed. */
     boolean readsReport() {
         return reads(fill -> fill == CatalogView.Fill.FIGURES);

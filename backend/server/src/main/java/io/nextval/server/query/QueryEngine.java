@@ -154,7 +154,7 @@ final class QueryEngine {
             @Nullable Predicate<SequenceName> counters) {
         CompletableFuture<Supplier<List<SequenceRow>>> sequences =
                 names == null
-                        ? source.chosen(choice)
+                        ? (plan.readsDump() ? source.chosenForDump(choice) : source.chosen(choice))
                         : names.isEmpty()
                                 ? CompletableFuture.completedFuture(List::of)
                                 : source.sequences(names).thenApply(rows -> () -> rows);

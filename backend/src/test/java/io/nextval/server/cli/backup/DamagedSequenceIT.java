@@ -118,10 +118,7 @@ final class DamagedSequenceIT {
         LocalNode.store(cluster, directory.resolve("source"));
         String dump = directory.resolve("dump.sql").toString();
         try (LocalNode source = LocalNode.start(directory.resolve("source"))) {
-            String damaged = "SELECT name FROM nextval.sequences WHERE status = 'damaged'";
-            await("the node has checked its sequences")
-                    .ignoreExceptions()
-                    .until(() -> Sql.rows(source.url(), damaged).containsAll(List.of("s", "t")));
+            // The dump is the same whether or not the node has checked its sequences yet.
             assertThat(Run.of("dump", source.url(), "-o", dump, "--margin=0").done().err())
                     .contains("damaged: public.s, public.t");
             for (String from : List.of(dump, source.url())) {

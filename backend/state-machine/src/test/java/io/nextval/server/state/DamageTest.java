@@ -27,8 +27,11 @@ import io.nextval.server.state.model.ModelCluster;
 import io.nextval.server.state.snapshot.SnapshotFormat;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Answers;
+import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.value.Slots;
 import io.nextval.server.state.view.Account;
+import io.nextval.server.state.view.CounterList;
+import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.Days;
 import io.nextval.sql.SequenceOptions;
 import io.nextval.sql.statement.AdvanceCounters;
@@ -45,6 +48,8 @@ final class DamageTest {
 
     private static final CounterChoice X = new CounterChoice("x", Days.NONE);
     private static final CounterChoice Y = new CounterChoice("y", Days.NONE);
+
+    private static final SequenceName NAME = new SequenceName("public", "s");
 
     private final History history = new History(1, History.Kind.RELEASED, 1);
     private final ModelCluster cluster = history.cluster();
@@ -192,6 +197,47 @@ final class DamageTest {
         assertThat(((Answer.Done) reversed).notices().get(0).message())
                 .startsWith("forgot 1 idempotency key");
         assertThat(value(key(CounterChoice.NONE, "b"))).isEqualTo(2);
+    }
+
+    @Test
+    void aDumpBeforeTheFirstCheckShowsARepairedCounterAndChangesNothing() {
+        history.putCounterBehindAccounts("s");
+        byte[] before = group().snapshot();
+
+        CounterList dumped =
+                requireNonNull(group().counters().listRepaired(NAME, group().logTimeMillis()));
+
+        assertThat(requireNonNull(dumped.find("x", Days.NONE)).lastValue()).isEqualTo(11);
+        assertThat(group().snapshot()).isEqualTo(before);
+        assertThat(value(key(X, "c"))).isEqualTo(15);
+    }
+
+    @Test
+    void aDumpBeforeTheFirstCheckShowsASequenceAsTheCheckWill() {
+        cluster.run("s", ticket -> Requests.createSequence(ticket, "s", Requests.plain()));
+        List.of("a", "b", "c")
+                .forEach(
+                        key ->
+                                cluster.run(
+                                        "s",
+                                        ticket ->
+                                                new NumberForCommand(
+                                                        0, false, "public", "s", key, false)));
+        increment(-1);
+        byte[] before = group().snapshot();
+
+        SequenceInfo dumped =
+                group().counters()
+                        .sequencesForDump(group().logTimeMillis())
+                        .first(NAME::equals, SequenceName.BY_SCHEMA, 1)
+                        .get(0);
+
+        assertThat(group().snapshot()).isEqualTo(before);
+        assertThat(dumped.isDamaged()).isTrue();
+        cluster.check();
+        assertThat(dumped.repaired().lastValue())
+                .isEqualTo(requireNonNull(cluster.info("s")).repaired().lastValue())
+                .isEqualTo(1);
     }
 
     /** Only a fault of this release could write such a snapshot. */

@@ -125,7 +125,11 @@ final class CounterParts {
                         name,
                         (state, sequence) -> {
                             CounterList list =
-                                    state.counters().listRepaired(sequence, state.logTimeMillis());
+                                    state.counters()
+                                            .listRepaired(
+                                                    sequence,
+                                                    state.logTimeMillis(),
+                                                    !show.cursor().isEmpty());
                             return list == null ? null : page(list, from, show.withAccounts());
                         });
         return found.thenApplyAsync(

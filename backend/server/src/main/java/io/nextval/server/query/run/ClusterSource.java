@@ -117,6 +117,16 @@ public final class ClusterSource implements QuerySource {
     }
 
     @Override
+    public CompletableFuture<Supplier<List<SequenceRow>>> chosenForDump(SequenceChoice choice) {
+        return reads.all(
+                        state ->
+                                new GroupSequences(
+                                        state.group(),
+                                        state.counters().sequencesForDump(state.logTimeMillis())))
+                .thenApply(lists -> () -> GroupSequences.rows(lists, choice));
+    }
+
+    @Override
     public CompletableFuture<Supplier<List<CounterList>>> counters(Predicate<SequenceName> test) {
         return lists().thenApply(lists -> () -> counters(lists, test));
     }

@@ -41,6 +41,11 @@ public interface QuerySource {
         return sequences(null).thenApply(rows -> () -> rows);
     }
 
+    /** As {@link #chosen}, with the damage that the groups have not recorded yet. */
+    default CompletableFuture<Supplier<List<SequenceRow>>> chosenForDump(SequenceChoice choice) {
+        return chosen(choice);
+    }
+
     /**
      * Reads the counters and accounts of the sequences whose names pass the test. A sequence that
      * has accounts but no counters appears as a list of one counter. Fails like {@link #sequences}.

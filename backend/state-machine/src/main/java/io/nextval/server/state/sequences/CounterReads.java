@@ -6,6 +6,7 @@ import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.CounterReader;
+import io.nextval.server.state.view.SequenceList;
 import io.nextval.sql.CodeReading;
 import io.nextval.sql.Days;
 import io.nextval.sql.Numbering;
@@ -123,11 +124,20 @@ public final class CounterReads implements CounterReader {
     }
 
     @Override
-    public @Nullable CounterList listRepaired(SequenceName name, long nowMillis) {
+    public @Nullable CounterList listRepaired(
+            SequenceName name, long nowMillis, boolean laterPage) {
         Sequence sequence = table.look(name);
         Counters counters = sequence == null ? null : sequence.counters();
         return sequence == null || counters == null
                 ? null
-                : new RepairedCounters(sequence.info(nowMillis), counters);
+                : new RepairedCounters(
+                        sequence.info(nowMillis)
+                                .with(table.damage().preview(sequence, nowMillis, laterPage)),
+                        counters);
+    }
+
+    @Override
+    public SequenceList sequencesForDump(long nowMillis) {
+        return new ListedSequences(table.view(), nowMillis, table.damage().preview(nowMillis));
     }
 }

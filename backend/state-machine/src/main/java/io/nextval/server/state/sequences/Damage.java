@@ -13,6 +13,7 @@ import io.nextval.sql.SequenceDefinition;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,6 +30,10 @@ import java.util.TreeSet;
  * finds an unrecorded one in a snapshot does not act on it: it {@linkplain #wantsCheck asks} for a
  * check through the log. Entries before the group's first check are applied as release 0.2.0
  * applied them, including its faults, because clients have seen those results.
+ *
+ * <p>A dump cannot wait for that check, because a cluster has none while one of its nodes runs
+ * release 0.2.0. It {@linkplain #preview previews} the check instead. No command reads a preview,
+ * and no snapshot has it, so it cannot make replicas differ.
  */
 public final class Damage {
 
@@ -39,6 +44,9 @@ public final class Damage {
 
     /** Not replicated. */
     private volatile boolean unrecorded;
+
+    /** The last preview of each sequence with counters, by id. Not replicated. */
+    private final Map<Long, List<Violation>> previews = new HashMap<>();
 
     Damage(SequenceTable table) {
         this.table = table;
@@ -63,6 +71,7 @@ public final class Damage {
     public void checkAll(long nowMillis) {
         enforced = true;
         unrecorded = false;
+        previews.clear();
         Map<Long, List<Violation>> found = Invariants.check(table, table.look(), nowMillis);
         List.copyOf(ids).forEach(id -> record(id, List.of()));
         found.forEach(this::record);
@@ -89,6 +98,33 @@ public final class Damage {
                 enforced
                         && !ids.containsAll(
                                 Invariants.check(table, table.look(), nowMillis).keySet());
+    }
+
+    /**
+     * The violations that a check would record now, by id; null if no check is due, so that each
+     * sequence has its own.
+     */
+    @Nullable Map<Long, List<Violation>> preview(long nowMillis) {
+        return wantsCheck() ? Invariants.check(table, table.look(), nowMillis) : null;
+    }
+
+    /**
+     * The violations that a sequence would have after any check that is due.
+     *
+     * @param reuse whether its last preview will do. A new one reads all keys of the group, which
+     *     is too slow for each page of a dump.
+     */
+    List<Violation> preview(Sequence sequence, long nowMillis, boolean reuse) {
+        if (!wantsCheck()) {
+            return sequence.violations();
+        } else if (!reuse) {
+            previews.remove(sequence.id());
+        }
+        return previews.computeIfAbsent(
+                sequence.id(),
+                id ->
+                        Invariants.check(table, List.of(sequence), nowMillis)
+                                .getOrDefault(id, List.of()));
     }
 
     private void record(long id, List<Violation> violations) {

@@ -9,6 +9,7 @@ import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.SequenceAccounts;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.SequenceList;
+import io.nextval.server.state.view.Violation;
 
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -26,14 +28,21 @@ public final class ListedSequences implements SequenceList {
     private final PagedTable.View<Sequence> sequences;
     private final long logTimeMillis;
 
-    private ListedSequences(PagedTable.View<Sequence> sequences, long logTimeMillis) {
+    /** By id; null to show the violations that the sequences have recorded. */
+    private final @Nullable Map<Long, List<Violation>> previewed;
+
+    ListedSequences(
+            PagedTable.View<Sequence> sequences,
+            long logTimeMillis,
+            @Nullable Map<Long, List<Violation>> previewed) {
+        this.previewed = previewed;
         this.sequences = sequences;
         this.logTimeMillis = logTimeMillis;
     }
 
     /** The applying thread only. */
     public static SequenceList of(SequenceTable table, long logTimeMillis) {
-        return new ListedSequences(table.view(), logTimeMillis);
+        return new ListedSequences(table.view(), logTimeMillis, null);
     }
 
     @Override
@@ -68,7 +77,13 @@ public final class ListedSequences implements SequenceList {
             }
         }
         List<SequenceInfo> infos = new ArrayList<>(kept.size());
-        kept.forEach(sequence -> infos.add(sequence.info(logTimeMillis)));
+        for (Sequence sequence : kept) {
+            SequenceInfo info = sequence.info(logTimeMillis);
+            infos.add(
+                    previewed == null
+                            ? info
+                            : info.with(previewed.getOrDefault(info.id(), List.of())));
+        }
         return infos;
     }
 

@@ -41,6 +41,16 @@ record RepairedCounters(SequenceInfo sequence, Counters counters) implements Cou
     private Counter repaired(Counter counter) {
         Violation violation = sequence.violation(counter.key());
         if (violation == null) {
+            // The counter may have been damaged since the last check or its preview.
+            violation =
+                    Invariants.ofPosition(
+                            sequence.definition(),
+                            counter.key(),
+                            counter.lastValue(),
+                            counter.isCalled(),
+                            counter.accounts());
+        }
+        if (violation == null) {
             return counter;
         }
         Accounts accounts = counter.accounts();

@@ -7,8 +7,8 @@ import io.nextval.server.state.value.SequenceName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one counter of a sequence, by the sequence's id, and changes nothing. The applying thread
- * only.
+ * Reads one counter of a sequence, by the sequence's id, or the positions for a dump. It changes
+ * nothing that is replicated. The applying thread only.
  */
 public interface CounterReader {
     /** The answer that drawing a formatted number would get now, ignoring limits. */
@@ -31,7 +31,23 @@ public interface CounterReader {
     /**
      * The counters of a sequence, valid until the next entry; null if it has none. They appear as
      * after a repair, so that a backup of them can be loaded: a damaged counter is at the furthest
-     * number that it has reached, and has its accounts in order.
+     * number that it has reached, and has its accounts in order. That includes damage that no check
+     * has recorded yet.
      */
-    @Nullable CounterList listRepaired(SequenceName name, long nowMillis);
+    default @Nullable CounterList listRepaired(SequenceName name, long nowMillis) {
+        return listRepaired(name, nowMillis, false);
+    }
+
+    /**
+     * As {@link #listRepaired(SequenceName, long)}, for one page of a dump.
+     *
+     * @param laterPage whether the keys were already checked for the first page
+     */
+    @Nullable CounterList listRepaired(SequenceName name, long nowMillis, boolean laterPage);
+
+    /**
+     * The sequences of the group, for a dump. {@link SequenceList#first} shows them with the damage
+     * that no check has recorded yet.
+     */
+    SequenceList sequencesForDump(long nowMillis);
 }

@@ -84,6 +84,31 @@ public record SequenceInfo(
                 sequenceUsage);
     }
 
+    /** The same sequence with other violations. */
+    public SequenceInfo with(List<Violation> violations) {
+        SequenceUsage usage = sequenceUsage;
+        return new SequenceInfo(
+                id,
+                schema,
+                name,
+                definition,
+                lastValue,
+                isCalled,
+                epoch,
+                comment,
+                owner,
+                grants,
+                drawnLastHour,
+                drawnLastDay,
+                new SequenceUsage(
+                        usage.keys(),
+                        usage.accounts(),
+                        usage.forgotten(),
+                        usage.quota(),
+                        usage.counters(),
+                        violations));
+    }
+
     /** The same sequence at the position that a repair would give it. */
     public SequenceInfo repaired() {
         Violation violation = violation(Violation.WHOLE);
