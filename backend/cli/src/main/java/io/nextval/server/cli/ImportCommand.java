@@ -17,6 +17,7 @@ import io.nextval.server.cli.importing.NameFilter;
 import io.nextval.server.cli.importing.Outcome;
 import io.nextval.server.cli.importing.ReadOptions;
 import io.nextval.server.cli.importing.Report;
+import io.nextval.server.cli.importing.SeveralSources;
 import io.nextval.server.cli.importing.Steps;
 import io.nextval.server.cli.importing.script.Dialect;
 import io.nextval.server.cli.importing.script.Dump;
@@ -46,6 +47,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Callable;
 
 /** {@code nextval import}: imports sequences and auto-increment columns from another database. */
@@ -82,8 +85,8 @@ final class ImportCommand implements Callable<Integer> {
             paramLabel = "URL|FILE",
             description =
                     "Source: a JDBC URL such as jdbc:postgresql://HOST/DATABASE, a SQL"
-                            + " dump file, or a folder of migrations.")
-    private String from = "";
+                            + " dump file, or a folder of migrations. Repeat it for several sources: each sequence then continues past all of them.")
+    private List<String> from = new ArrayList<>();
 
     @Option(
             names = "--dialect",
@@ -234,11 +237,57 @@ final class ImportCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, SQLException {
         check();
-        Path file = ImportFile.path(from);
+        if (from.size() > 1) {
+            return importSeveral();
+        }
+        Path file = ImportFile.path(from.get(0));
         return file == null ? importDatabase() : importFile(file);
     }
 
-    private int importFile(Path file) throws IOException, SQLException {
+    private int importSeveral() throws IOException, SQLException {
+        refusePrivileges();
+        List<Path> files = from.stream().map(ImportFile::path).filter(Objects::nonNull).toList();
+        if (Set.copyOf(from).size() < from.size()) {
+            throw new StartupException(
+                    StartupException.EXIT_USAGE, "--from names a source twice; name each one once");
+        } else if (files.isEmpty()) {
+            refuseFileOptions();
+        } else if (files.size() == from.size()) {
+            refuseDatabaseOptions(files.get(0));
+        }
+        String password = files.size() == from.size() ? null : sourcePassword();
+        try (Connection cluster = open(target());
+                SeveralSources sources = new SeveralSources(schemas, reading())) {
+            for (String source : from) {
+                Path file = ImportFile.path(source);
+                if (file == null) {
+                    sources.add(new SourceDatabase(source, fromUser, password, driverJars));
+                } else {
+                    sources.add(file.toString(), readAmongOthers(file));
+                }
+            }
+            int code = print("each source", sources.write(cluster, writing()));
+            sources.verdict().forEach(streams::warn);
+            return code;
+        }
+    }
+
+    private Dump readAmongOthers(Path file) throws IOException {
+        ImportFile source = new ImportFile(file, encoding, dialect);
+        if (Files.isDirectory(file)) {
+            return source.readFolder(!noColumns, streams);
+        } else if (DumpMarks.isDump(file, encoding)) {
+            throw SeveralSources.notAlone(file.toString());
+        }
+        try (InputStream in = new BufferedInputStream(TextFile.bytes(file))) {
+            if (DumpMarks.begins(in)) { // from a pipe
+                throw SeveralSources.notAlone(file.toString());
+            }
+            return source.read(in, !noColumns, streams);
+        }
+    }
+
+    private void refuseDatabaseOptions(Path file) {
         if (fromUser != null
                 || askFromPassword
                 || fromPasswordFile != null
@@ -249,6 +298,10 @@ final class ImportCommand implements Callable<Integer> {
                             + " --driver-jar apply only to a database, but --from names the file "
                             + file);
         }
+    }
+
+    private int importFile(Path file) throws IOException, SQLException {
+        refuseDatabaseOptions(file);
         if (Files.isDirectory(file)) {
             Dump dump = new ImportFile(file, encoding, dialect).readFolder(!noColumns, streams);
             try (Connection cluster = open(target())) {
@@ -289,7 +342,10 @@ final class ImportCommand implements Callable<Integer> {
         int code = print(name, outcomes);
         warnOfSmallMargin(DumpPositions.read(dump, charset));
         if (!dryRun) {
-            streams.err().println(DumpMarks.LOST_KEYS.formatted("this dump was taken"));
+            streams.err()
+                    .println(
+                            "Action is needed only if clients have used idempotency keys since the dump. "
+                                    + DumpMarks.LOST_KEYS.formatted("this dump was taken"));
         }
         return code;
     }
@@ -319,24 +375,28 @@ final class ImportCommand implements Callable<Integer> {
                                                 estimate.calculation()));
                             }
                         });
-        warnings.stream().limit(WARNINGS_MAX).forEach(streams::warn);
         if (!warnings.isEmpty()) {
-            streams.err()
-                    .println(
-                            "Sequences with a margin below the estimate: "
-                                    + warnings.size()
-                                    + ". If they issued numbers after the dump, run nextval restore or import again with a larger --margin, before clients resume.");
+            streams.warn(
+                    "Action is needed if sequences have issued numbers since the dump: before clients resume, run nextval restore, or import again with a larger --margin. Sequences with a margin below the estimate: "
+                            + warnings.size()
+                            + ".");
+            warnings.stream().limit(WARNINGS_MAX).forEach(streams::warn);
         }
     }
 
-    private int importDatabase() throws IOException, SQLException {
+    private void refuseFileOptions() {
         if (dialect != null || encoding != null) {
             throw new StartupException(
                     StartupException.EXIT_USAGE,
                     "--dialect and --encoding apply only to a file, but --from is a URL");
         }
+    }
+
+    private int importDatabase() throws IOException, SQLException {
+        refuseFileOptions();
         refusePrivileges();
-        SourceDatabase source = source();
+        SourceDatabase source =
+                new SourceDatabase(from.get(0), fromUser, sourcePassword(), driverJars);
         Target target = target();
         try (Connection database = source.connect();
                 Connection cluster = open(target)) {
@@ -384,7 +444,7 @@ final class ImportCommand implements Callable<Integer> {
         if (lost) {
             streams.err()
                     .println(
-                            "The connection to the cluster was lost. When the cluster"
+                            "Action is needed, because the import is incomplete. The connection to the cluster was lost. When the cluster"
                                     + " is reachable, run the same import again to import the"
                                     + " remaining sequences.");
         }
@@ -400,7 +460,10 @@ final class ImportCommand implements Callable<Integer> {
                                     + " options select none.");
         }
         if (!dryRun && Importer.skipsInNewCounters(outcomes)) {
-            streams.err().println(DumpMarks.NEW_COUNTERS.formatted("the source was read"));
+            streams.err()
+                    .println(
+                            "Action is needed after the cut-over, or every new counter begins with a gap. "
+                                    + DumpMarks.NEW_COUNTERS.formatted("the source was read"));
         }
         String steps = Steps.advice(outcomes);
         if (!steps.isEmpty()) {
@@ -430,16 +493,14 @@ final class ImportCommand implements Callable<Integer> {
                 "bad value '" + value + "' for " + option + "; allowed: " + allowed);
     }
 
-    private SourceDatabase source() {
-        String password =
-                Passwords.get(
-                        askFromPassword,
-                        "Password of the source: ",
-                        fromPasswordFile,
-                        FROM_PASSWORD_VARIABLE,
-                        streams,
-                        environment);
-        return new SourceDatabase(from, fromUser, password, driverJars);
+    private @Nullable String sourcePassword() {
+        return Passwords.get(
+                askFromPassword,
+                "Password of the source: ",
+                fromPasswordFile,
+                FROM_PASSWORD_VARIABLE,
+                streams,
+                environment);
     }
 
     private Target target() {

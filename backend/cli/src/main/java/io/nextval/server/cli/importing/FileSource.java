@@ -10,8 +10,10 @@ import org.jspecify.annotations.Nullable;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.TreeSet;
 
 /** Reads sequences from a dump, and names them as an import from the live database would. */
@@ -23,6 +25,7 @@ final class FileSource {
 
     private final Dump dump;
     private final ReadOptions options;
+    private final Map<String, IdRange> ranges = new HashMap<>();
 
     FileSource(Dump dump, ReadOptions options) {
         this.dump = dump;
@@ -53,9 +56,19 @@ final class FileSource {
                 findings.add(new Unreadable("other sequences of the file", "?", found.doubt()));
             } else if (in && options.wanted().test(name)) {
                 findings.add(finding(found, source(found), name));
+                BigInteger least = found.least();
+                BigInteger greatest = found.greatest();
+                if (least != null && greatest != null) {
+                    ranges.put(source(found), new IdRange(least, greatest));
+                }
             }
         }
         return findings;
+    }
+
+    /** The range of the ids in the file's data for a finding; null if it has none. */
+    @Nullable IdRange range(Finding finding) {
+        return ranges.get(finding.source());
     }
 
     private static boolean isIn(Found found, String schema) {

@@ -79,6 +79,10 @@ public record ImportFile(Path path, @Nullable Charset encoding, @Nullable Dialec
         MigrationFolder folder = MigrationFolder.of(path, encoding);
         Dump dump = folder.read(encoding, dialect, columns);
         streams.warn(folder.summary());
+        if (!folder.notices().isEmpty()) {
+            streams.warn(
+                    "No action is needed unless one of the following files defines a sequence.");
+        }
         folder.notices().forEach(streams::warn);
         return dump;
     }

@@ -123,8 +123,12 @@ public final class Importer {
     private static String collision(Finding finding, List<String> same) {
         List<String> others = new ArrayList<>(same);
         others.remove(finding.source());
+        return collision(String.join(", ", others));
+    }
+
+    static String collision(String others) {
         return "the name collides with "
-                + String.join(", ", others)
+                + others
                 + "; import them into separate schemas, one --schema at a time, or name the sequences of columns with --column-names";
     }
 

@@ -55,8 +55,6 @@ final class PostgresCatalog implements SourceCatalog {
             ORDER BY 1, 2, 3\
             """;
 
-    private record Column(String schema, String table, String column) {}
-
     @Override
     public @Nullable String schema(SourceReader reader, String name) throws SQLException {
         return reader.first("SELECT nspname FROM pg_catalog.pg_namespace WHERE nspname = ?", name);
@@ -91,26 +89,26 @@ final class PostgresCatalog implements SourceCatalog {
                         + reader.quoted(definition.name),
                 row -> found.add(definition.at(source, row)));
         SourceSequence sequence = found.get(0);
-        List<Column> columns = new ArrayList<>();
+        List<IdColumn> columns = new ArrayList<>();
         if (reader.options().compareColumns()) {
             reader.query(
                     COLUMNS,
                     row ->
                             columns.add(
-                                    new Column(
+                                    new IdColumn(
                                             row.getString("schema"),
                                             row.getString("table"),
                                             row.getString("column"))),
                     definition.id,
                     definition.id);
         }
-        for (Column column : columns) {
+        for (IdColumn column : columns) {
             sequence =
                     sequence.beyond(
                             reader.extreme(
-                                    column.schema,
-                                    column.table,
-                                    column.column,
+                                    column.schema(),
+                                    column.table(),
+                                    column.column(),
                                     sequence.ascending()));
         }
         return sequence;

@@ -20,6 +20,7 @@ final class Source {
     private final Connection connection;
     private final SourceCatalog catalog;
     private final String quote;
+    private @Nullable SourceReader lastReader;
 
     private Source(Connection connection, SourceCatalog catalog, String quote) {
         this.connection = connection;
@@ -115,6 +116,7 @@ final class Source {
     List<Finding> read(SourceCatalog through, List<String> schemas, ReadOptions options)
             throws SQLException {
         SourceReader reader = new SourceReader(connection, options, quote);
+        lastReader = reader;
         for (String name : schemas) {
             String schema = through.schema(reader, name);
             if (schema == null) {
@@ -123,6 +125,11 @@ final class Source {
             through.read(reader, schema);
         }
         return reader.findings();
+    }
+
+    /** The ids in the columns of a sequence that was read; null if it has no known column. */
+    @Nullable StoredIds ids(String name) {
+        return lastReader == null ? null : lastReader.ids(name);
     }
 
     private String current() throws SQLException {

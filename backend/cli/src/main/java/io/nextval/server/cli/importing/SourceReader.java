@@ -14,7 +14,9 @@ import java.sql.SQLWarning;
 import java.sql.Savepoint;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Queries a source, with a savepoint for each sequence. A failed read becomes a finding, and the
@@ -26,6 +28,12 @@ final class SourceReader {
     private final ReadOptions options;
     private final String quote;
     private final List<Finding> findings = new ArrayList<>();
+
+    /** The columns that were compared with each sequence, by its name in the cluster. */
+    private final Map<String, List<IdColumn>> columns = new HashMap<>();
+
+    /** The name of the sequence that is being read. */
+    private String current = "";
 
     /** Reads one sequence. */
     interface Read {
@@ -56,11 +64,18 @@ final class SourceReader {
         return findings;
     }
 
+    /** The ids in the columns of a sequence that was read; null if it has no known column. */
+    @Nullable StoredIds ids(String name) {
+        List<IdColumn> known = columns.get(name);
+        return known == null ? null : new StoredIds(connection, this, known);
+    }
+
     /** Reads a sequence unless the filter excludes it. Records an error as a finding. */
     void add(String source, String name, Read read) throws SQLException {
         if (!options.wanted().test(name)) {
             return;
         }
+        current = name;
         Savepoint before = connection.setSavepoint();
         try {
             findings.add(read.read());
@@ -118,6 +133,8 @@ final class SourceReader {
         if (!options.compareColumns()) {
             return null;
         }
+        columns.computeIfAbsent(current, name -> new ArrayList<>())
+                .add(new IdColumn(schema, table, column));
         String sql =
                 "SELECT "
                         + (ascending ? "MAX(" : "MIN(")

@@ -31,11 +31,11 @@ public final class Steps {
             return "";
         }
         int more = names.size() - NAMES_MAX;
-        return "These sequences have an INCREMENT greater than 1: "
+        return "No action is needed unless you switch to @NextvalSequence. These sequences have an INCREMENT greater than 1: "
                 + String.join(", ", names.subList(0, Math.min(NAMES_MAX, names.size())))
                 + (more > 0 ? " and " + more + " more" : "")
-                + ".\nKeep it for a @SequenceGenerator with that allocationSize. With"
-                + " @NextvalSequence, ids would be that far apart.\nIn that case,"
+                + ".\nA @SequenceGenerator with that allocationSize needs this increment, and works unchanged."
+                + "\nWith @NextvalSequence, ids would be that far apart. In that case,"
                 + " before any client uses the sequence, run: ALTER SEQUENCE "
                 + (example.matches("[a-z_][a-z0-9_]*") ? example : TargetCluster.quote(example))
                 + " INCREMENT BY 1";

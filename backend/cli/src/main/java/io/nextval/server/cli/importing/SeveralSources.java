@@ -1,0 +1,200 @@
+package io.nextval.server.cli.importing;
+
+import io.nextval.server.cli.connect.SourceDatabase;
+import io.nextval.server.cli.importing.script.Dump;
+import io.nextval.server.config.StartupException;
+
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Imports from several databases or dumps, such as the shards of one application. The sequences of
+ * one name become one, which continues past all of them. Nothing is written until every source has
+ * been read. One thread.
+ */
+public final class SeveralSources implements AutoCloseable {
+    private static final int WARNINGS_MAX = 20;
+    private static final String PAGE = "See docs/operate/migrate.md#ids-that-already-overlap.";
+
+    private final List<String> schemas;
+    private final ReadOptions reading;
+    private final List<Connection> connections = new ArrayList<>();
+    private final List<SourceDatabase> databases = new ArrayList<>();
+    private final Set<String> origins = new HashSet<>();
+
+    /** By the name in the cluster, in the order of the sources. */
+    private final Map<String, List<Share>> shares = new LinkedHashMap<>();
+
+    private final List<String> overlapping = new ArrayList<>();
+    private final List<String> suspected = new ArrayList<>();
+
+    /**
+     * Creates an import without sources.
+     *
+     * @param schemas to read in each source; empty for its default
+     */
+    public SeveralSources(List<String> schemas, ReadOptions reading) {
+        this.schemas = schemas;
+        this.reading = reading;
+    }
+
+    /** The refusal of a Nextval cluster or dump, whose keys and accounts cannot be merged. */
+    public static StartupException notAlone(String source) {
+        return new StartupException(
+                StartupException.EXIT_USAGE,
+                source
+                        + " has the sequences of a Nextval cluster, which cannot be merged with other sources; import it with a command of its own");
+    }
+
+    /** Reads a database, and keeps its connection to compare ids. */
+    public void add(SourceDatabase database) throws IOException {
+        Connection connection = database.connect();
+        connections.add(connection);
+        databases.add(database);
+        String origin = unique(database.shown());
+        try {
+            Source source = Source.of(connection);
+            if (source.isNextval()) {
+                throw notAlone(origin);
+            }
+            for (Finding finding : source.read(schemas, reading)) {
+                add(new Share(origin, finding, source.ids(finding.name()), null));
+            }
+        } catch (SQLException e) {
+            throw new StartupException(
+                    StartupException.EXIT_FAILURE,
+                    "nothing was written, because "
+                            + origin
+                            + " cannot be read: "
+                            + database.words(e)
+                            + " ("
+                            + e.getSQLState()
+                            + ")",
+                    e);
+        }
+    }
+
+    /** Adds a dump, or a folder of migrations. */
+    public void add(String name, Dump dump) {
+        String origin = unique(name);
+        FileSource file = new FileSource(dump, reading);
+        for (Finding finding : file.read(schemas)) {
+            add(new Share(origin, finding, null, file.range(finding)));
+        }
+    }
+
+    private void add(Share share) {
+        shares.computeIfAbsent(share.finding().name(), name -> new ArrayList<>()).add(share);
+    }
+
+    /** Two URLs may differ only in the properties, which are not shown. */
+    private String unique(String name) {
+        String origin =
+                origins.contains(name) ? name + " (source " + (origins.size() + 1) + ")" : name;
+        origins.add(origin);
+        return origin;
+    }
+
+    /** Compares the ids of the sources, and then imports. Returns one outcome for each name. */
+    public List<Outcome> write(Connection target, ImportOptions options) throws SQLException {
+        List<Finding> findings = new ArrayList<>();
+        Map<String, String> refusals = new HashMap<>();
+        Map<String, List<String>> remarks = new HashMap<>();
+        for (Map.Entry<String, List<Share>> named : shares.entrySet()) {
+            String name = named.getKey();
+            MergedSequence merged = MergedSequence.of(name, named.getValue());
+            findings.add(merged.finding());
+            List<String> own = new ArrayList<>(merged.remarks());
+            remarks.put(name, own);
+            String refusal = merged.refusal();
+            if (refusal != null) {
+                refusals.put(name, refusal);
+            } else if (named.getValue().size() > 1 && reading.compareColumns()) {
+                compare(name, named.getValue(), own);
+            }
+        }
+        Importer importer = new Importer(new TargetCluster(target), options, refusals, Map.of());
+        List<Outcome> outcomes = new ArrayList<>();
+        for (Outcome outcome : Importer.write(findings, importer)) {
+            List<String> more = remarks.getOrDefault(outcome.name(), List.of());
+            outcomes.add(more.isEmpty() ? outcome : outcome.with(String.join("; ", more)));
+        }
+        return outcomes;
+    }
+
+    private void compare(String name, List<Share> all, List<String> remarks) {
+        try {
+            Overlap overlap = Overlap.of(all);
+            note(name, overlap.found(), overlapping, remarks);
+            note(name, overlap.suspected(), suspected, remarks);
+        } catch (SQLException e) {
+            Exception masked = e;
+            for (SourceDatabase database : databases) {
+                masked = new SQLException(database.words(masked));
+            }
+            note(name, "its ids could not be compared: " + masked.getMessage(), suspected, remarks);
+        }
+    }
+
+    private static void note(
+            String name, String text, List<String> warnings, List<String> remarks) {
+        if (!text.isEmpty()) {
+            warnings.add("  " + name + ": " + text);
+            remarks.add(text);
+        }
+    }
+
+    /** The lines that tell the user about overlapping ids, after {@link #write}. */
+    public List<String> verdict() {
+        if (!reading.compareColumns()) {
+            return List.of(
+                    "No action is needed if you have compared the ids of the sources before. With --no-columns, the import does not compare them.");
+        } else if (overlapping.isEmpty() && suspected.isEmpty()) {
+            return List.of("No action is needed for overlapping ids: the import found none.");
+        }
+        List<String> lines = new ArrayList<>();
+        list(
+                lines,
+                overlapping,
+                "Action is needed if the existing ids must be unique across the sources: some already overlap, and the import changes no row. ");
+        list(
+                lines,
+                suspected,
+                "Action is needed if the existing ids must be unique across the sources: compare those of these sequences yourself, because the import could not read them. ");
+        return lines;
+    }
+
+    private static void list(List<String> lines, List<String> warnings, String heading) {
+        if (!warnings.isEmpty()) {
+            lines.add(heading + PAGE);
+            warnings.stream().limit(WARNINGS_MAX).forEach(lines::add);
+        }
+        if (warnings.size() > WARNINGS_MAX) {
+            lines.add(
+                    "  and " + (warnings.size() - WARNINGS_MAX) + " more, which the report lists");
+        }
+    }
+
+    @Override
+    public void close() throws SQLException {
+        SQLException failure = null;
+        for (Connection connection : connections) {
+            try {
+                connection.close();
+            } catch (SQLException e) {
+                failure = e;
+            }
+        }
+        if (failure != null) {
+            throw failure;
+        }
+    }
+}

@@ -1,0 +1,17 @@
+package io.nextval.server.cli.importing;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one of several sources has under a sequence's name.
+ *
+ * @param origin the database or the file, without a password
+ * @param ids null unless the source is a database in which the sequence has a known column
+ * @param dumped the range of the ids in a dump's data; null if there is none
+ */
+record Share(String origin, Finding finding, @Nullable StoredIds ids, @Nullable IdRange dumped) {
+    /** The description for the report. */
+    String source() {
+        return finding.source() + " in " + origin;
+    }
+}
