@@ -51,7 +51,7 @@ import java.util.concurrent.Callable;
         description = {
             "Print the auditor's report on a sequence with accounts.",
             "The report has totals by series and period, and explains each open, void and"
-                    + " skipped number. With --documents, it also compares the accounts with the"
+                    + " skipped number. With --table-file or --documents, it also compares the accounts with the"
                     + " application's rows. Requires USAGE or SELECT on the sequence."
         },
         exitCodeListHeading = "%nExit codes:%n",
@@ -72,7 +72,7 @@ final class AuditCommand implements Callable<Integer> {
             names = "--sequence",
             paramLabel = "NAME",
             description =
-                    "Name of the sequence, in SQL syntax. Required unless --documents has it.")
+                    "Name of the sequence, in SQL syntax. Required unless a table's description or --documents has it.")
     private @Nullable String sequence;
 
     @Option(names = "--series", paramLabel = "NAME", description = "Report only this series.")
@@ -119,9 +119,18 @@ final class AuditCommand implements Callable<Integer> {
             names = "--open-minutes",
             paramLabel = "N",
             description =
-                    "With --documents, a number that has been open for N minutes is a"
+                    "With documents, a number that has been open for N minutes is a"
                             + " discrepancy. Default: 60.")
     private int openMinutes = 60;
+
+    @Option(
+            names = "--waiting-seconds",
+            paramLabel = "N",
+            description =
+                    "The audit waits for the final rows of a described table that have no number."
+                            + " They are discrepancies if the numbering makes no progress for N"
+                            + " seconds; with 0, at once. Default: 120.")
+    private int waitingSeconds = 120;
 
     AuditCommand(Streams streams, Map<String, String> environment) {
         this.streams = streams;
@@ -136,6 +145,9 @@ final class AuditCommand implements Callable<Integer> {
         } else if (openMinutes < 0) {
             throw DatabaseOptions.usage(
                     "bad value '" + openMinutes + "' for --open-minutes; allowed: 0 or more");
+        } else if (waitingSeconds < 0) {
+            throw DatabaseOptions.usage(
+                    "bad value '" + waitingSeconds + "' for --waiting-seconds; allowed: 0 or more");
         }
         try (Connection cluster =
                 connection.connect(
@@ -156,6 +168,7 @@ final class AuditCommand implements Callable<Integer> {
                             definition,
                             scope(name, definition.numbering()),
                             Duration.ofMinutes(openMinutes),
+                            Duration.ofSeconds(waitingSeconds),
                             streams)) {
                 AuditReport report = audit.run(given);
                 write(report, audit.now());

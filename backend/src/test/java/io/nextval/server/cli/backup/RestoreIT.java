@@ -280,13 +280,17 @@ final class RestoreIT {
                         "--yes",
                         documents("inv", DOCUMENTS + "acme,26-7,twice\n"));
         assertThat(conflict.exitCode()).isEqualTo(1);
+        String repeated = documents("inv", DOCUMENTS + "acme,26-7,a7\n");
+        assertThat(Run.of("recover", "--data", data.toString(), "--yes", repeated).err())
+                .contains("add --line-items");
         Run.of(
                         "recover",
                         "--data",
                         data.toString(),
                         "--yes",
                         "--margin=50",
-                        documents("inv", DOCUMENTS))
+                        "--line-items",
+                        repeated)
                 .done();
         try (LocalNode target = LocalNode.start(data)) {
             assertThat(Sql.next(target.url(), "quiet")).isEqualTo(51);

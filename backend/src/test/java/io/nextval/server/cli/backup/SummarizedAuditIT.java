@@ -515,7 +515,9 @@ final class SummarizedAuditIT {
                         false);
         PrintWriter silent = new PrintWriter(Writer.nullWriter());
         Streams streams = new Streams(new BufferedReader(Reader.nullReader()), silent, silent);
-        try (Audit audit = new Audit(cluster, definition, scope, Duration.ofHours(1), streams)) {
+        try (Audit audit =
+                new Audit(
+                        cluster, definition, scope, Duration.ofHours(1), Duration.ZERO, streams)) {
             AuditReport report =
                     audit.run(
                             new DocumentSources.Given(

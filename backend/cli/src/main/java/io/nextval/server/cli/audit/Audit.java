@@ -56,6 +56,7 @@ public final class Audit implements Closeable {
     private final SequenceDefinition definition;
     private final ReportScope scope;
     private final Duration openLimit;
+    private final Duration waitingLimit;
     private final Streams streams;
     private final List<SpillFile<List<String>>> tables = new ArrayList<>();
     private final AuditReport report;
@@ -66,18 +67,21 @@ public final class Audit implements Closeable {
 
     /**
      * @param openLimit the age from which an open number is a discrepancy
+     * @param waitingLimit how long to wait for the number of a final row, see {@link WaitingRows}
      */
     public Audit(
             Connection cluster,
             SequenceDefinition definition,
             ReportScope scope,
             Duration openLimit,
+            Duration waitingLimit,
             Streams streams)
             throws SQLException {
         this.cluster = cluster;
         this.definition = definition;
         this.scope = scope;
         this.openLimit = openLimit;
+        this.waitingLimit = waitingLimit;
         this.streams = streams;
         this.report =
                 new AuditReport(scope, definition.increment(), origin(cluster), this::newTable);
@@ -139,6 +143,9 @@ public final class Audit implements Closeable {
             reading.clear();
         }
         List<String> read = proofs.describe();
+        new WaitingRows(report, scope, waitingLimit, streams).check(documents.unnumbered());
+        boolean hasTables = !documents.unnumbered().isEmpty();
+        TableRows tableRows = new TableRows(definition);
         KnownNames known = new KnownNames();
         ProgressBar bar = bar("accounts");
         AccountReader reader =
@@ -148,6 +155,9 @@ public final class Audit implements Closeable {
                         scope,
                         account -> {
                             join.add(account);
+                            if (hasTables) {
+                                tableRows.add(account);
+                            }
                             Summary summary = account.summary();
                             known.add(
                                     account.series(),
@@ -166,7 +176,8 @@ public final class Audit implements Closeable {
         }
         ProgressBar compared = new ProgressBar(terminal(), "accounts checked", accounts);
         Comparison comparison =
-                new Comparison(report, scope, join, reader, beganMillis, openLimit.toMillis());
+                new Comparison(
+                        report, scope, join, reader, tableRows, beganMillis, openLimit.toMillis());
         documents.resolve(known, comparison);
         join.visit(
                 new DocumentJoin.Visitor() {

@@ -33,6 +33,7 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
     private final ReportScope scope;
     private final DocumentJoin join;
     private final AccountReader reader;
+    private final TableRows tableRows;
 
     private final long beganMillis;
     private final OpenNumbers open;
@@ -58,12 +59,14 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
             ReportScope scope,
             DocumentJoin join,
             AccountReader reader,
+            TableRows tableRows,
             long beganMillis,
             long openLimitMillis) {
         this.report = report;
         this.scope = scope;
         this.join = join;
         this.reader = reader;
+        this.tableRows = tableRows;
         this.beganMillis = beganMillis;
         open = new OpenNumbers(report, beganMillis, openLimitMillis);
         notCompared = new NotCompared(scope.numbering());
@@ -73,7 +76,11 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
     @Override
     public void document(Document document) {
         if (scope.includesCounter(document.series(), join.period(document))) {
-            join.add(document);
+            // The report lists a forgotten account, which also precedes the first one.
+            if (reader.isForgotten(document.series(), join.period(document), document.number())
+                    || !tableRows.leavesOut(document)) {
+                join.add(document);
+            }
         } else if (document.dateContradictsText()
                 && scope.includes(document.statedDay())
                 && scope.includesCounter(document.series(), Days.NONE)) {
@@ -85,9 +92,14 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
     }
 
     @Override
+    public boolean foreignRow(String where, String series, int day, String code, String id) {
+        return (scope.includes(series, day) && tableRows.leavesOut(where, series, day, id))
+                || foreignCode(where, series, day, code, "");
+    }
+
+    @Override
     public boolean foreignCode(String where, String series, int day, String code, String key) {
-        if (scope.includesCounter(series.isEmpty() ? scope.series() : series, Days.NONE)
-                && scope.includes(day)) {
+        if (scope.includes(series, day)) {
             documents++;
             report.addDiscrepancy(
                     new Finding(
@@ -231,11 +243,13 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
     }
 
     private void compare(Document document, ReportedAccount account) {
-        notCompared.add(document, account);
         boolean whole = account.state() != Account.State.SUMMARIZED;
         texts += document.code().isEmpty() || (!whole && account.code().isEmpty()) ? 0 : 1;
         dates += document.hasDateToCompare(account) ? 1 : 0;
-        keys += whole && !document.key().isEmpty() ? 1 : 0;
+        boolean keyCompared =
+                whole && (!document.keyOrId().isEmpty() || tableRows.comparesId(document, account));
+        keys += keyCompared ? 1 : 0;
+        notCompared.add(document, account, keyCompared);
         if (account.state() == Account.State.SKIPPED) {
             add(
                     NO_ACCOUNT,
@@ -344,6 +358,7 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
                         scope.numbering().needsDate() ? "" : " (the sequence records none)",
                         keys));
         notCompared.describe(report, sources, join.declaredLineItems());
+        tableRows.describe(report);
         open.describe();
         if (previous != null) {
             report.note(

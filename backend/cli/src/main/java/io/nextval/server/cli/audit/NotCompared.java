@@ -21,11 +21,11 @@ final class NotCompared {
     }
 
     /** The dates and keys of summarized numbers are counted by their ranges instead. */
-    void add(Document document, ReportedAccount account) {
+    void add(Document document, ReportedAccount account, boolean keyCompared) {
         texts += !numbering.format().isEmpty() && document.code().isEmpty() ? 1 : 0;
         if (account.state() != Account.State.SUMMARIZED) {
             dates += account.day() != Days.NONE && !document.hasDateToCompare(account) ? 1 : 0;
-            keys += !account.key().isEmpty() && document.key().isEmpty() ? 1 : 0;
+            keys += !account.key().isEmpty() && !keyCompared ? 1 : 0;
         }
     }
 

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.audit;
 
+import io.nextval.numbering.RowKey;
 import io.nextval.server.monitoring.report.AuditReport;
 import io.nextval.server.monitoring.report.AuditReport.Finding;
 import io.nextval.server.monitoring.report.Counts;
@@ -77,7 +78,10 @@ final class OpenNumbers {
         } else if (account.drawnMillis() <= oldBeforeMillis) {
             String advice =
                     switch (row) {
-                        case NONE -> "it has no document, so repeat the request or void it";
+                        case NONE ->
+                                RowKey.parse(account.key()) == null
+                                        ? "it has no document, so repeat the request or void it"
+                                        : "no row has it; start or check the numbering, which stores it if its row still waits, and otherwise see docs/incidents/held-documents.md";
                         case STORED -> "its document exists; " + UNANNOUNCED;
                         case VOID -> "its document is void, so void it";
                     };

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.audit;
 
+import io.nextval.server.cli.documents.DescribedTable;
 import io.nextval.server.cli.documents.DocumentSource;
 import io.nextval.server.config.StartupException;
 
@@ -39,6 +40,8 @@ final class SourceProofs {
             watchFile(file.path());
         } else if (source instanceof DocumentSource.Query query) {
             proofs.add(() -> "Query on " + query.name() + ": " + query.sql().strip());
+        } else if (source instanceof DescribedTable table) {
+            proofs.add(() -> "Query on " + table.table().database().shown() + ": " + table.query());
         }
         return source;
     }

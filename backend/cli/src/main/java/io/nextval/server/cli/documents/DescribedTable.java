@@ -20,6 +20,7 @@ import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 
 /**
  * A table that is numbered after the commit, as a source of documents. Each row with a number is
@@ -60,6 +61,24 @@ public record DescribedTable(InvoiceTable table) implements DocumentSource {
                         connection -> {
                             TableDescription columns = table.describe(lent(connection));
                             return rows -> read(rows, columns, into, unnumbered);
+                        });
+    }
+
+    /** Passes on the id of each final row that has no number at this moment. */
+    public void readWaitingIds(Consumer<String> to) throws IOException {
+        JdbcColumns names = table.columns();
+        String sql =
+                "SELECT %s FROM %s WHERE %s IS NULL AND (%s)"
+                        .formatted(names.id(), names.table(), names.number(), names.when());
+        new Query(table.database(), sql)
+                .run(
+                        connection -> {
+                            Column id = table.describe(lent(connection)).id();
+                            return rows -> {
+                                while (rows.next()) {
+                                    to.accept(Objects.toString(value(id, rows, ID), ""));
+                                }
+                            };
                         });
     }
 

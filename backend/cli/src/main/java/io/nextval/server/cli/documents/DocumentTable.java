@@ -391,7 +391,7 @@ public final class DocumentTable implements Closeable {
     }
 
     boolean hasStates() {
-        return header().state >= 0 || !unmappedStates.isEmpty();
+        return unnumbered != null || header().state >= 0 || !unmappedStates.isEmpty();
     }
 
     long withoutNumber() {

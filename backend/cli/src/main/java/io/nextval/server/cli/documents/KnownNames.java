@@ -55,7 +55,7 @@ public final class KnownNames {
     }
 
     /** An export may spell a UUID in capitals, or pad an id. */
-    static boolean isSameId(String one, String other) {
+    public static boolean isSameId(String one, String other) {
         return one.equals(other) || folded(one).equals(folded(other));
     }
 

@@ -48,6 +48,7 @@ public final class AuditReport {
     private final StringBuilder explanations = new StringBuilder();
     private @Nullable Totals totals;
     private boolean compared;
+    private boolean qualified;
     private @Nullable ReportedAccount previous;
     private long unrecorded;
 
@@ -242,6 +243,12 @@ public final class AuditReport {
         explanations.append(' ').append(sentence);
     }
 
+    /** Adds a sentence to the verdict, which then no longer says that the documents agree. */
+    public void qualify(String sentence) {
+        qualified = true;
+        explain(sentence);
+    }
+
     public List<String> notes() {
         return Stream.of(notes, summaries.notes(), restored.notes()).flatMap(List::stream).toList();
     }
@@ -328,12 +335,19 @@ public final class AuditReport {
                 + (unrecorded == 0 ? "" : "; unrecorded jumps: " + unrecorded)
                 + "."
                 + summaries.cut()
-                + (!compared
-                        ? " No documents were compared."
-                        : summaries.leftOut().isEmpty()
-                                ? " The documents agree with the accounts"
-                                        + (allCompared ? "." : " as far as they were compared.")
-                                : " No discrepancy was found, but " + summaries.leftOut() + ".");
+                + agreement(allCompared);
+    }
+
+    private String agreement(boolean allCompared) {
+        if (!compared) {
+            return " No documents were compared.";
+        } else if (!summaries.leftOut().isEmpty()) {
+            return " No discrepancy was found, but " + summaries.leftOut() + ".";
+        } else if (qualified) {
+            return " No discrepancy was found.";
+        }
+        return " The documents agree with the accounts"
+                + (allCompared ? "." : " as far as they were compared.");
     }
 
     /** Writes the report, after the last account. */
@@ -362,7 +376,9 @@ public final class AuditReport {
         ReportText.Grade grade =
                 !passed()
                         ? ReportText.Grade.FAILED
-                        : isPending() ? ReportText.Grade.PENDING : ReportText.Grade.PASSED;
+                        : isPending() || qualified
+                                ? ReportText.Grade.PENDING
+                                : ReportText.Grade.PASSED;
         format.write(
                 new ReportText(
                         "Audit of sequence " + scope.sequence().toSql(),

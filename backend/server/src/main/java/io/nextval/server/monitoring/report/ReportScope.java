@@ -52,6 +52,11 @@ public record ReportScope(
         return first == Days.NONE || (lastDay(account) >= from && (to == Days.NONE || first <= to));
     }
 
+    /** Whether a row is in the scope. One whose series or date is unknown may be. */
+    public boolean includes(String ofSeries, int day) {
+        return (series.isEmpty() || ofSeries.isEmpty() || series.equals(ofSeries)) && includes(day);
+    }
+
     /** Whether a summarized range may have numbers both inside and outside the scope. */
     public boolean cuts(ReportedAccount account) {
         return includes(account) && !(includes(firstDay(account)) && includes(lastDay(account)));
