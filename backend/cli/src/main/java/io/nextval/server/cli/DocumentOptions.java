@@ -262,7 +262,7 @@ final class DocumentOptions {
                                     of.own(sheet).isEmpty() ? of.common(sheet) : of.own(sheet),
                                     sources),
                             columns(of),
-                            AcceptOption.kinds(of.both(accepted))));
+                            AcceptOption.parse(of.both(accepted))));
         }
         return new DocumentSources(given);
     }

@@ -3,6 +3,7 @@ package io.nextval.server.cli;
 import io.nextval.server.cli.backup.DumpMarks;
 import io.nextval.server.cli.backup.DumpPositions;
 import io.nextval.server.cli.backup.DumpSource;
+import io.nextval.server.cli.backup.KeptSequences;
 import io.nextval.server.cli.backup.MarginEstimate;
 import io.nextval.server.cli.backup.PositionRule;
 import io.nextval.server.cli.connect.Passwords;
@@ -24,6 +25,7 @@ import io.nextval.server.cli.importing.script.Dump;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.text.TextFile;
+import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SqlState;
 
 import org.jspecify.annotations.Nullable;
@@ -336,21 +338,26 @@ final class ImportCommand implements Callable<Integer> {
         Target target = target();
         DumpSource file = new DumpScript(dump, charset);
         String clusterId = DumpMarks.clusterId(dump, charset);
+        DumpPositions positions = DumpPositions.read(dump, charset);
+        Set<QualifiedName> kept;
+        try (Connection cluster = open(target)) {
+            kept =
+                    positions == null
+                            ? Set.of()
+                            : KeptSequences.find(cluster, file, clusterId, positions);
+        }
         List<Outcome> outcomes =
                 DumpLoader.load(
-                        file, clusterId, schemas, reading(), () -> open(target), writing(0));
+                        file, clusterId, kept, schemas, reading(), () -> open(target), writing(0));
         int code = print(name, outcomes);
-        warnOfSmallMargin(DumpPositions.read(dump, charset));
+        warnOfSmallMargin(positions, kept);
         if (!dryRun) {
-            streams.err()
-                    .println(
-                            "Action is needed only if clients have used idempotency keys since the dump. "
-                                    + DumpMarks.LOST_KEYS.formatted("this dump was taken"));
+            streams.err().println(DumpMarks.LOST_KEYS.formatted("this dump was taken"));
         }
         return code;
     }
 
-    private void warnOfSmallMargin(@Nullable DumpPositions dump) {
+    private void warnOfSmallMargin(@Nullable DumpPositions dump, Set<QualifiedName> kept) {
         if (dump == null) {
             return;
         }
@@ -362,6 +369,7 @@ final class ImportCommand implements Callable<Integer> {
                         (name, rate) -> {
                             MarginEstimate estimate = MarginEstimate.of(rate, age);
                             if (estimate.values() > skipped
+                                    && !kept.contains(name)
                                     && !rate.equals(DumpPositions.Rate.NONE)
                                     && reading().wanted().test(name.name())
                                     && (schemas.isEmpty() || schemas.contains(name.schema()))) {

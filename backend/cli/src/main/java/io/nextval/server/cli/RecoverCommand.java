@@ -82,6 +82,7 @@ final class RecoverCommand implements Callable<Integer> {
 
     @Mixin private DocumentOptions documents = new DocumentOptions();
     @Mixin private AcceptOption accept = new AcceptOption();
+    @Mixin private ChangesOption changes = new ChangesOption();
 
     RecoverCommand(Streams streams, Map<String, String> environment) {
         this.environment = environment;
@@ -114,7 +115,7 @@ final class RecoverCommand implements Callable<Integer> {
                 return retire(node);
             }
             with.forEach(copy -> retired.add(StoppedNode.open(copy)));
-            return recover(node, new Recovery(node, retired, margin, sources));
+            return recover(node, new Recovery(node, retired, margin, sources, changes.read()));
         } finally {
             retired.forEach(StoppedNode::close);
         }

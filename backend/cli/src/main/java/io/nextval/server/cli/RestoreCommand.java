@@ -3,8 +3,11 @@ package io.nextval.server.cli;
 import io.nextval.server.cli.backup.DumpMarks;
 import io.nextval.server.cli.backup.DumpPages;
 import io.nextval.server.cli.backup.DumpPositions;
+import io.nextval.server.cli.backup.KeptSequences;
 import io.nextval.server.cli.backup.RecordSpool;
+import io.nextval.server.cli.backup.SequenceChanges;
 import io.nextval.server.cli.documents.DocumentSources;
+import io.nextval.server.cli.documents.Verdict;
 import io.nextval.server.cli.importing.DumpLoader;
 import io.nextval.server.cli.importing.DumpScript;
 import io.nextval.server.cli.importing.ImportOptions;
@@ -14,6 +17,7 @@ import io.nextval.server.cli.importing.Outcome;
 import io.nextval.server.cli.importing.ReadOptions;
 import io.nextval.server.cli.importing.Report;
 import io.nextval.server.cli.restore.RestorePlan;
+import io.nextval.server.cli.restore.RestoreScope;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.text.TextFile;
@@ -41,12 +45,12 @@ import java.util.concurrent.Callable;
 @Command(
         name = "restore",
         description = {
-            "Restore a dump into a new cluster.",
+            "Restore a dump into a new cluster, or lost sequences into a running one.",
             "A sequence with --documents continues directly after its highest document, in"
                     + " every counter and with its keys, if the documents agree with the dump."
                     + " Other sequences skip a margin that"
                     + " follows from their rate and the dump's age. Stop the applications and the"
-                    + " old cluster first. Requires a superuser."
+                    + " old cluster first. A sequence that this cluster has kept since the dump stays as it is. Requires a superuser."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
@@ -75,6 +79,29 @@ final class RestoreCommand implements Callable<Integer> {
 
     @Mixin private DocumentOptions documents = new DocumentOptions();
     @Mixin private AcceptOption accept = new AcceptOption();
+    @Mixin private ChangesOption changes = new ChangesOption();
+
+    @Option(
+            names = "--schema",
+            split = ",",
+            paramLabel = "NAME",
+            description = "Restore only the sequences of these schemas.")
+    private List<String> schemas = new ArrayList<>();
+
+    @Option(
+            names = "--include",
+            split = ",",
+            paramLabel = "PATTERN",
+            description =
+                    "Restore only sequences whose name, without its schema, matches. * matches any text, ? any character.")
+    private List<String> include = new ArrayList<>();
+
+    @Option(
+            names = "--exclude",
+            split = ",",
+            paramLabel = "PATTERN",
+            description = "Skip sequences whose name, without its schema, matches.")
+    private List<String> exclude = new ArrayList<>();
 
     @Option(
             names = "--margin",
@@ -120,28 +147,55 @@ final class RestoreCommand implements Callable<Integer> {
                     from
                             + " is not a file that nextval dump has written; nextval import reads the dumps of other databases");
         }
-        String password = passwords.get("Password: ", streams, environment);
+        return restore(dump, positions, sources, changes.read());
+    }
 
-        try (Connection first = connection.connect(password, environment);
-                RecordSpool statements = new RecordSpool();
-                RestorePlan plan = new RestorePlan(positions, sources, margin, Instant.now())) {
+    private int restore(
+            Path file, DumpPositions positions, DocumentSources sources, SequenceChanges newer)
+            throws IOException, SQLException {
+        String password = passwords.get("Password: ", streams, environment);
+        DumpScript dump = new DumpScript(file, null);
+        String clusterId = DumpMarks.clusterId(file, null);
+        NameFilter names = new NameFilter(include, exclude);
+        try (Connection first = connection.connect(password, environment)) {
             requireSuperuser(first);
-            plan.write(new DumpScript(dump, null), statements);
-            plan.requireReachable(first);
-            plan.report().forEach(streams::report);
-            streams.out().println();
-            ReadOptions everything =
-                    new ReadOptions(
-                            new NameFilter(List.of(), List.of()), ReadOptions.COLUMN_NAMES, true);
-            return print(
-                    DumpLoader.load(
-                            statements,
-                            DumpMarks.clusterId(dump, null),
-                            List.of(),
-                            everything,
-                            () -> connection.connect(password, environment),
-                            new ImportOptions(0, 0, dryRun)),
-                    plan);
+            RestoreScope scope =
+                    RestoreScope.of(
+                            first,
+                            name ->
+                                    names.test(name.name())
+                                            && (schemas.isEmpty()
+                                                    || schemas.contains(name.schema())),
+                            KeptSequences.find(first, dump, clusterId, positions),
+                            sources);
+            try (RecordSpool statements = new RecordSpool();
+                    RestorePlan plan =
+                            new RestorePlan(positions, sources, scope, margin, Instant.now())) {
+                plan.write(dump, newer, statements);
+                if (!plan.selectsAny()
+                        && !(include.isEmpty() && exclude.isEmpty() && schemas.isEmpty())) {
+                    throw DatabaseOptions.usage(
+                            "nothing was written: --include, --exclude and --schema select no sequence of the dump. A pattern matches the name without its schema");
+                }
+                plan.requireReachable(first);
+                plan.report().forEach(streams::report);
+                streams.out().println();
+                List<Outcome> outcomes =
+                        DumpLoader.load(
+                                statements,
+                                clusterId,
+                                scope.kept(),
+                                schemas,
+                                new ReadOptions(names, ReadOptions.COLUMN_NAMES, true),
+                                () -> connection.connect(password, environment),
+                                new ImportOptions(0, 0, dryRun));
+                new Report(streams.out()).print(outcomes, Report.Format.TEXT);
+                int exitCode = conclude(outcomes, plan, first, clusterId);
+                if (dryRun) {
+                    streams.err().println("Dry run: nothing was written.");
+                }
+                return exitCode;
+            }
         }
     }
 
@@ -169,39 +223,41 @@ final class RestoreCommand implements Callable<Integer> {
         }
     }
 
-    private int print(List<Outcome> outcomes, RestorePlan plan) {
-        new Report(streams.out()).print(outcomes, Report.Format.TEXT);
-        boolean failed =
-                outcomes.stream()
-                        .anyMatch(
-                                outcome ->
-                                        outcome.kind() == Outcome.Kind.FAILED
-                                                || outcome.kind() == Outcome.Kind.NOT_TRIED);
-        if (plan.mayLoseKeys()) {
+    /** Prints the verdict, and returns the exit code. */
+    private int conclude(
+            List<Outcome> outcomes, RestorePlan plan, Connection cluster, String clusterId)
+            throws SQLException {
+        if (has(outcomes, Outcome.Kind.WITHHELD)) {
             streams.err()
                     .println(
-                            DumpMarks.LOST_KEYS.formatted("this dump was taken")
-                                    + " This does not apply to the keys in --documents.");
+                            "No action is needed if the users or privileges that are not restored were removed on purpose. Otherwise create or grant them again: a cluster in use does not get them from the dump.");
+        }
+        if (has(outcomes, Outcome.Kind.FAILED) || has(outcomes, Outcome.Kind.NOT_TRIED)) {
+            streams.err()
+                    .println(
+                            "Verdict: action is needed. The restore "
+                                    + (dryRun ? "would be" : "is")
+                                    + " incomplete. Correct the cause that the table shows, and run the same command again.");
+            return StartupException.EXIT_FAILURE;
+        }
+        Verdict verdict = plan.verdict(cluster, dryRun);
+        if (!KeptSequences.isCluster(cluster, clusterId)) {
+            verdict.requireCheckOfChanges("the dump");
+        }
+        if (plan.mayLoseKeys()) {
+            verdict.require(
+                    DumpMarks.LOST_KEYS.formatted("this dump was taken")
+                            + " This does not apply to sequences with documents.");
         }
         if (Importer.skipsInNewCounters(outcomes)) {
-            streams.err().println(DumpMarks.NEW_COUNTERS.formatted("this dump was taken"));
+            verdict.require(DumpMarks.NEW_COUNTERS.formatted("this dump was taken"));
         }
-        if (outcomes.stream().anyMatch(outcome -> outcome.kind() == Outcome.Kind.WITHHELD)) {
-            streams.err()
-                    .println(
-                            "The cluster was in use, so it lacks users or privileges of the dump; nextval import --with-privileges adds them.");
-        }
-        if (!failed) {
-            streams.out().println();
-            plan.verdict().lines().forEach(streams::report);
-        }
-        if (dryRun) {
-            streams.err().println("Dry run: nothing was written.");
-        } else if (failed) {
-            streams.err()
-                    .println(
-                            "The restore is incomplete. Correct the cause, and run the same command again.");
-        }
-        return failed ? StartupException.EXIT_FAILURE : 0;
+        streams.out().println();
+        verdict.lines().forEach(streams::report);
+        return verdict.isFailure() ? StartupException.EXIT_FAILURE : 0;
+    }
+
+    private static boolean has(List<Outcome> outcomes, Outcome.Kind kind) {
+        return outcomes.stream().anyMatch(outcome -> outcome.kind() == kind);
     }
 }

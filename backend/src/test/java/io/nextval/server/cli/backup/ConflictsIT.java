@@ -147,7 +147,9 @@ final class ConflictsIT {
         Sql.execute(here, "SELECT advance('s', 50)");
 
         assertThat(reconcile("number, key\n41, order 1\n42, order 2\n").done().err())
-                .contains(":2: warning: the key begins or ends with a space", "are left out");
+                .contains(
+                        ":2: warning: check that this is intended: the key begins or ends with a space",
+                        "are left out");
         assertThat(reconcile("number,key\n43,order 3\n44, order 4\n").done().err())
                 .contains(":3: warning: ", "counts as part of the key");
         assertThat(reconcile("order 5, 45\n").done().err()).isEmpty();

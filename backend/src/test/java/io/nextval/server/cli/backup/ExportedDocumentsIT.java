@@ -213,7 +213,10 @@ final class ExportedDocumentsIT {
         List<String> lines = verdict(restore(rows.toString(), "")).lines().toList();
 
         assertThat(lines.subList(2, 8))
-                .map(line -> line.replaceAll(" +number 2 of .* dated 2026-03-0", ""))
+                .map(
+                        line ->
+                                line.replaceAll(
+                                        " +number 2 of .* dated 2026-03-0|; next number: 3", ""))
                 .containsExactly(
                         "7", "6", "5", "4", "3", "    and the documents of further counters: 2");
     }
@@ -257,11 +260,11 @@ final class ExportedDocumentsIT {
         assertThat(plan.get(0))
                 .startsWith("WARNING")
                 .contains("public.credit by 1,000", "future periods");
-        assertThat(plan.subList(plan.size() - 5, plan.size()))
+        assertThat(plan.stream().dropWhile(line -> !line.startsWith("Verdict:")).toList())
                 .startsWith(
-                        "Verdict:",
+                        "Verdict: action is needed. Do what the following lines say before you start the applications.",
                         "  " + plan.get(0),
-                        "  public.s continues without a margin, after number 1.");
+                        "  public.s continues without a margin, after number 1; next number: 2.");
     }
 
     @Test

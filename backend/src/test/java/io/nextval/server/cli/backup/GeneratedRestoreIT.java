@@ -181,6 +181,7 @@ final class GeneratedRestoreIT {
                         DumpLoader.load(
                                 new DumpScript(dump, null),
                                 DumpMarks.clusterId(dump, null),
+                                Set.of(),
                                 List.of(),
                                 ALL,
                                 breaking(target, i),

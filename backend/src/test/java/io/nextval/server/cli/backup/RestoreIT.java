@@ -104,7 +104,7 @@ final class RestoreIT {
                 documents("inv", DOCUMENTS), documents("builds", "key,number\nb1,1\nb3,3\n")
             };
             assertThat(restore(url, dump, options[0], "--dry-run").done().out())
-                    .contains("public.inv continues directly after its documents");
+                    .contains("public.inv follows its documents");
             assertThat(
                             restore(url, dump, documents("builds", "number\n2\n"), "--dry-run")
                                     .done()
@@ -328,7 +328,8 @@ final class RestoreIT {
             assertThat(Sql.rows(target.url(), "SELECT name FROM nextval.sequences")).isEmpty();
 
             assertThat(restore(target.url(), dump, "--margin=7").done().out())
-                    .contains("warning: public.busy skips 7 values, as --margin says");
+                    .contains(
+                            "warning: check that this margin is enough: public.busy skips 7 values, as --margin says");
             for (String late :
                     List.of(documents("inv", DOCUMENTS), documents("builds", "number\n2\n"))) {
                 assertThat(restore(target.url(), dump, late).err())

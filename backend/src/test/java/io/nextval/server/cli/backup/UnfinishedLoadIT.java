@@ -22,6 +22,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 
 /** Imports of closed periods, imports with refused batches, and imports into a cluster in use. */
@@ -100,6 +101,7 @@ final class UnfinishedLoadIT {
                 DumpLoader.load(
                         new DumpScript(dump, null),
                         DumpMarks.clusterId(dump, null),
+                        Set.of(),
                         List.of(),
                         new ReadOptions(name -> true, ReadOptions.COLUMN_NAMES, true),
                         full,

@@ -248,13 +248,10 @@ public final class ClusterDump {
                 new PositionRule(definition, margin)
                         .continued(sequence.lastValue(), sequence.called());
         boolean derivable = !definition.cycle() && !position.ended();
-        if (!derivable || !sequence.rate().equals(DumpPositions.Rate.NONE)) {
-            exactPositions.append(
-                    DumpPositions.line(
-                            create.name(),
-                            sequence.lastValue(),
-                            sequence.called(),
-                            sequence.rate()));
+        if (!derivable
+                || !sequence.rate().equals(DumpPositions.Rate.NONE)
+                || DumpPositions.mustRecord(sequence.id())) {
+            exactPositions.append(DumpPositions.line(sequence));
         }
         boolean counters = definition.numbering().hasCounters();
         boolean records = counters || definition.accounts() || sequence.mayHaveKeys();

@@ -39,13 +39,11 @@ public final class DumpMarks {
 
     /** What every restore and recovery tells the operator. */
     public static final String LOST_KEYS =
-            "An idempotency key that was first used after %s is unknown here, and would get a new"
-                    + " number. Before clients resume, load such keys from the application's table"
-                    + " with nextval reconcile: see docs/incidents/reconcile.md.";
+            "If clients use idempotency keys, load them from the application's table with nextval reconcile before the clients resume. An idempotency key that was first used after %s is unknown here, and would get a new number: see docs/incidents/reconcile.md.";
 
     /** What a restore or recovery adds if it has set NEW COUNTERS SKIP. */
     public static final String NEW_COUNTERS =
-            "A series or period that was first used after %s is unknown here. So that it does not restart, every new counter now skips the margin, also those of future periods. Once the counters in use are set, end this with ALTER SEQUENCE name NEW COUNTERS SKIP 0. The column new_counters_skip of nextval.sequences shows the sequences: see docs/incidents/margin.md.";
+            "Set the counters that are in use, and then run ALTER SEQUENCE name NEW COUNTERS SKIP 0. A series or period that was first used after %s is unknown here. So that it does not restart, every new counter skips the margin until then, also those of future periods. The column new_counters_skip of nextval.sequences shows the sequences: see docs/incidents/margin.md.";
 
     /** No mark is longer, in any encoding. */
     private static final int BYTES_MAX = 512;

@@ -1,13 +1,19 @@
 package io.nextval.server.cli.backup;
 
+import io.nextval.sql.Days;
+import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SqlState;
+import io.nextval.sql.statement.AdvanceCounters;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 
 /** Reads the data for a cluster's dump in pages, each of which fits into one result. */
 public final class DumpPages {
@@ -22,6 +28,7 @@ public final class DumpPages {
             FROM nextval.dump_catalog WHERE kind = ? AND name > ? ORDER BY name LIMIT ?\
             """;
     private static final int COLUMNS_UP_TO_0_2 = 6;
+    private static final int COLUMNS_UP_TO_0_4 = 10;
     private static final int ROWS_MAX = 20_000;
 
     private final Connection cluster;
@@ -40,15 +47,27 @@ public final class DumpPages {
      *
      * @param lastValue the value drawn last, or the next one unless {@code called}
      * @param mayHaveKeys true if it has idempotency keys, or the cluster is too old to tell
+     * @param id what no other sequence of this cluster ever has; 0 if the cluster is too old to
+     *     tell
      */
-    record Sequence(
+    public record Sequence(
             String schema,
             Item item,
             long lastValue,
             boolean called,
             boolean mayHaveKeys,
             boolean damaged,
-            DumpPositions.Rate rate) {}
+            DumpPositions.Rate rate,
+            long id) {
+        public QualifiedName name() {
+            return new QualifiedName(schema, item.name());
+        }
+
+        /** Unused if the sequence has counters. */
+        public AdvanceCounters.Position position() {
+            return new AdvanceCounters.Position("", Days.NONE, lastValue, called);
+        }
+    }
 
     /** Reads the current row. */
     public interface RowReader<T> {
@@ -67,6 +86,21 @@ public final class DumpPages {
     /** Returns the next page of sequences after a name; empty at the end. */
     List<Sequence> sequences(String schema, String name) throws SQLException {
         return page(SEQUENCES, DumpPages::sequence, schema, schema, name);
+    }
+
+    /** Returns the sequences whose names are wanted. */
+    public Map<QualifiedName, Sequence> sequences(Predicate<QualifiedName> wanted)
+            throws SQLException {
+        Map<QualifiedName, Sequence> found = new HashMap<>();
+        List<Sequence> page = sequences("", "");
+        while (!page.isEmpty()) {
+            page.stream()
+                    .filter(each -> wanted.test(each.name()))
+                    .forEach(each -> found.put(each.name(), each));
+            Sequence last = page.get(page.size() - 1);
+            page = sequences(last.schema(), last.item().name());
+        }
+        return found;
     }
 
     /**
@@ -97,7 +131,8 @@ public final class DumpPages {
                 old
                         ? DumpPositions.Rate.NONE
                         : new DumpPositions.Rate(
-                                row.getLong("drawn_last_hour"), row.getLong("drawn_last_day")));
+                                row.getLong("drawn_last_hour"), row.getLong("drawn_last_day")),
+                row.getMetaData().getColumnCount() <= COLUMNS_UP_TO_0_4 ? 0 : row.getLong("id"));
     }
 
     private static Item item(ResultSet row) throws SQLException {

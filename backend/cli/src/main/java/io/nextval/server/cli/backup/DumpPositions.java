@@ -1,5 +1,6 @@
 package io.nextval.server.cli.backup;
 
+import io.nextval.server.state.value.Slots;
 import io.nextval.server.text.TextFile;
 import io.nextval.sql.Days;
 import io.nextval.sql.QualifiedName;
@@ -30,8 +31,8 @@ import java.util.regex.Pattern;
  * load them is safe; a restore takes that margin off again, and chooses its own.
  *
  * <p>A position is usually that of the statement less the margin. Comments at the end of the dump
- * have the others, and the rates. Only the last such block counts, and only if the dump's header
- * announces it, so a line inside a user's text cannot pass for a position.
+ * have the others, the rates and the ids. Only the last such block counts, and only if the dump's
+ * header announces it, so a line inside a user's text cannot pass for a position.
  */
 public final class DumpPositions {
     /** In the header, and again before the block. */
@@ -54,6 +55,7 @@ public final class DumpPositions {
     private final long margin;
     private final Map<QualifiedName, Rate> rates = new LinkedHashMap<>();
     private final Map<CounterId, AdvanceCounters.Position> positions = new HashMap<>();
+    private final Map<QualifiedName, Long> ids = new HashMap<>();
     private boolean hasRates;
 
     private DumpPositions(Instant taken, long margin) {
@@ -62,18 +64,36 @@ public final class DumpPositions {
     }
 
     /** The line of a sequence. With counters, its own position is unused. */
-    static String line(QualifiedName name, long lastValue, boolean called, Rate rate) {
+    static String line(DumpPages.Sequence sequence) {
         return SEQUENCE
-                + encoded(name)
+                + encoded(sequence.name())
                 + " "
-                + lastValue
+                + sequence.lastValue()
                 + " "
-                + called
+                + sequence.called()
                 + " "
-                + rate.lastHour()
+                + sequence.rate().lastHour()
                 + " "
-                + rate.lastDay()
+                + sequence.rate().lastDay()
+                + (sequence.id() == 0 ? "" : " " + sequence.id())
                 + "\n";
+    }
+
+    /** Whether {@link #isSameSequence} cannot recognize a sequence unless its line has its id. */
+    static boolean mustRecord(long id) {
+        return id >= 2L * Slots.COUNT;
+    }
+
+    /**
+     * Whether a sequence of the dumped cluster is the one that the dump has under its name.
+     *
+     * <p>An id is {@code n × 4096 + slot}. The name decides the slot, and n counts from 1 the
+     * sequences that were created or renamed there. So if n is 1, no other sequence has ever had
+     * this name, and the dump need not have the id. Dumps up to release 0.4.0 have no ids.
+     */
+    boolean isSameSequence(DumpPages.Sequence live) {
+        Long dumped = ids.get(live.name());
+        return dumped != null ? dumped == live.id() : live.id() != 0 && !mustRecord(live.id());
     }
 
     static String line(QualifiedName name, AdvanceCounters.Position position) {
@@ -147,6 +167,9 @@ public final class DumpPositions {
         positions.put(new CounterId(name, position.series(), position.day()), position);
         if (!ofCounter) {
             rates.put(name, new Rate(Long.parseLong(words[4]), Long.parseLong(words[5])));
+            if (words.length > 6) {
+                ids.put(name, Long.parseLong(words[6]));
+            }
         }
     }
 

@@ -12,7 +12,6 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -55,16 +54,7 @@ public record LiveSequence(Connection cluster, QualifiedName name, SequenceDefin
         if (!definition.numbering().hasCounters()) {
             return Map.of(CounterChoice.NONE, ownPosition());
         }
-        Map<CounterChoice, AdvanceCounters.Position> all = new HashMap<>();
-        for (CounterPages pages = new CounterPages(cluster, name, false); pages.hasNext(); ) {
-            for (CounterPages.Counter counter : pages.next()) {
-                AdvanceCounters.Position at = counter.position();
-                all.put(
-                        CounterPositions.counter(definition.numbering(), at.series(), at.day()),
-                        at);
-            }
-        }
-        return all;
+        return LivePositions.ofCounters(cluster, name, definition).counters();
     }
 
     /** The position of a sequence without counters. */

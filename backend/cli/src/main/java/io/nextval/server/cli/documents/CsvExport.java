@@ -79,7 +79,7 @@ final class CsvExport {
                                 + header.names.size()
                                 + " columns; "
                                 + (cells.size() < header.names.size()
-                                        ? "export the file again if it is truncated, or delete the row if it is no document"
+                                        ? "export the file again if it is truncated; delete the row only if it is no document"
                                         : cells.stream()
                                                         .anyMatch(
                                                                 cell ->

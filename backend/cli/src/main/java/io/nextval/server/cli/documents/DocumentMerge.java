@@ -166,7 +166,10 @@ public final class DocumentMerge implements RecordSink, Closeable {
             summary.cautions = documents.cautions();
             documents
                     .signsOfLoss()
-                    .forEach(sign -> objections.add(new Doubt(Doubt.Kind.MISSING, sign)));
+                    .forEach(
+                            sign ->
+                                    objections.add(
+                                            new Doubt(Doubt.Kind.MISSING, Doubt.SOURCES, sign)));
         }
         Merger merger = new Merger(rule);
         join.visit(merger);
@@ -524,7 +527,7 @@ public final class DocumentMerge implements RecordSink, Closeable {
             }
         }
 
-        void judge(CounterChoice choice, CounterFacts counter, Set<Doubt.Kind> accepted) {
+        void judge(CounterChoice choice, CounterFacts counter, Set<Acceptance> accepted) {
             Doubt missing = evidence.missing(choice, counter);
             Long next = CounterPositions.next(definition, counter.position);
             if (counter.moved && next != null) {
@@ -532,7 +535,7 @@ public final class DocumentMerge implements RecordSink, Closeable {
                 skipFrom(choice, counter, next);
             }
             if (missing == null
-                    || accepted.contains(missing.kind())
+                    || Acceptance.covers(accepted, missing)
                     || !evidence.isArchived(choice, counter, firstDay)) {
                 objections.add(missing);
             } else if (next != null) {
@@ -540,8 +543,8 @@ public final class DocumentMerge implements RecordSink, Closeable {
                 counter.position = rule.continued(counter.position);
                 summary.archivedCounters++;
             }
-            objections.add(counter.jump);
-            objections.add(counter.misdated);
+            objections.add(evidence.subject(choice), counter.jump);
+            objections.add(evidence.subject(choice), counter.misdated);
         }
     }
 

@@ -19,7 +19,7 @@ public record DocumentSources(Map<QualifiedName, Given> bySequence) {
 
     /** The documents of one sequence, and the doubts about them that the user accepts. */
     public record Given(
-            List<DocumentSource> sources, DocumentColumns columns, Set<Doubt.Kind> accepted) {}
+            List<DocumentSource> sources, DocumentColumns columns, Set<Acceptance> accepted) {}
 
     public boolean has(QualifiedName name) {
         return bySequence.containsKey(name);
@@ -42,7 +42,9 @@ public record DocumentSources(Map<QualifiedName, Given> bySequence) {
                         place
                                 + " has no sequence "
                                 + name.toSql()
-                                + ". Correct --documents; if the sequence is newer, omit it, and then create and reconcile it");
+                                + ". Correct the name if it is misspelled. If the sequence is newer than "
+                                + place
+                                + ", write its CREATE SEQUENCE statement, and any later ALTER SEQUENCE, to a file, and add --changes FILE");
             }
         }
     }

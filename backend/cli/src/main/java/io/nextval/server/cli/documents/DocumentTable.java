@@ -146,13 +146,13 @@ public final class DocumentTable implements Closeable {
         }
         if (found.state < 0 && !columns.states().mapped().isEmpty() && definition.accounts()) {
             warnings.add(
-                    "warning: "
+                    "warning: name the column of the states with --state-column, if there is one: "
                             + name
-                            + " has no column state or status, so --states does not apply to it; name the column with --state-column");
+                            + " has no column state or status, so --states does not apply to it");
         }
         if (purpose == Purpose.RESTORE && definition.numbering().needsDate() && found.date < 0) {
             warnings.add(
-                    "warning: "
+                    "warning: add the dates if the documents have them: "
                             + name
                             + " has no column on_date, so a later document is dated by the first day that fits its text");
         }
@@ -177,7 +177,7 @@ public final class DocumentTable implements Closeable {
                             + " characters; check that this is the right column");
         } else if (key.isBlank() && purpose == Purpose.RECONCILE) {
             throw new BadCell(
-                    "the key is empty; leave out rows whose number was drawn without a key");
+                    "the key is empty, and nextval reconcile loads only keys. If the number was drawn without a key, select the rows that have keys for this command, and then run nextval audit with all rows: it reports a number that could be issued again");
         }
         number = at.isCode ? number : Long.toString(numbers.read(number));
         String series = Header.cell(cells, at.series);
@@ -205,9 +205,9 @@ public final class DocumentTable implements Closeable {
             String title = header().names.get(column.getKey());
             if (title.equalsIgnoreCase("state") && cell.strip().equalsIgnoreCase("open")) {
                 warnings.add(
-                        "warning: "
+                        "warning: add --state-column state if these numbers must stay open: "
                                 + name
-                                + " has rows whose state is open; without --state-column state, their numbers are settled too");
+                                + " has rows whose state is open, and their numbers are settled too");
             } else if (column.getValue().test(cell)) {
                 if (purpose != Purpose.AUDIT) {
                     throw new BadCell(

@@ -1,13 +1,36 @@
 package io.nextval.server.cli.documents;
 
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
 /**
  * A reason to distrust the documents of a counter. Unlike a conflict, the user can accept it.
  *
+ * @param subject what the doubt is about, as {@code --accept} names it: a counter such as {@code
+ *     acme/2026}, a series, or {@link #SOURCES}. Empty for the whole sequence
  * @param text names the counter, and what was found
  */
-public record Doubt(Kind kind, String text) {
+public record Doubt(Kind kind, String subject, String text) {
+
+    /** The subject of a doubt about a file or a query. No counter has this name. */
+    static final String SOURCES = "+sources";
+
+    /** A doubt whose subject is added by {@link #about}. */
+    Doubt(Kind kind, String text) {
+        this(kind, "", text);
+    }
+
+    Doubt about(String counter) {
+        return new Doubt(kind, counter, text);
+    }
+
+    /** A series as part of a subject. It has no separator, and needs no quotes in a shell. */
+    static String escaped(String series) {
+        return URLEncoder.encode(series, StandardCharsets.UTF_8)
+                .replace("+", "%20")
+                .replace("*", "%2A");
+    }
 
     /** The values of {@code --accept}. */
     public enum Kind {

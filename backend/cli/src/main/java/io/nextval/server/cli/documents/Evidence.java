@@ -92,7 +92,7 @@ record Evidence(PositionRule rule, int today) {
         } else {
             return null;
         }
-        return new Doubt(Doubt.Kind.MISSING, shown(choice) + found);
+        return new Doubt(Doubt.Kind.MISSING, subject(choice), shown(choice) + found);
     }
 
     /** The last issued number, apart from those that are known to be void or skipped. */
@@ -219,6 +219,7 @@ record Evidence(PositionRule rule, int today) {
                 doubts.add(
                         new Doubt(
                                 Doubt.Kind.SIMILAR,
+                                Doubt.escaped(name),
                                 "series "
                                         + LogText.quoted(name)
                                         + " is new, and looks like "
@@ -247,9 +248,20 @@ record Evidence(PositionRule rule, int today) {
         return rule.definition().increment() > 0 ? number > other : number < other;
     }
 
+    /** A counter, as {@code --accept} names it; empty if the sequence has only one. */
+    String subject(CounterChoice choice) {
+        String series = Doubt.escaped(choice.series());
+        String period = Periods.name(numbering(), numbering().periodStart(choice.day()));
+        return series.isEmpty() || period.isEmpty() ? series + period : series + "/" + period;
+    }
+
     /** A counter, as messages name it. */
     String shown(CounterChoice choice) {
-        String period = Periods.name(numbering(), numbering().periodStart(choice.day()));
+        return shown(numbering(), choice);
+    }
+
+    static String shown(Numbering numbering, CounterChoice choice) {
+        String period = Periods.name(numbering, numbering.periodStart(choice.day()));
         return choice.series().isEmpty()
                 ? (period.isEmpty() ? "the sequence" : "the period " + period)
                 : "series "

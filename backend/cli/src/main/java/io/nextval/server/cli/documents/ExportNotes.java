@@ -105,9 +105,9 @@ final class ExportNotes {
         }
         throw new BadCell(
                 LogText.quoted(texts.get(0))
-                        + " looks like a row of totals, but its number may be a document's; delete the row, or write ="
+                        + " looks like a row of totals, but its number may be a document's; write ="
                         + LogText.quoted(texts.get(0))
-                        + " if it is a document");
+                        + " if it is a document. Delete the row only if it is a total");
     }
 
     private boolean lacks(List<String> cells, int at) {

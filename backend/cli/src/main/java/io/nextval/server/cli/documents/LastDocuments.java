@@ -39,19 +39,27 @@ final class LastDocuments {
         documents.add(document);
     }
 
-    /** Completes a sentence with the documents. The caller may add to the list. */
-    List<String> lines(String sentence) {
+    /** Completes a sentence with the documents, and with the next numbers of their counters. */
+    List<String> lines(String sentence, Continuation continuation) {
         List<String> lines = new ArrayList<>();
         if (counters == 0) {
             lines.add(sentence + ". It has no documents.");
         } else if (counters == 1) {
-            lines.add(sentence + ", after " + shown(documents.get(0)) + ".");
+            lines.add(
+                    sentence
+                            + ", after "
+                            + shown(documents.get(0))
+                            + continuation.after(documents.get(0))
+                            + ".");
         } else {
             lines.add(sentence + ", after:");
             documents.stream()
                     .sorted(BY_DAY.reversed())
                     .limit(SHOWN_MAX)
-                    .forEach(document -> lines.add("  " + shown(document)));
+                    .forEach(
+                            document ->
+                                    lines.add(
+                                            "  " + shown(document) + continuation.after(document)));
         }
         if (counters > SHOWN_MAX) {
             lines.add("  and the documents of further counters: " + (counters - SHOWN_MAX));

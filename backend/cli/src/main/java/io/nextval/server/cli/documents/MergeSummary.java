@@ -45,7 +45,7 @@ public final class MergeSummary {
         lines.add(
                 String.format(
                                 Locale.ROOT,
-                                "%s continues directly after its documents. Documents: %,d; beyond the last known position: %,d",
+                                "%s follows its documents. Documents: %,d; beyond the last known position: %,d",
                                 name.toSql(),
                                 documents,
                                 later)
@@ -63,7 +63,7 @@ public final class MergeSummary {
         add(
                 lines,
                 settledWithoutDocument,
-                "warning: settled numbers without a document: %,d. Check that their documents are archived");
+                "warning: check that the missing documents are archived; settled numbers without a document: %,d");
 
         add(
                 lines,
@@ -74,11 +74,11 @@ public final class MergeSummary {
     }
 
     /** What the operator must check, line by line. */
-    List<String> verdict(QualifiedName name) {
-        List<String> lines = newest.lines(name.toSql() + " continues without a margin");
+    List<String> verdict() {
+        List<String> lines = new ArrayList<>();
         if (later == 0 && hasExports) {
             lines.add(
-                    "  warning: no document lies beyond the last known position. Is the export current?");
+                    "  warning: check that the export is current: no document lies beyond the last known position.");
         }
         add(lines, skipped, "numbers that are skipped, because the newer documents have gaps: %,d");
         add(
@@ -90,14 +90,14 @@ public final class MergeSummary {
         add(
                 lines,
                 hasKeys ? laterWithoutKey : 0,
-                "warning: newer documents without an idempotency key: %,d. A retry would get a second number; give their keys, unless they were numbered after their commit");
+                "warning: give the keys of the documents, unless they were numbered after their commit; otherwise a retry would get a second number. Newer documents without an idempotency key: %,d");
         add(
                 lines,
                 misdated,
-                "warning: documents with another date than their number: %,d. Is the column that of the date of issue?");
+                "warning: check that the column has the date of issue; documents with another date than their number: %,d");
         if (!newSeries.isEmpty()) {
             lines.add(
-                    "  new series, which must not be other spellings of known ones: "
+                    "  check that these new series are not other spellings of known ones: "
                             + newSeries.stream()
                                     .limit(SERIES_NAMED_MAX)
                                     .map(LogText::quoted)
@@ -107,9 +107,11 @@ public final class MergeSummary {
                                     : ""));
         }
         announcements.forEach(line -> lines.add("  " + line));
-        cautions.forEach(caution -> lines.add("  warning: " + caution));
+        cautions.forEach(caution -> lines.add("  warning: check the documents: " + caution));
         if (!acceptedDoubts.isEmpty()) {
-            lines.add("  warning: accepted without evidence: " + acceptedDoubts);
+            lines.add(
+                    "  warning: check the doubts that you have accepted without evidence: "
+                            + acceptedDoubts);
         }
         return lines;
     }

@@ -6,6 +6,7 @@ import io.nextval.sql.QualifiedName;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -19,11 +20,19 @@ final class Objections {
 
     private final QualifiedName sequence;
     private final Listing conflicts = new Listing();
-    private final Map<Doubt.Kind, Listing> doubts = new EnumMap<>(Doubt.Kind.class);
+
+    /** A counter has at most one doubt of each kind. */
+    private final Map<Doubt.Kind, List<Doubt>> doubts = new EnumMap<>(Doubt.Kind.class);
 
     private static final class Listing {
         final StringBuilder lines = new StringBuilder();
         long count;
+
+        static Listing of(List<Doubt> doubts) {
+            Listing listing = new Listing();
+            doubts.forEach(doubt -> listing.add(doubt.text()));
+            return listing;
+        }
 
         void add(String text) {
             if (count++ < LISTED_MAX) {
@@ -46,34 +55,34 @@ final class Objections {
 
     void add(@Nullable Doubt doubt) {
         if (doubt != null) {
-            doubts.computeIfAbsent(doubt.kind(), first -> new Listing()).add(doubt.text());
+            doubts.computeIfAbsent(doubt.kind(), first -> new ArrayList<>()).add(doubt);
         }
     }
 
+    /** Adds a doubt about a counter, which {@link Evidence#subject} has named. */
+    void add(String counter, @Nullable Doubt doubt) {
+        add(doubt == null ? null : doubt.about(counter));
+    }
+
     /** Throws with exit code 1, unless there are only doubts that the user accepts. */
-    void requireNone(Set<Doubt.Kind> accepted, Purpose purpose) {
+    void requireNone(Set<Acceptance> accepted, Purpose purpose) {
         StringBuilder text = new StringBuilder();
         if (conflicts.count > 0) {
-            text.append(
-                    "\n\nCorrect or remove these rows; conflicts: "
-                            + conflicts.count
-                            + conflicts.text());
+            text.append("\n\nCorrect these rows; conflicts: ")
+                    .append(conflicts.count)
+                    .append(conflicts.text())
+                    .append(
+                            "\nKeep every row that has a number, or that number can be issued again. See docs/incidents/")
+                    .append(purpose == Purpose.RECONCILE ? "reconcile.md" : "restore-refusals.md")
+                    .append("#conflicts");
         }
         doubts.forEach(
-                (kind, listing) -> {
-                    if (!accepted.contains(kind)) {
-                        text.append(
-                                "\n\n"
-                                        + kind.heading
-                                        + ":"
-                                        + listing.text()
-                                        + "\nLikely cause: "
-                                        + kind.likelyCause
-                                        + ".\nOnly if "
-                                        + kind.acceptableIf
-                                        + ", add --accept "
-                                        + argument(kind));
-                    }
+                (kind, all) -> {
+                    List<Doubt> open =
+                            all.stream()
+                                    .filter(doubt -> !Acceptance.covers(accepted, doubt))
+                                    .toList();
+                    text.append(open.isEmpty() ? "" : refusal(kind, open));
                 });
         if (!text.isEmpty()) {
             throw StartupException.ofLines(
@@ -86,23 +95,46 @@ final class Objections {
         }
     }
 
+    /** The option accepts only the doubts that are listed, so the user has seen each of them. */
+    private String refusal(Doubt.Kind kind, List<Doubt> open) {
+        List<String> subjects =
+                open.stream().limit(LISTED_MAX).map(Doubt::subject).distinct().toList();
+        return "\n\n"
+                + kind.heading
+                + ":"
+                + Listing.of(open).text()
+                + "\nLikely cause: "
+                + kind.likelyCause
+                + ".\nOnly if "
+                + kind.acceptableIf
+                + ", add --accept "
+                + argument(kind, subjects)
+                + (subjects.size() > 1
+                        ? "\nCheck each entry of that list, and accept only those for which this is true."
+                        : "");
+    }
+
     /** Quoted for a shell, if the name needs it. */
-    private String argument(Doubt.Kind kind) {
-        String value = PlainText.oneLine(sequence.toSql()) + "=" + kind.word();
-        return value.matches("[\\w.=]+") ? value : "'" + value.replace("'", "'\\''") + "'";
+    private String argument(Doubt.Kind kind, List<String> subjects) {
+        String value =
+                PlainText.oneLine(sequence.toSql())
+                        + "="
+                        + kind.word()
+                        + (subjects.contains("") ? "" : ":" + String.join(",", subjects));
+        return value.matches("[\\w.=:,/%+-]+") ? value : "'" + value.replace("'", "'\\''") + "'";
     }
 
     /** The doubts with their counts, as in "missing (2)"; empty if there are none. */
     String summary() {
         return doubts.entrySet().stream()
-                .map(each -> each.getKey().word() + " (" + each.getValue().count + ")")
+                .map(each -> each.getKey().word() + " (" + each.getValue().size() + ")")
                 .collect(Collectors.joining(", "));
     }
 
     /** The doubts that were accepted, line by line. */
     List<String> lines() {
         return doubts.values().stream()
-                .flatMap(listing -> listing.text().lines().skip(1))
+                .flatMap(some -> Listing.of(some).text().lines().skip(1))
                 .map(line -> "accepted: " + line.strip())
                 .toList();
     }

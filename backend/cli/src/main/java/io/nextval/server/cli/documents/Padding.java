@@ -80,7 +80,7 @@ final class Padding {
                 file
                         + ":"
                         + column.firstLine
-                        + ": warning: the "
+                        + ": warning: check that this is intended: the "
                         + value
                         + " begins or ends with a space (rows like this: "
                         + column.count

@@ -82,10 +82,10 @@ final class Spelling {
         return !changed || knownCanonical
                 ? List.of()
                 : List.of(
-                        "warning: "
-                                + source
-                                + ": each "
+                        "warning: add --verbatim if the application passes each "
                                 + what
-                                + " is read without trailing spaces, and a UUID in lower case. Add --verbatim if the application passes it exactly as written");
+                                + " exactly as written in "
+                                + source
+                                + ". It is read without trailing spaces, and a UUID in lower case");
     }
 }

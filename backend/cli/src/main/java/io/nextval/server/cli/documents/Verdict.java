@@ -8,19 +8,49 @@ import java.util.List;
 import java.util.Locale;
 import java.util.LongSummaryStatistics;
 
-/** The last lines of the plan of a restore or a recovery: what the operator must check. */
+/**
+ * The last lines of a restore or a recovery: whether the operator must do anything, and what. Each
+ * line that needs an action begins with it. One thread.
+ */
 public final class Verdict {
 
     private static final int NAMED_MAX = 10;
 
+    private final String deadline;
+    private final List<String> behind = new ArrayList<>();
     private final List<String> documented = new ArrayList<>();
     private final List<String> jumps = new ArrayList<>();
+    private final List<String> kept = new ArrayList<>();
+    private final List<String> steps = new ArrayList<>();
     private final LongSummaryStatistics margins = new LongSummaryStatistics();
     private boolean newCountersJump;
 
+    /**
+     * Begins a verdict.
+     *
+     * @param deadline when the operator must have acted, such as "before you confirm"
+     */
+    public Verdict(String deadline) {
+        this.deadline = deadline;
+    }
+
     /** Adds a sequence that follows its documents. */
-    public void add(QualifiedName name, MergeSummary summary) {
-        documented.addAll(summary.verdict(name));
+    public void add(QualifiedName name, MergeSummary summary, Continuation continuation) {
+        List<String> beyond = continuation.beyond();
+        if (!beyond.isEmpty()) {
+            documented.add(
+                    "WARNING: check that "
+                            + name.toSql()
+                            + " may have a gap after its documents. This cluster had already moved it further, and it never moves back:");
+            documented.addAll(beyond);
+        } else if (continuation.behind().isEmpty()) {
+            documented.addAll(
+                    summary.newest.lines(
+                            name.toSql() + " continues without a margin", continuation));
+        } else {
+            return; // see verify
+        }
+        documented.addAll(summary.verdict());
     }
 
     /** Adds a sequence without documents. */
@@ -32,6 +62,45 @@ public final class Verdict {
         }
     }
 
+    /** Adds a sequence that stays as it is, because the cluster has kept it since the dump. */
+    public void addKept(QualifiedName name) {
+        kept.add(name.toSql());
+    }
+
+    /** Notes the counters of any sequence that have not reached their planned positions. */
+    public void verify(QualifiedName name, Continuation continuation) {
+        List<String> counters = continuation.behind();
+        if (!counters.isEmpty()) {
+            behind.add(
+                    "WARNING: stop the clients of "
+                            + name.toSql()
+                            + ", and run this command again. The sequence was dropped or set back during the load, and can issue numbers twice:");
+            behind.addAll(counters);
+        }
+    }
+
+    /** Adds a further step, as a sentence that begins with the action. */
+    public void require(String step) {
+        steps.add(step);
+    }
+
+    /**
+     * Adds the check for statements that were lost.
+     *
+     * @param lastKnown such as "the dump"
+     */
+    public void requireCheckOfChanges(String lastKnown) {
+        require(
+                "Check that no sequence and no FORMAT is newer than "
+                        + lastKnown
+                        + ". Give the statement of such a one to --changes; if you only run it again, numbers can be issued twice. See docs/incidents/restore-refusals.md#changes-since-the-backup");
+    }
+
+    /** Whether {@link #verify} has found a sequence that is behind. */
+    public boolean isFailure() {
+        return !behind.isEmpty();
+    }
+
     /**
      * The line about sequences with accounts that jump, if there are any. A plan begins with it.
      */
@@ -39,35 +108,50 @@ public final class Verdict {
         return jumps.isEmpty()
                 ? List.of()
                 : List.of(
-                        "WARNING: NUMBERS JUMP in sequences that keep accounts but have no --documents: "
-                                + String.join(
-                                        "; ", jumps.subList(0, Math.min(NAMED_MAX, jumps.size())))
-                                + (jumps.size() > NAMED_MAX
-                                        ? "; and " + (jumps.size() - NAMED_MAX) + " more"
-                                        : "")
+                        "WARNING: check that these sequences may have a gap. They keep accounts but have no documents, so their NUMBERS JUMP: "
+                                + some(jumps)
                                 + (newCountersJump
                                         ? ". New series and future periods jump too."
                                         : "."));
     }
 
+    private static String some(List<String> all) {
+        return String.join("; ", all.subList(0, Math.min(NAMED_MAX, all.size())))
+                + (all.size() > NAMED_MAX ? "; and " + (all.size() - NAMED_MAX) + " more" : "");
+    }
+
     public List<String> lines() {
-        List<String> lines = new ArrayList<>(headline());
+        List<String> lines = new ArrayList<>(behind);
+        lines.addAll(headline());
         lines.addAll(documented);
-        if (margins.getCount() > 0) {
-            lines.add(
-                    String.format(
-                            Locale.ROOT,
-                            "Sequences without documents: %,d. Each skips %s%,d values; check that none has issued more since.",
-                            margins.getCount(),
-                            margins.getMin() == margins.getMax() ? "" : "at least ",
-                            margins.getMin()));
-        }
         if (!documented.isEmpty()) {
             lines.add(
                     "Check that the application has no newer document: its number would be issued again.");
         }
+        if (margins.getCount() > 0) {
+            lines.add(
+                    String.format(
+                            Locale.ROOT,
+                            "Check that no sequence without documents has issued more values than it skips. Such sequences: %,d; each skips %s%,d values.",
+                            margins.getCount(),
+                            margins.getMin() == margins.getMax() ? "" : "at least ",
+                            margins.getMin()));
+        }
+        lines.addAll(steps);
+        String first =
+                lines.isEmpty()
+                        ? "Verdict: no action is needed. There was no sequence to restore."
+                        : "Verdict: action is needed. Do what the following lines say "
+                                + deadline
+                                + ".";
+        if (!kept.isEmpty()) {
+            lines.add(
+                    "No action is needed for the sequences that this cluster has kept since the dump. They stay as they are: "
+                            + some(kept)
+                            + ".");
+        }
         lines.replaceAll(line -> "  " + line);
-        lines.add(0, lines.isEmpty() ? "Verdict: there are no sequences." : "Verdict:");
+        lines.add(0, first);
         return lines;
     }
 }

@@ -28,10 +28,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -54,6 +56,7 @@ public final class DumpLoader implements AutoCloseable {
     private final List<String> schemas;
     private final ReadOptions reading;
     private final ImportOptions options;
+    private final Set<QualifiedName> kept;
     private final List<Outcome> outcomes = new ArrayList<>();
     private @Nullable DumpedSequence sequence;
 
@@ -71,6 +74,7 @@ public final class DumpLoader implements AutoCloseable {
     private DumpLoader(
             DumpRecords records,
             String clusterId,
+            Set<QualifiedName> kept,
             List<Connection> connections,
             List<String> schemas,
             ReadOptions reading,
@@ -81,8 +85,10 @@ public final class DumpLoader implements AutoCloseable {
         this.schemas = schemas;
         this.reading = reading;
         this.options = options;
-        this.survey = records.survey(this::isWanted);
-        this.refusals = RecordCheck.refusals(records, first, this::isWanted);
+        this.kept = kept;
+        Predicate<QualifiedName> loaded = name -> isWanted(name) && !kept.contains(name);
+        this.survey = records.survey(loaded);
+        this.refusals = RecordCheck.refusals(records, first, loaded);
         this.access = new DumpedAccess(first, clusterId, options.privileges());
     }
 
@@ -90,6 +96,7 @@ public final class DumpLoader implements AutoCloseable {
      * Loads all of a dump; an error is an outcome.
      *
      * @param clusterId of the dumped cluster; empty if it is unknown
+     * @param kept the sequences that stay as they are; see {@code KeptSequences}
      * @param schemas those that are wanted; empty for all
      * @param cluster opens connections
      * @param options the margin is added to that of the dump; the cache is not used
@@ -97,6 +104,7 @@ public final class DumpLoader implements AutoCloseable {
     public static List<Outcome> load(
             DumpSource dump,
             String clusterId,
+            Set<QualifiedName> kept,
             List<String> schemas,
             ReadOptions reading,
             Supplier<Connection> cluster,
@@ -109,7 +117,8 @@ public final class DumpLoader implements AutoCloseable {
                 connections.add(cluster.get());
             }
             try (DumpLoader loader =
-                    new DumpLoader(records, clusterId, connections, schemas, reading, options)) {
+                    new DumpLoader(
+                            records, clusterId, kept, connections, schemas, reading, options)) {
                 dump.read(loader::take);
                 loader.bringSequence();
                 loader.settle(0);
@@ -189,7 +198,9 @@ public final class DumpLoader implements AutoCloseable {
                             + e.getMessage(),
                     e);
         }
-        boolean waits = load.counters() != null || survey.withRecords().contains(load.name());
+        boolean waits =
+                !kept.contains(load.name())
+                        && (load.counters() != null || survey.withRecords().contains(load.name()));
         if (waits) {
             waiting.add(load);
         }
@@ -211,7 +222,7 @@ public final class DumpLoader implements AutoCloseable {
                                 Definitions.of(cluster, load.name()), load.definition());
                 return load.outcome(Outcome.Kind.FAILED, cause == null ? refusal : cause);
             }
-            Outcome outcome = load.bring(cluster);
+            Outcome outcome = kept.contains(load.name()) ? load.leaveAlone() : load.bring(cluster);
             if (!waits && load.arrived() && !options.dryRun()) {
                 load.finish(cluster);
             }

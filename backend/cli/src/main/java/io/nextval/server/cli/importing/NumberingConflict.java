@@ -30,7 +30,7 @@ final class NumberingConflict {
                 && !here.numbering().numbersLike(source.numbering())) {
             return here.numbering().lacksSecret() || source.numbering().lacksSecret()
                     ? "only its owner or a superuser can compare the secrets of its FORMAT"
-                    : "it has another SECRET in the cluster than in the source. Drop it in the cluster; an import can also leave it out with --exclude";
+                    : "it has another SECRET in the cluster than in the source. Leave it out with --exclude, or rename it in the cluster. Drop it there only if it has issued no number";
         }
         return here.numbering().numbersLike(source.numbering())
                 ? null
@@ -38,7 +38,7 @@ final class NumberingConflict {
                         + shown(here.numbering())
                         + " in the cluster and "
                         + shown(source.numbering())
-                        + " in the source. Drop it in the cluster; an import can also leave it out with --exclude";
+                        + " in the source. Make them equal with ALTER SEQUENCE, or leave it out with --exclude. Drop it in the cluster only if it has issued no number there";
     }
 
     private static String shown(Numbering numbering) {

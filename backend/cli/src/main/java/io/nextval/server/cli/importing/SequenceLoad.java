@@ -113,7 +113,15 @@ final class SequenceLoad {
      * Creates the sequence, or advances an existing one to the source's position plus the margin.
      */
     Outcome bring(Connection cluster) throws SQLException {
-        Outcome outcome = counters == null ? bringPlain(cluster) : bringCounters(cluster, counters);
+        return report(counters == null ? bringPlain(cluster) : bringCounters(cluster, counters));
+    }
+
+    /** Replaces {@link #bring} for a sequence that the cluster has kept since the dump. */
+    Outcome leaveAlone() {
+        return report(outcome(Outcome.Kind.LEFT_ALONE, "this cluster has kept it since the dump"));
+    }
+
+    private Outcome report(Outcome outcome) {
         kind = outcome.kind();
         boolean regrants =
                 options.privileges()

@@ -2,12 +2,16 @@ package io.nextval.server.cli.recovery;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nextval.server.cli.backup.CounterPositions;
 import io.nextval.server.cli.backup.Position;
 import io.nextval.server.cli.backup.PositionRule;
+import io.nextval.server.cli.backup.SequenceChanges;
+import io.nextval.server.cli.documents.Continuation;
 import io.nextval.server.cli.documents.DocumentSources;
 import io.nextval.server.cli.documents.MergeSummary;
 import io.nextval.server.cli.documents.Verdict;
 import io.nextval.server.command.CheckSequencesCommand;
+import io.nextval.server.command.CounterChoice;
 import io.nextval.server.command.NodeRecord;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.sequences.OfflineTransfers;
@@ -15,10 +19,13 @@ import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.SequenceInfo;
+import io.nextval.sql.Days;
 import io.nextval.sql.QualifiedName;
+import io.nextval.sql.statement.AdvanceCounters;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +48,7 @@ final class RecoveredGroups {
     private final List<String> notes = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private final Set<String> schemas;
-    private final Verdict verdict = new Verdict();
+    private final Verdict verdict = new Verdict("before you confirm");
     private final DocumentSources documents;
 
     /**
@@ -57,7 +64,8 @@ final class RecoveredGroups {
             TransferHistory history,
             NodeRecord survivor,
             long margin,
-            DocumentSources documents) {
+            DocumentSources documents,
+            SequenceChanges changes) {
         this.documents = documents;
         Replay catalog = newest.get(0);
         history.addCatalog(catalog);
@@ -82,8 +90,10 @@ final class RecoveredGroups {
         reconciler.endQueuedTasks();
         reconciler.skipIds();
         this.schemas = reconciler.createSchemas();
+        new RecoveredChanges(groups, changes).apply();
         advance(margin);
         followDocuments(margin);
+        verdict.requireCheckOfChanges("the surviving logs");
     }
 
     private void reconcileTransfers(
@@ -194,7 +204,7 @@ final class RecoveredGroups {
                     MergeSummary summary =
                             new RecoveredDocuments(group, sequence).apply(documents, margin);
                     notes.addAll(summary.lines(name));
-                    verdict.add(name, summary);
+                    verdict.add(name, summary, continuation(group, sequence));
                     reportPosition(group, sequence);
                 } else {
                     verdict.add(name, sequence.definition(), margin);
@@ -202,6 +212,37 @@ final class RecoveredGroups {
             }
         }
         documents.requireKnown(found::contains, "the recovered state");
+    }
+
+    /** Reads the positions back from the state that the recovery will write. */
+    private static Continuation continuation(OfflineGroup group, SequenceInfo sequence) {
+        SequenceInfo now = requireNonNull(group.state().sequenceInfo(sequence.id()));
+        Map<CounterChoice, AdvanceCounters.Position> found = new HashMap<>();
+        if (now.counters() == null) {
+            found.put(
+                    CounterChoice.NONE,
+                    new AdvanceCounters.Position("", Days.NONE, now.lastValue(), now.isCalled()));
+        }
+        for (CounterList list : group.state().sequenceList().counters(now.fullName()::equals)) {
+            list.from(0)
+                    .forEachRemaining(
+                            counter -> {
+                                CounterChoice choice =
+                                        CounterPositions.counter(
+                                                now.definition().numbering(),
+                                                counter.series(),
+                                                counter.periodStart());
+                                found.put(
+                                        choice,
+                                        new AdvanceCounters.Position(
+                                                choice.series(),
+                                                choice.day(),
+                                                counter.lastValue(),
+                                                counter.isCalled()));
+                            });
+        }
+        // The documents were merged with these very positions, so the plan cannot differ.
+        return new Continuation(now.definition(), found, found);
     }
 
     private void reportPosition(OfflineGroup group, SequenceInfo sequence) {

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.recovery;
 
+import io.nextval.server.cli.backup.SequenceChanges;
 import io.nextval.server.cli.documents.DocumentSources;
 import io.nextval.server.cluster.directory.StoppedNode;
 import io.nextval.server.command.NodeRecord;
@@ -46,12 +47,19 @@ public final class Recovery {
      *     none has the state of some slot
      */
     public Recovery(StoppedNode node, List<StoppedNode> retired, long margin) {
-        this(node, retired, margin, DocumentSources.NONE);
+        this(node, retired, margin, DocumentSources.NONE, new SequenceChanges());
     }
 
-    /** Like the other constructor, but a sequence with documents continues directly after them. */
+    /**
+     * Like the other constructor, but it first applies the changes, and a sequence with documents
+     * continues directly after them.
+     */
     public Recovery(
-            StoppedNode node, List<StoppedNode> retired, long margin, DocumentSources documents) {
+            StoppedNode node,
+            List<StoppedNode> retired,
+            long margin,
+            DocumentSources documents,
+            SequenceChanges changes) {
         this.node = node;
         retired.forEach(this::addSurvivor);
         List<Replay> replays = new ArrayList<>();
@@ -72,7 +80,8 @@ public final class Recovery {
                         address.host(),
                         0,
                         "");
-        this.groups = new RecoveredGroups(replays, older, history, survivor, margin, documents);
+        this.groups =
+                new RecoveredGroups(replays, older, history, survivor, margin, documents, changes);
     }
 
     /** A survivor that could start again could form a quorum, and issue the same numbers. */

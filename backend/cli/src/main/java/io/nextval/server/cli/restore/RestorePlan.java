@@ -1,9 +1,12 @@
 package io.nextval.server.cli.restore;
 
+import io.nextval.server.cli.backup.DumpPages;
 import io.nextval.server.cli.backup.DumpPositions;
 import io.nextval.server.cli.backup.DumpSource;
+import io.nextval.server.cli.backup.LivePositions;
 import io.nextval.server.cli.backup.MarginEstimate;
 import io.nextval.server.cli.backup.RecordSpool;
+import io.nextval.server.cli.backup.SequenceChanges;
 import io.nextval.server.cli.documents.DocumentSources;
 import io.nextval.server.cli.documents.Verdict;
 import io.nextval.server.config.StartupException;
@@ -27,10 +30,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /**
  * Decides where each sequence of a dump continues, and writes the dump again with those positions.
@@ -43,8 +48,15 @@ public final class RestorePlan implements Closeable {
     private final DocumentSources documents;
     private final @Nullable Long chosenMargin;
     private final Duration age;
-    private final Verdict verdict = new Verdict();
+    private final Verdict verdict = new Verdict("before you start the applications");
+    private final RestoreScope scope;
     private final Map<QualifiedName, RestoredSequence> sequences = new LinkedHashMap<>();
+
+    /** The sequences that are newer than the dump. */
+    private final Set<QualifiedName> added = new LinkedHashSet<>();
+
+    /** How many sequences of the dump the user has selected, the kept ones included. */
+    private long selected;
 
     /** The sequence whose CREATE SEQUENCE was read last. */
     private @Nullable QualifiedName created;
@@ -55,11 +67,13 @@ public final class RestorePlan implements Closeable {
     public RestorePlan(
             DumpPositions positions,
             DocumentSources documents,
+            RestoreScope scope,
             @Nullable Long margin,
             Instant now) {
 
         this.positions = positions;
         this.documents = documents;
+        this.scope = scope;
         this.chosenMargin = margin;
         this.age =
                 now.isBefore(positions.taken())
@@ -68,18 +82,21 @@ public final class RestorePlan implements Closeable {
     }
 
     /** Reads the dump and the documents, and writes the statements of the restore. */
-    public void write(DumpSource dump, RecordSpool out) throws IOException, SQLException {
+    public void write(DumpSource source, SequenceChanges changes, RecordSpool out)
+            throws IOException, SQLException {
+        ChangedDump dump = new ChangedDump(source, positions, changes);
         try (RecordSpool keys = new RecordSpool();
                 RecordSpool others = new RecordSpool()) {
             // The settings of counters follow their positions, and decide how those are read.
             dump.read(
                     statement -> {
-                        survey(statement, sequenceOf(statement));
-                        if (!RestoredSequence.marksExhausted(statement)) {
+                        survey(statement, sequenceOf(statement), dump);
+                        if (!RestoredSequence.marksExhausted(statement) && !isNeedless(statement)) {
                             (statement instanceof AddKeys ? keys : others).take(statement);
                         }
                     });
-            documents.requireKnown(sequences::containsKey, "the dump");
+            documents.requireKnown(
+                    name -> sequences.containsKey(name) || scope.kept().contains(name), "the dump");
             if (!documents.bySequence().isEmpty()) {
                 others.read(this::collect);
                 keys.read(this::collect);
@@ -94,6 +111,12 @@ public final class RestorePlan implements Closeable {
             // A load closes periods before their keys, so the keys follow all accounts.
             keys.read(out);
         }
+    }
+
+    /** Whether a statement has keys or accounts of a sequence that is not loaded. */
+    private boolean isNeedless(Statement statement) {
+        return (statement instanceof AddKeys || statement instanceof AddAccounts)
+                && sequenceOf(statement) == null;
     }
 
     private void collect(Statement statement) {
@@ -112,14 +135,28 @@ public final class RestorePlan implements Closeable {
         }
     }
 
-    private void survey(Statement statement, @Nullable RestoredSequence sequence)
+    private void survey(Statement statement, @Nullable RestoredSequence sequence, ChangedDump dump)
             throws IOException {
         try {
             if (statement instanceof CreateSequence create) {
                 QualifiedName name = qualified(create.name());
-                sequences.put(
-                        name,
-                        new RestoredSequence(name, create, positions, margin(name), documents));
+                selected += scope.selected().test(name) ? 1 : 0;
+                if (scope.loads(name)) {
+                    sequences.put(
+                            name,
+                            new RestoredSequence(
+                                    name,
+                                    create,
+                                    positions,
+                                    margin(name),
+                                    dump.isNew(name),
+                                    documents));
+                    if (dump.isNew(name)) {
+                        added.add(name);
+                    }
+                } else if (scope.selected().test(name)) {
+                    verdict.addKept(name);
+                }
             } else if (sequence != null) {
                 sequence.survey(statement);
             }
@@ -184,7 +221,7 @@ public final class RestorePlan implements Closeable {
                         StartupException.EXIT_FAILURE,
                         "nothing was written: sequence "
                                 + each.getKey().toSql()
-                                + " of this cluster has skipped a margin or issued later numbers, and never moves back. If it has issued none, drop it and run the command again; otherwise use nextval reconcile");
+                                + " of this cluster has skipped a margin or issued later numbers, and never moves back. To keep its gap, leave it out with --exclude, and check it with nextval audit. Only if no client has drawn from it in this cluster, drop it and run the command again");
             }
         }
     }
@@ -206,6 +243,13 @@ public final class RestorePlan implements Closeable {
             MarginEstimate estimate = estimate(name);
             if (documents.has(name)) {
                 lines.addAll(each.getValue().report());
+            } else if (added.contains(name)) {
+                lines.add(
+                        String.format(
+                                Locale.ROOT,
+                                "warning: set --margin or give the documents of %s if it has issued more than %,d values. It is newer than the dump, so its rate is unknown.",
+                                name.toSql(),
+                                margin(name)));
             } else if (positions
                     .rates()
                     .getOrDefault(name, DumpPositions.Rate.NONE)
@@ -225,7 +269,9 @@ public final class RestorePlan implements Closeable {
                         String.format(
                                 Locale.ROOT,
                                 "%s%s skips %,d values, as %s says. The estimate is %,d: %s",
-                                margin(name) < estimate.values() ? "warning: " : "",
+                                margin(name) < estimate.values()
+                                        ? "warning: check that this margin is enough: "
+                                        : "",
                                 name.toSql(),
                                 margin(name),
                                 chosenMargin != null ? "--margin" : "the dump",
@@ -234,9 +280,9 @@ public final class RestorePlan implements Closeable {
             }
             if (each.getValue().isExhaustedByMargin()) {
                 lines.add(
-                        "warning: the margin exhausts "
+                        "warning: give the documents of "
                                 + name.toSql()
-                                + " or some of its counters; give its documents or a smaller --margin, or widen its range afterwards");
+                                + ", or widen its range afterwards: the margin exhausts it or some of its counters");
             }
         }
         if (idle > 0) {
@@ -245,15 +291,37 @@ public final class RestorePlan implements Closeable {
                             Locale.ROOT,
                             positions.hasRates()
                                     ? "Sequences that issued nothing in the day before the dump skip %,d values: %,d of them."
-                                    : "warning: the dump has no rates, so sequences without documents skip %,d values: %,d of them. If one has issued more since the dump, set --margin.",
+                                    : "warning: set --margin if a sequence has issued more than %,d values since the dump. That is what sequences without documents skip, because the dump has no rates: %,d of them.",
                             idleMargin,
                             idle));
         }
         return lines;
     }
 
-    /** What the operator must check; after {@link #write}. */
-    public Verdict verdict() {
+    /** Whether the user has selected any sequence of the dump; after {@link #write}. */
+    public boolean selectsAny() {
+        return selected > 0;
+    }
+
+    /**
+     * Reads the positions back from the cluster, and returns what the operator must do. Call it
+     * once, after the load.
+     */
+    public Verdict verdict(Connection cluster, boolean dryRun) throws SQLException {
+        Map<QualifiedName, DumpPages.Sequence> live =
+                new DumpPages(cluster).sequences(sequences::containsKey);
+        for (Map.Entry<QualifiedName, RestoredSequence> each : sequences.entrySet()) {
+            DumpPages.Sequence here = live.get(each.getKey());
+            each.getValue()
+                    .judge(
+                            here == null ? null : LivePositions.read(cluster, here),
+                            dryRun,
+                            verdict);
+        }
+        if (!added.isEmpty()) {
+            verdict.require(
+                    "Repeat the statements that gave the sequences of --changes their owners and privileges. They now belong to the user of this command.");
+        }
         return verdict;
     }
 

@@ -7,6 +7,7 @@ import io.nextval.server.cli.backup.CounterPositions;
 import io.nextval.server.cli.backup.CounterSettings;
 import io.nextval.server.cli.backup.Definitions;
 import io.nextval.server.cli.backup.DumpPositions;
+import io.nextval.server.cli.backup.LivePositions;
 import io.nextval.server.cli.backup.LiveSequence;
 import io.nextval.server.cli.backup.PackedKey;
 import io.nextval.server.cli.backup.Position;
@@ -14,6 +15,7 @@ import io.nextval.server.cli.backup.PositionRule;
 import io.nextval.server.cli.backup.RecordBatches;
 import io.nextval.server.cli.backup.RecordSink;
 import io.nextval.server.cli.backup.RecordSpool;
+import io.nextval.server.cli.documents.Continuation;
 import io.nextval.server.cli.documents.DocumentMerge;
 import io.nextval.server.cli.documents.DocumentSources;
 import io.nextval.server.cli.documents.MergeSummary;
@@ -21,6 +23,7 @@ import io.nextval.server.cli.documents.Purpose;
 import io.nextval.server.cli.documents.Verdict;
 import io.nextval.server.command.AccountBatch;
 import io.nextval.server.command.AccountEntry;
+import io.nextval.server.command.CounterChoice;
 import io.nextval.sql.Days;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;
@@ -42,7 +45,11 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * One sequence of a {@link RestorePlan}. It sees its statements in three passes: {@link #survey},
@@ -54,6 +61,7 @@ final class RestoredSequence implements Closeable {
     private final SequenceDefinition definition;
     private final DumpPositions positions;
     private final long margin;
+    private final boolean isNew;
     private final DocumentSources documents;
     private @Nullable DocumentMerge merge;
     private @Nullable MergeSummary summary;
@@ -72,11 +80,20 @@ final class RestoredSequence implements Closeable {
      */
     private @Nullable Long furthest;
 
+    /** The positions that the load should reach. A later one of the same counter counts. */
+    private final List<AdvanceCounters.Position> planned = new ArrayList<>(1);
+
+    /**
+     * Begins a sequence.
+     *
+     * @param isNew whether it is newer than the dump, so that its position lacks the dump's margin
+     */
     RestoredSequence(
             QualifiedName name,
             CreateSequence create,
             DumpPositions positions,
             long margin,
+            boolean isNew,
             DocumentSources documents)
             throws SqlException {
         this.name = name;
@@ -85,6 +102,7 @@ final class RestoredSequence implements Closeable {
         this.positions = positions;
         this.documents = documents;
         this.margin = margin;
+        this.isNew = isNew;
         this.original = definition;
     }
 
@@ -156,24 +174,20 @@ final class RestoredSequence implements Closeable {
         }
     }
 
-    /** Compares the documents, if there are any, and adds the sequence to the verdict. */
+    /** Compares the documents, if there are any, or adds the margin to the verdict. */
     void merge(Verdict verdict) throws IOException {
         if (merge == null) {
             verdict.add(name, definition, margin);
         } else {
             summary = merge.merge(documents.of(name), rule());
-            verdict.add(name, summary);
         }
     }
 
     /** The position of a sequence without counters. */
     private AdvanceCounters.Position ownPosition() {
-        AdvanceCounters.Position exact =
-                positions.exact(
-                        name,
-                        definition,
-                        new AdvanceCounters.Position(
-                                "", Days.NONE, definition.start(), exhaustedInDump));
+        AdvanceCounters.Position dumped =
+                new AdvanceCounters.Position("", Days.NONE, definition.start(), exhaustedInDump);
+        AdvanceCounters.Position exact = isNew ? dumped : positions.exact(name, definition, dumped);
         return furthest == null ? exact : rule().past(exact, furthest);
     }
 
@@ -188,9 +202,10 @@ final class RestoredSequence implements Closeable {
             begin(out);
         } else if (statement instanceof AdvanceCounters advance) {
             if (merge == null) {
-                out.takeAll(
-                        RecordBatches.positions(
-                                name, advance.positions().stream().map(this::skipped).toList()));
+                List<AdvanceCounters.Position> to =
+                        advance.positions().stream().map(this::skipped).toList();
+                planned.addAll(to);
+                out.takeAll(RecordBatches.positions(name, to));
             }
         } else if (statement instanceof AlterCounters alter
                 && alter.setting() != Setting.CLOSE_BEFORE) {
@@ -216,6 +231,7 @@ final class RestoredSequence implements Closeable {
         AdvanceCounters.Position from = merge == null ? ownPosition() : merge.ownPosition();
         long skip = merge == null ? margin : 0;
         Position to = new PositionRule(definition, skip).continued(from.value(), from.called());
+        planned.add(new AdvanceCounters.Position("", Days.NONE, to.value(), to.ended()));
         exhaustedByMargin = to.cut() && skip > 0;
         out.take(new CreateSequence(create.name(), false, create.options().withStart(to.value())));
         if (to.ended()) {
@@ -241,7 +257,10 @@ final class RestoredSequence implements Closeable {
             merge.writeTo(
                     record -> {
                         // Without counters, the position is the START that begin() has written.
-                        if (hasCounters() || !(record instanceof AdvanceCounters)) {
+                        if (!(record instanceof AdvanceCounters advance)) {
+                            out.take(record);
+                        } else if (hasCounters()) {
+                            planned.addAll(advance.positions());
                             out.take(record);
                         }
                     });
@@ -267,6 +286,56 @@ final class RestoredSequence implements Closeable {
                         new LiveSequence(cluster, name, here).ownPosition(),
                         wanted,
                         definition.increment());
+    }
+
+    /**
+     * Adds to the verdict where the sequence continues.
+     *
+     * @param live its positions after the load; null if the cluster lacks it
+     * @param dryRun whether the load has yet to move the counters that are behind
+     */
+    void judge(@Nullable LivePositions live, boolean dryRun, Verdict verdict) {
+        Map<CounterChoice, AdvanceCounters.Position> wanted = new HashMap<>();
+        planned.forEach(
+                at ->
+                        wanted.put(
+                                CounterPositions.counter(
+                                        definition.numbering(), at.series(), at.day()),
+                                at));
+        Map<CounterChoice, AdvanceCounters.Position> found =
+                new HashMap<>(live == null ? Map.of() : live.counters());
+        if (dryRun) {
+            wanted.forEach(
+                    (counter, to) ->
+                            found.merge(
+                                    counter,
+                                    to,
+                                    (now, later) ->
+                                            CounterPositions.isBehind(
+                                                            now, later, definition.increment())
+                                                    ? later
+                                                    : now));
+        }
+        Predicate<CounterChoice> closed =
+                counter ->
+                        rule().isClosed(counter.day())
+                                || (live != null && live.isClosed(counter.day()));
+        wanted.keySet().removeIf(closed);
+        found.keySet().removeIf(closed);
+        // Only a counter that the plan has can be behind it.
+        found.entrySet()
+                .removeIf(
+                        each ->
+                                !wanted.containsKey(each.getKey())
+                                        && !CounterPositions.hasPassed(
+                                                each.getValue(),
+                                                original.start(),
+                                                definition.increment()));
+        Continuation continuation = new Continuation(original, wanted, found);
+        verdict.verify(name, continuation);
+        if (summary != null) {
+            verdict.add(name, summary, continuation);
+        }
     }
 
     List<String> report() {

@@ -2,6 +2,7 @@ package io.nextval.server.cli.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.server.cli.backup.SequenceChanges;
 import io.nextval.server.cli.documents.DocumentSources;
 import io.nextval.server.command.AddGroupCommand;
 import io.nextval.server.command.AdoptSlotsCommand;
@@ -301,6 +302,12 @@ final class RecordedCluster implements TransferProtocol.Groups<RuntimeException>
         }
         NodeRecord survivor = new NodeRecord("n1", new UUID(2, 2), "db1:7651", "db1", 0, "");
         return new RecoveredGroups(
-                replays, List.of(older), history, survivor, MARGIN, DocumentSources.NONE);
+                replays,
+                List.of(older),
+                history,
+                survivor,
+                MARGIN,
+                DocumentSources.NONE,
+                new SequenceChanges());
     }
 }

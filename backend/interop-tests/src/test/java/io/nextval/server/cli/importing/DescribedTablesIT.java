@@ -76,7 +76,7 @@ final class DescribedTablesIT {
 
         assertThat(restore.out())
                 .contains("wait for their numbers: 2", "drafts, left out: 1")
-                .doesNotContain("must be drafts", "warning: newer documents");
+                .doesNotContain("must be drafts", "without an idempotency key");
         assertThat(accounts())
                 .satisfiesExactly(
                         row -> assertThat(row).isEqualTo("acme|1|settled|" + NAME + ":1"),

@@ -159,7 +159,7 @@ public enum CatalogView {
             Fill.ALL,
             "schema text, name text, create_statement text, more_statements text,"
                     + " last_value int8, is_called bool, has_keys bool, damaged bool,"
-                    + " drawn_last_hour int8, drawn_last_day int8"),
+                    + " drawn_last_hour int8, drawn_last_day int8, id int8"),
     PG_RANGE("pg_catalog", Fill.HINTS, PgColumns.RANGE),
     PG_POLICY("pg_catalog", Fill.HINTS, PgColumns.POLICY),
     SERIES(

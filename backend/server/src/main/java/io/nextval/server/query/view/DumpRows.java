@@ -148,7 +148,8 @@ public final class DumpRows {
                 info.sequenceUsage().keys() > 0,
                 info.isDamaged(),
                 info.drawnLastHour(),
-                info.drawnLastDay());
+                info.drawnLastDay(),
+                info.id());
     }
 
     /**

@@ -1,0 +1,180 @@
+package io.nextval.server.cli.backup;
+
+import io.nextval.server.config.StartupException;
+import io.nextval.sql.AlteredDefinition;
+import io.nextval.sql.Parser;
+import io.nextval.sql.QualifiedName;
+import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.SequenceOptions;
+import io.nextval.sql.SqlException;
+import io.nextval.sql.statement.AlterSequence;
+import io.nextval.sql.statement.CreateSchema;
+import io.nextval.sql.statement.CreateSequence;
+import io.nextval.sql.statement.Statement;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * The statements that have created or altered sequences after a dump, or after the last surviving
+ * log entry. A restore or a recovery applies them before it reads the documents. One thread.
+ *
+ * <p>A new sequence counts as known and unused, so it follows its documents or skips the margin
+ * like any other. A known sequence must keep what gives its positions their meaning.
+ */
+public final class SequenceChanges {
+    private final Set<String> schemas = new LinkedHashSet<>();
+    private final Map<QualifiedName, List<Change>> bySequence = new LinkedHashMap<>();
+
+    /** A statement, and its file and line. */
+    private record Change(String where, Statement statement) {}
+
+    /**
+     * Adds a statement. A name without a schema is in {@code public}.
+     *
+     * @param where its file and line
+     * @throws StartupException if it is invalid, or of another kind
+     */
+    public void add(String where, String sql) {
+        Statement statement;
+        try {
+            statement = Parser.parse(sql);
+        } catch (SqlException e) {
+            throw refusal(where, e.getMessage());
+        }
+        if (statement instanceof CreateSchema create) {
+            schemas.add(create.name());
+        } else if (statement instanceof CreateSequence create) {
+            schemas.add(Objects.requireNonNullElse(create.name().schema(), "public"));
+            add(create.name(), new Change(where, statement));
+        } else if (statement instanceof AlterSequence alter) {
+            add(alter.name(), new Change(where, statement));
+        } else {
+            throw refusal(
+                    where,
+                    "--changes takes only CREATE SCHEMA, CREATE SEQUENCE, and ALTER SEQUENCE with the options of CREATE SEQUENCE; run this statement afterwards, before you start the applications");
+        }
+    }
+
+    private void add(QualifiedName name, Change change) {
+        bySequence
+                .computeIfAbsent(
+                        new QualifiedName(
+                                Objects.requireNonNullElse(name.schema(), "public"), name.name()),
+                        first -> new ArrayList<>())
+                .add(change);
+    }
+
+    /** The schemas that must exist. */
+    public Set<String> schemas() {
+        return schemas;
+    }
+
+    /** The sequences that are created or altered, by names that have their schema. */
+    public Set<QualifiedName> sequences() {
+        return bySequence.keySet();
+    }
+
+    /** The options of each ALTER SEQUENCE of one of the {@link #sequences}, in order. */
+    public List<SequenceOptions> alterations(QualifiedName name) {
+        return of(name).stream()
+                .map(Change::statement)
+                .filter(AlterSequence.class::isInstance)
+                .map(statement -> ((AlterSequence) statement).options())
+                .toList();
+    }
+
+    private List<Change> of(QualifiedName name) {
+        return Objects.requireNonNull(bySequence.get(name));
+    }
+
+    /**
+     * Returns the definition of one of the {@link #sequences} after its statements.
+     *
+     * @param known its definition before; null if there is none
+     * @param place where that comes from, such as "the dump"
+     * @throws StartupException if a statement cannot be applied
+     */
+    public SequenceDefinition apply(
+            QualifiedName name, @Nullable SequenceDefinition known, String place) {
+        SequenceDefinition now = known;
+        for (Change change : of(name)) {
+            String problem;
+            try {
+                if (change.statement instanceof CreateSequence create) {
+                    if (now != null && !create.ifNotExists()) {
+                        throw refusal(
+                                change.where,
+                                (known == null ? "this file" : place)
+                                        + " already has sequence "
+                                        + name.toSql()
+                                        + "; delete this statement from the file");
+                    }
+                    now = now == null ? create.options().resolve() : now;
+                } else if (now == null) {
+                    throw refusal(
+                            change.where,
+                            place
+                                    + " has no sequence "
+                                    + name.toSql()
+                                    + "; correct the name, or add its CREATE SEQUENCE before this statement");
+                } else {
+                    now = alter(now, change, known != null);
+                }
+                problem = problem(now, known);
+            } catch (SqlException e) {
+                problem = e.getMessage();
+            }
+            if (problem != null) {
+                throw refusal(change.where, problem);
+            }
+        }
+        return Objects.requireNonNull(now);
+    }
+
+    private static SequenceDefinition alter(
+            SequenceDefinition now, Change change, boolean hasPositions) throws SqlException {
+        AlterSequence alter = (AlterSequence) change.statement;
+        SequenceDefinition to = AlteredDefinition.of(now, alter.options());
+        boolean countsAlike =
+                to.increment() == now.increment()
+                        && to.start() == now.start()
+                        && to.cycle() == now.cycle()
+                        && to.accounts() == now.accounts()
+                        && to.numbering().countsLike(now.numbering());
+        if (alter.restart() != null || (hasPositions && !countsAlike)) {
+            throw refusal(
+                    change.where,
+                    "--changes cannot RESTART a sequence, or change its INCREMENT, START, CYCLE, ACCOUNTS, SERIES or PER. Run this statement afterwards instead. Then, before you start the applications, move the sequence forward past the greatest number that they have stored; see docs/operate/move-forward.md");
+        }
+        return SequenceOptions.of(to).resolve();
+    }
+
+    private static @Nullable String problem(
+            SequenceDefinition now, @Nullable SequenceDefinition known) {
+        if (now.numbering().lacksSecret()) {
+            return "the FORMAT scrambles its numbers, and a new secret could repeat a text. Add the clause SECRET with the value that secret_of returned. If that is lost, see docs/incidents/restore-refusals.md#changes-since-the-backup";
+        }
+        return known != null && known.numbering().numbersLike(now.numbering())
+                ? null
+                : now.numbering().ambiguity(now.maxValue());
+    }
+
+    /** The refusal of the statements about one of the {@link #sequences}. */
+    public StartupException refusal(QualifiedName name, String problem) {
+        List<Change> all = of(name);
+        return refusal(all.get(all.size() - 1).where, problem);
+    }
+
+    private static StartupException refusal(String where, String problem) {
+        return new StartupException(
+                StartupException.EXIT_USAGE, where + ": " + problem + ". Nothing was changed");
+    }
+}
