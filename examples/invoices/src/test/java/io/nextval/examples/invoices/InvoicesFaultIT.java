@@ -166,9 +166,8 @@ final class InvoicesFaultIT {
                 0,
                 "restore \"$URL\" --from "
                         + dump
-                        + " --documents \"invoices=$DATABASE\" --query 'invoices="
-                        + QUERY
-                        + "'");
+                        + " --table invoices=invoice --database \"$DATABASE\" --id-column order_id"
+                        + " --number-column code --series-column tenant --date-column issued_on");
         Instance after = start(List.of(), database);
         awaitMore("numbered", BusyApplication.TENANTS, List.of(after));
         after.end();

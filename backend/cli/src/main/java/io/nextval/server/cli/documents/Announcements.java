@@ -19,12 +19,16 @@ import java.util.stream.Stream;
  * a file. One thread.
  */
 final class Announcements implements Closeable {
+    private static final int GAPS_NAMED_MAX = 10;
+
+    private final List<String> gaps = new ArrayList<>();
     private final FirstAccounts first;
     private final KnownNames known;
     private final UnannouncedFile file;
     private TableKeys keys = new TableKeys(List.of());
     private boolean hasTables;
     private boolean hasExports;
+    private boolean hasWaitingRows;
     private long keptOpen;
     private long reopened;
     private long awaited;
@@ -40,6 +44,7 @@ final class Announcements implements Closeable {
     void survey(List<UnnumberedRows> tables, int sources, DocumentJoin join) throws IOException {
         hasTables = !tables.isEmpty();
         hasExports = tables.size() < sources;
+        hasWaitingRows = tables.stream().anyMatch(table -> table.waitingCount() > 0);
         if (hasTables) {
             keys = new TableKeys(tables);
             join.visit(keys);
@@ -121,6 +126,19 @@ final class Announcements implements Closeable {
         return isAwaited;
     }
 
+    /**
+     * Notes numbers that were drawn after the records, and are on no document. A waiting row has
+     * probably drawn them, but so may a deleted row or another table. Only the operator can tell.
+     */
+    void skipped(long first, long last, String counter) {
+        if (hasWaitingRows && gaps.size() <= GAPS_NAMED_MAX) {
+            gaps.add(
+                    gaps.size() == GAPS_NAMED_MAX
+                            ? "and more"
+                            : first + (first == last ? "" : " to " + last) + " of " + counter);
+        }
+    }
+
     /** Writes the file, if a document is listed, and returns the lines of the verdict. */
     List<String> conclude() throws IOException {
         List<String> lines = new ArrayList<>();
@@ -128,7 +146,7 @@ final class Announcements implements Closeable {
             lines.add(
                     String.format(
                             Locale.ROOT,
-                            "Start the numbering before you audit or close a period. It will announce and settle the documents whose numbers are open: %,d. The listener may hear of some for the second time.",
+                            "No action is needed for the documents whose numbers are open: %,d. The numbering announces and settles them at its start, so the listener may hear of some again. Close no period until then.",
                             keptOpen + reopened));
         }
         if (awaited > 0) {
@@ -139,6 +157,12 @@ final class Announcements implements Closeable {
                                     ? "Check that the export is current. Open numbers that are on no document, and that the numbering stores if their rows still wait: %,d."
                                     : "No action is needed for the open numbers whose rows still wait, because the numbering stores them: %,d.",
                             awaited));
+        }
+        if (!gaps.isEmpty()) {
+            lines.add(
+                    "To close a gap, follow docs/incidents/restore.md#close-a-gap before you start the numbering. Rows wait for numbers, and may have drawn these skipped ones: "
+                            + String.join("; ", gaps)
+                            + ".");
         }
         if (file.count() > 0) {
             lines.add(

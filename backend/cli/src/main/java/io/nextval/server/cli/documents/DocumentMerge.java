@@ -470,6 +470,10 @@ public final class DocumentMerge implements RecordSink, Closeable {
                     counter.jump != null || isOld
                             ? counter.jump
                             : evidence.jump(choice, counter, document, next);
+            if (document.number() != next && !isOld) {
+                announcements.skipped(
+                        next, document.number() - definition.increment(), evidence.shown(choice));
+            }
             counter.moved = true;
             counter.latestDay = Math.max(counter.latestDay, document.day());
             counter.position =

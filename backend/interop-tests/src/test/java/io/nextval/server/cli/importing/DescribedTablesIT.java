@@ -10,6 +10,7 @@ import io.nextval.timeouts.Timeouts;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,7 +66,6 @@ final class DescribedTablesIT {
         settled(1, "acme");
         insert("invoice", 2, "acme", DAY, draw(NAME + ":2", "acme", DAY));
         insert("invoice", 3, "beta", DAY, "");
-        assertThat(draw(NAME + ":3", "beta", DAY)).isEqualTo("2026-1");
         Sql.execute(database, "INSERT INTO invoice VALUES (9, 'acme', NULL, NULL, FALSE)");
         dump();
         settled(4, "acme");
@@ -82,13 +82,78 @@ final class DescribedTablesIT {
                         row -> assertThat(row).isEqualTo("acme|1|settled|" + NAME + ":1"),
                         row -> assertThat(row).isEqualTo("acme|2|open|" + NAME + ":2"),
                         row -> assertThat(row).isEqualTo("acme|3|open|" + NAME + ":4"),
-                        row -> assertThat(row).matches("acme\\|4\\|open\\|refund.code@\\w+:4"),
-                        row -> assertThat(row).isEqualTo("beta|1|open|" + NAME + ":3"));
+                        row -> assertThat(row).matches("acme\\|4\\|open\\|refund.code@\\w+:4"));
         done(run("restore", "--dump", dumpFile(), table("invoice"), table("refund")));
         assertThat(announced("refund", 1)).containsExactly("4 2026-4");
         assertThat(announced("invoice", 4))
                 .containsExactlyInAnyOrder("2 2026-2", "3 2026-1", "4 2026-3", "5 2026-5");
         done(run("audit", "--open-minutes=0", table("invoice"), table("refund")));
+    }
+
+    @Test
+    void theLastNumberOfACounterMayBeOpenForARowThatWaits() throws Exception {
+        settled(1, "acme");
+        insert("invoice", 2, "acme", DAY, "");
+        insert("invoice", 3, "beta", DAY, "");
+        assertThat(draw(NAME + ":2", "acme", DAY)).isEqualTo("2026-2");
+        assertThat(draw(NAME + ":3", "beta", DAY)).isEqualTo("2026-1");
+        dump();
+
+        assertThat(done(restore(table("invoice"))).out()).contains("the numbering stores them: 2");
+
+        assertThat(accounts()).endsWith("acme|2|open|" + NAME + ":2", "beta|1|open|" + NAME + ":3");
+    }
+
+    @Test
+    void aLostNumberIsNotGivenToAWaitingRowOnAGuess() throws Exception {
+        settled(1, "acme");
+        dump();
+        insert("invoice", 2, "acme", DAY, "");
+        assertThat(draw(NAME + ":2", "acme", DAY)).isEqualTo("2026-2");
+        settled(3, "acme");
+
+        assertThat(done(restore(table("invoice"))).out())
+                .contains("To close a gap", "2 of series \"acme\" in 2026");
+        assertThat(accounts()).contains("acme|2|skipped|");
+
+        Sql.execute(database, "UPDATE invoice SET code = '2026-2' WHERE id = 2");
+        done(run("reconcile", table("invoice")));
+        assertThat(announced("invoice", 2)).containsExactlyInAnyOrder("2 2026-2", "3 2026-3");
+    }
+
+    @Test
+    @Tag("nightly")
+    void summarizedNumbersShowTheNameOfTheirTableAndMatchBareIds() throws Exception {
+        StringBuilder rows = new StringBuilder("series,on_date,code,key\n");
+        for (int id = 1; id <= 3; id++) {
+            settled(id, "acme");
+            rows.append("acme,%s,2026-%d,%d\n".formatted(DAY, id, id));
+        }
+        Sql.execute(CLUSTER, "ALTER SEQUENCE inv KEEP KEYS '1 second' SUMMARIZE AFTER '1 second'");
+        await().atMost(Duration.ofSeconds(Timeouts.seconds(60)))
+                .until(() -> accounts().stream().allMatch(row -> row.contains("summarized")));
+        dump();
+        settled(4, "acme");
+
+        done(restore(export(rows.toString())));
+        done(run("audit", export(rows.toString())));
+        done(restore(table("invoice")));
+
+        assertThat(accounts()).endsWith("acme|4|open|" + NAME + ":4");
+    }
+
+    @Test
+    void reconcileDoesNotAnnounceTheDocumentsOfAnEarlierSystem() throws Exception {
+        Sql.execute(
+                CLUSTER,
+                "SELECT advance('inv', 1, 'the previous system', series => 'acme', on_date => '"
+                        + DAY
+                        + "')");
+        insert("invoice", 1, "acme", DAY, "2026-1");
+
+        done(run("reconcile", table("invoice")));
+
+        assertThat(accounts()).singleElement().asString().startsWith("acme|1|settled|");
     }
 
     @Test
