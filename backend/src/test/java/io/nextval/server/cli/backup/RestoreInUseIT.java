@@ -99,6 +99,21 @@ final class RestoreInUseIT {
         assertThat(Sql.next(URL, "ids")).isEqualTo(1002);
     }
 
+    /** No dump up to release 0.4.0 has ids, so those depend on the same rule. */
+    @Test
+    void recognizesTheFirstSequenceOfASlotWithoutItsId() throws Exception {
+        StoredState.run(URL, "CREATE SEQUENCE stays", "CREATE SEQUENCE replaced");
+        invoices.dump(URL);
+        assertThat(Files.readString(Path.of(invoices.dumpFile())))
+                .doesNotContain("-- Sequence: public stays", "-- Sequence: public replaced");
+        StoredState.run(URL, "DROP SEQUENCE replaced", "CREATE SEQUENCE replaced");
+
+        invoices.restore(URL).done();
+
+        assertThat(Sql.next(URL, "stays")).isEqualTo(1);
+        assertThat(Sql.next(URL, "replaced")).isEqualTo(1001);
+    }
+
     @Test
     void anotherClusterHasKeptNothingAlthoughItsSequenceHasTheSameId() throws Exception {
         String name = "only_here";

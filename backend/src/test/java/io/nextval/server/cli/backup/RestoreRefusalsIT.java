@@ -219,7 +219,6 @@ final class RestoreRefusalsIT {
             invoices.issue(url, "acme", "2026-12-30");
             invoices.issue(url, "beta", "2026-12-30");
             invoices.loseLast();
-            Sql.rows(url, "SELECT name FROM nextval.sequences");
         }
         // The surviving log lacks what follows.
         StoredState.run(SOURCE, Invoices.CREATE, NEW_FORMAT);
