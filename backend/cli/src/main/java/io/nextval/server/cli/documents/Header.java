@@ -36,7 +36,7 @@ final class Header {
     private static final Pattern DATE_OF_ISSUE =
             Pattern.compile(
                     DOCUMENT
-                            + "(date|datum)|(issued|invoiced)(on|at|date)?|issuedate|date(ofissue|issued|ofinvoice)"
+                            + "(date|datum)|(issued|invoiced)(on|at|date)?|issuedate|ondate|date(ofissue|issued|ofinvoice)"
                             + "|(ausstellungs|factuur|faktura)?datum|date(de)?(facture|facturation|emission)|datedemission"
                             + "|fecha((de)?(factura|emision|expedicion))?|data(da|de|di)?(fattura|fatura|documento|emissione|emissao)");
 

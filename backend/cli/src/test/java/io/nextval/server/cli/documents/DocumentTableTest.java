@@ -199,6 +199,13 @@ final class DocumentTableTest {
     }
 
     @Test
+    void findsTheDatesUnderTheirHeaderInWords() throws IOException {
+        assertThat(documents("key,number,On Date\na,1,2026-03-30\n", "PER YEAR"))
+                .map(row -> Days.text(row.day()))
+                .containsExactly("2026-03-30");
+    }
+
+    @Test
     void theCodesShowWhereTheYearIs() throws IOException {
         String format = "PER YEAR FORMAT 'A-{YYYY}-{N}'";
         String csv = "key,code,date\na,A-2026-1,17.03.26\nb,A-2026-2,01.04.26\n";
