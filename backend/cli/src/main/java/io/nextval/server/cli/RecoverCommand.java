@@ -216,6 +216,7 @@ final class RecoverCommand implements Callable<Integer> {
                                 + start(node)
                                 + " # with your other options, but without --peers\n"
                                 + DumpMarks.LOST_KEYS.formatted("the last entry in this log")
+                                + " This does not apply to the tables and the keys that you have given to this command."
                                 + "\nThen restart the applications, and let other nodes join."
                                 + "\nTake a new backup: the older ones lack the margin of this recovery, and could issue numbers twice.");
     }

@@ -5,6 +5,7 @@ import de.siegmar.fastcsv.writer.CsvWriter;
 import io.nextval.server.cli.backup.PrivateFile;
 import io.nextval.server.cli.spill.Codec;
 import io.nextval.server.cli.spill.SpillFile;
+import io.nextval.server.text.CsvText;
 import io.nextval.sql.Days;
 import io.nextval.sql.QualifiedName;
 
@@ -36,13 +37,13 @@ final class UnannouncedFile implements Closeable {
     void add(Document document, String cause) {
         List<String> row =
                 List.of(
-                        document.series(),
+                        CsvText.inert(document.series()),
                         document.statedDay() == Days.NONE ? "" : Days.text(document.statedDay()),
                         Long.toString(document.number()),
-                        document.code(),
-                        document.id(),
-                        document.where(),
-                        cause);
+                        CsvText.inert(document.code()),
+                        CsvText.inert(document.id()),
+                        CsvText.inert(document.where()),
+                        CsvText.inert(cause));
         rows.add(row);
         checksum.update(row.toString().getBytes(StandardCharsets.UTF_8));
     }
