@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** {@code nextval import} as a process of the built distribution. */
+/** {@code nextval import}, or another command, as a process of the built distribution. */
 final class ImportProcess implements AutoCloseable {
     private final Process process;
     private final Path out;
@@ -27,10 +27,15 @@ final class ImportProcess implements AutoCloseable {
 
     /** The command that starts it. */
     static List<String> command(String... args) {
+        List<String> command = launcher(args);
+        command.add(1, "import");
+        return command;
+    }
+
+    private static List<String> launcher(String... args) {
         Path home = Path.of(System.getProperty("nextval.distribution", ""));
         List<String> command = new ArrayList<>();
         command.add(home.resolve("bin/nextval").toString());
-        command.add("import");
         command.addAll(List.of(args));
         return command;
     }
@@ -38,9 +43,23 @@ final class ImportProcess implements AutoCloseable {
     /** Starts it; what it prints goes to files in the directory. */
     static ImportProcess start(Path directory, Map<String, String> environment, String... args)
             throws IOException {
+        return start(new ProcessBuilder(command(args)), directory, environment);
+    }
+
+    /** Starts any command, with the directory as its working directory. */
+    static ImportProcess startCommand(
+            Path directory, Map<String, String> environment, String... args) throws IOException {
+        return start(
+                new ProcessBuilder(launcher(args)).directory(directory.toFile()),
+                directory,
+                environment);
+    }
+
+    private static ImportProcess start(
+            ProcessBuilder builder, Path directory, Map<String, String> environment)
+            throws IOException {
         Path out = Files.createTempFile(directory, "out-", ".txt");
         Path err = Files.createTempFile(directory, "err-", ".txt");
-        ProcessBuilder builder = new ProcessBuilder(command(args));
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment().putAll(environment);
         builder.redirectOutput(out.toFile()).redirectError(err.toFile());
@@ -56,6 +75,15 @@ final class ImportProcess implements AutoCloseable {
 
     boolean runs() {
         return process.isAlive();
+    }
+
+    /** Stops it as a service manager does, and waits for its end. */
+    void terminate() throws InterruptedException {
+        process.destroy();
+        if (!process.waitFor(Timeouts.seconds(60), TimeUnit.SECONDS)) {
+            process.destroyForcibly();
+            throw new IllegalStateException("the command ignores SIGTERM");
+        }
     }
 
     ImportRun awaitEnd() throws IOException, InterruptedException {
