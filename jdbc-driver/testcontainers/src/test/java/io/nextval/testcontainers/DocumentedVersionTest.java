@@ -30,6 +30,7 @@ class DocumentedVersionTest {
     void everyFileThatNamesTheImageNamesThisVersion() throws IOException {
         assertNamesThisVersion("docs/develop/testing.md");
         assertNamesThisVersion("backend/docker/compose.yaml");
+        assertNamesThisVersion("backend/docker/compose-number.yaml");
         assertNamesThisVersion("backend/docker/kubernetes.yaml");
         assertNamesThisVersion("backend/docker/kubernetes-backup.yaml");
         assertNamesThisVersion("backend/docker/Dockerfile");

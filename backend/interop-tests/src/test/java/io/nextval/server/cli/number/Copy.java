@@ -59,6 +59,10 @@ final class Copy implements AutoCloseable {
                 .toList();
     }
 
+    String address() {
+        return address;
+    }
+
     String log() throws IOException {
         return Files.readString(log);
     }

@@ -7,6 +7,7 @@ import io.nextval.testkit.Sql;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -82,6 +83,35 @@ final class NumberJobsIT {
         assertThat(shop.codes()).containsExactly("10", "15");
         assertThat(Sql.rows(servers.database("plain"), "SELECT n FROM refund"))
                 .containsExactly("20");
+    }
+
+    @Test
+    void usageIsTheOnlyPrivilegeThatItNeeds() throws Exception {
+        Shop shop =
+                Shop.create(
+                        servers,
+                        "granted",
+                        "WITH SERIES PER YEAR FORMAT '{YYYY}-{X:8}' WITH DATES IN ORDER");
+        shop.insert("acme", "2026-03-03", 2);
+        shop.insert("acme", "2026-03-02", 1);
+        Sql.execute(servers.cluster(), "CREATE USER numbering");
+        run(shop, 2, "--user=numbering", "--once");
+        Sql.execute(servers.cluster(), "GRANT USAGE ON SEQUENCE granted TO numbering");
+        assertThat(run(shop, 0, "--user=numbering", "--dry-run")).contains("3 numbers, 1 to 3");
+        String ofOwner = run(shop, 0, "--dry-run");
+        run(shop, 0, "--user=numbering", "--once");
+        assertThat(ofOwner).contains(shop.codes().get(2) + " to " + shop.codes().get(1));
+    }
+
+    @Test
+    @Tag("nightly")
+    void takesMoreRowsThanOneSearchLists() throws Exception {
+        Shop shop = Shop.create(servers, "large");
+        shop.execute("ALTER TABLE invoice DISABLE TRIGGER USER");
+        shop.insert("acme", "2026-03-02", 100_300);
+        shop.execute("ANALYZE invoice");
+        assertThat(run(shop, 0, "--dry-run"))
+                .contains("100300 rows are due", "INV-2026-1 to INV-2026-100300");
     }
 
     @Test

@@ -85,6 +85,10 @@ final class NumberServiceIT {
             eventually(() -> assertThat(shop.codes()).endsWith("INV-2026-5"));
 
             assertThat(copy.get("/health/live")).startsWith("200");
+            String check =
+                    "NEXTVAL_HTTP=%s sh '%s/backend/docker/healthcheck' /health/ready"
+                            .formatted(copy.address(), Shop.ROOT.toAbsolutePath());
+            eventually(() -> assertThat(shell(check).code()).isZero());
             String manual = Files.readString(Shop.ROOT.resolve("docs/operate/number-service.md"));
             for (NumberMetric metric : NumberMetric.values()) {
                 assertThat(copy.metric(metric.exposedName())).hasSize(1);
@@ -217,6 +221,20 @@ final class NumberServiceIT {
         assertThat(outcome.code()).as(outcome.text()).isZero();
         assertThat(outcome.text().lines())
                 .containsSubsequence(block(readme, "text").lines().toList());
+    }
+
+    @Test
+    void systemdUnderstandsTheUnit() throws Exception {
+        assumeThat(Path.of("/usr/bin/systemd-analyze")).isExecutable();
+        Files.writeString(
+                servers.directory().resolve("nextval-number.service"),
+                Files.readString(
+                                Shop.ROOT.resolve(
+                                        "backend/src/main/assembly/conf/nextval-number.service"))
+                        .replace("/opt/nextval", Distribution.find().directory().toString()));
+        Shop.Outcome outcome = shell("systemd-analyze --man=no verify ./nextval-number.service");
+        assertThat(outcome.code()).as(outcome.text()).isZero();
+        assertThat(outcome.text()).doesNotContain("nextval-number");
     }
 
     private static String block(String page, String language) {
