@@ -98,11 +98,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>com.zaxxer</groupId>
-      <artifactId>HikariCP</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <!-- what the driver's classes need as long as they are not packed -->
       <groupId>com.ongres.scram</groupId>
       <artifactId>scram-client</artifactId>

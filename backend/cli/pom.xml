@@ -75,6 +75,10 @@
       <groupId>org.hdrhistogram</groupId>
       <artifactId>HdrHistogram</artifactId>
     </dependency>
+    <dependency>
+      <groupId>com.zaxxer</groupId>
+      <artifactId>HikariCP</artifactId>
+    </dependency>
     <!-- For the application's database. `nextval number` uses its API for notifications. -->
     <dependency>
       <groupId>org.postgresql</groupId>

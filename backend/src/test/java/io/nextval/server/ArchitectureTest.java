@@ -358,6 +358,7 @@ final class ArchitectureTest {
                         Map.entry("picocli..", List.of("cli")),
                         Map.entry("de.siegmar..", List.of("cli")),
                         Map.entry("org.apache.poi..", List.of("cli.workbook")),
+                        Map.entry("com.zaxxer..", List.of("cli.number")),
                         Map.entry("org.jline..", List.of("cli")),
                         Map.entry("org.HdrHistogram..", List.of("cli")),
                         Map.entry("io.prometheus..", List.of("monitoring.metrics")),

@@ -69,6 +69,9 @@
   <logger name="org.apache.ratis.server.raftlog" level="OFF" />
   <logger name="io.netty" level="WARN" />
 
+  <!-- The pool of `nextval number` reports each broken connection; the command logs the outage once. -->
+  <logger name="com.zaxxer.hikari" level="ERROR" />
+
   <root level="WARN">
     <appender-ref ref="log" />
   </root>

@@ -2,6 +2,9 @@ package io.nextval.server.cli.number;
 
 import static java.util.Objects.requireNonNullElse;
 
+import com.zaxxer.hikari.HikariConfig;
+import com.zaxxer.hikari.HikariDataSource;
+
 import io.nextval.numbering.sql.Connections;
 import io.nextval.server.cli.connect.SourceDatabase;
 
@@ -14,10 +17,13 @@ import java.util.Properties;
 
 /** The connections to one of the application's databases. Thread-safe. */
 final class DatabasePool implements Connections, AutoCloseable {
+    private static final int CONNECTIONS_MAX = 8;
+    private static final int IDLE_CONNECTIONS = 2;
+    private static final long BORROW_MILLIS = 5_000;
     private static final int SOCKET_SECONDS = 60;
 
     private final SourceDatabase database;
-    private final Driver driver;
+    private final HikariDataSource pool;
 
     /** Says that no connection could be opened. */
     static final class Unreachable extends SQLNonTransientConnectionException {
@@ -31,7 +37,24 @@ final class DatabasePool implements Connections, AutoCloseable {
     /** Loads the driver. The database need not be reachable. */
     DatabasePool(SourceDatabase database) throws IOException, SQLException {
         this.database = database;
-        this.driver = database.driver();
+        Driver driver = database.driver();
+        Thread thread = Thread.currentThread();
+        ClassLoader own = thread.getContextClassLoader();
+        thread.setContextClassLoader(driver.getClass().getClassLoader()); // where the pool looks
+        try {
+            HikariConfig config = new HikariConfig();
+            config.setDriverClassName(driver.getClass().getName());
+            config.setJdbcUrl(database.url());
+            config.setDataSourceProperties(properties());
+            config.setMaximumPoolSize(CONNECTIONS_MAX);
+            config.setMinimumIdle(IDLE_CONNECTIONS);
+            config.setConnectionTimeout(BORROW_MILLIS);
+            config.setValidationTimeout(BORROW_MILLIS / 2);
+            config.setInitializationFailTimeout(-1);
+            this.pool = new HikariDataSource(config);
+        } finally {
+            thread.setContextClassLoader(own);
+        }
     }
 
     SourceDatabase database() {
@@ -70,19 +93,22 @@ final class DatabasePool implements Connections, AutoCloseable {
         }
     }
 
-    /** The driver's exception may quote the URL. */
+    /** The pool's own exception says only that it has waited, and its cause may quote the URL. */
     private Connection borrow() throws Unreachable {
         try {
-            return driver.connect(database.url(), properties());
+            return pool.getConnection();
         } catch (SQLException e) {
             throw new Unreachable(
-                    "cannot connect to " + database.shown() + ": " + database.words(e),
+                    "cannot connect to "
+                            + database.shown()
+                            + ": "
+                            + database.words(e.getCause() instanceof Exception cause ? cause : e),
                     requireNonNullElse(e.getSQLState(), "08001"));
         }
     }
 
     @Override
     public void close() {
-        // Each connection is closed after its use.
+        pool.close();
     }
 }
