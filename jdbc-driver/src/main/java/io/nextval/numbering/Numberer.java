@@ -36,6 +36,7 @@ public final class Numberer {
     private final Scheduler.Task task;
     private final String action;
     private final AtomicBoolean hasSearched = new AtomicBoolean();
+    private volatile boolean staysReady;
 
     // What follows is confined to the task.
     private long notBeforeNanos;
@@ -124,6 +125,14 @@ public final class Numberer {
         parts.announcer.start();
     }
 
+    /**
+     * From now on, checks the table's name directly after each search, and not before the next
+     * draw. A lone row then gets its number sooner, and an idle table causes more queries.
+     */
+    public void stayReady() {
+        staysReady = true;
+    }
+
     /** Settles from now on without gathering numbers first. */
     void hurry() {
         parts.announcer.hurry();
@@ -203,10 +212,18 @@ public final class Numberer {
         if (search.isPending() && now - searchEndNanos < 0) {
             return searchEndNanos - now;
         }
-        if (hasSearched.getAndSet(false)) {
+        boolean searched = hasSearched.getAndSet(false);
+        if (searched) {
             pass.tidy();
         }
         runPass();
+        if (searched && staysReady && !isFailing() && !parts.backlog.turns(Turns::hasReadyLanes)) {
+            try {
+                parts.identity.confirm(parts.sequences);
+            } catch (SQLException | RuntimeException e) {
+                // The name is still expired, so the next pass derives it, and reports any failure.
+            }
+        }
         if (!parts.backlog.turns(Turns::hasReadyLanes) && search.takeMore()) {
             search.request();
         }

@@ -49,6 +49,23 @@ final class TableIdentity {
         return known;
     }
 
+    /**
+     * Derives expired names while no row waits, so that the next row need not wait for it. This can
+     * only confirm proven names, and only with a witness. Any other result leaves them expired.
+     */
+    void confirm(Sequences sequences) throws SQLException {
+        Names known = names;
+        if (known != null && known.isProven() && witness != null && expired.getAndSet(false)) {
+            boolean same = false;
+            try {
+                SequenceName sequence = sequences.forDrawing(sequences.nameOf(witness)).name();
+                same = known.equals(source.derive(sequence, List.of(), known, witness));
+            } finally {
+                expired.compareAndSet(false, !same);
+            }
+        }
+    }
+
     private void warnIfEmptied(@Nullable Names before, Names now) {
         if (!now.isProven()
                 && RowKey.generation(now.current()) > 0

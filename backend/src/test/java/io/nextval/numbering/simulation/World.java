@@ -238,6 +238,9 @@ final class World {
         Instance instance =
                 new Instance(this, database.label + ++starts, database, mapping, hasUuids);
         instances.add(instance);
+        if (starts % 2 == 1) {
+            instance.numberer.stayReady();
+        }
         instance.numberer.start();
     }
 

@@ -105,6 +105,9 @@ public final class NumberService {
                             table.announced.incrementAndGet();
                         },
                         pause);
+        if (hasTrigger) {
+            numberer.stayReady();
+        }
         if (channels != null) {
             listeners
                     .computeIfAbsent(channels.pool(), this::listen)
