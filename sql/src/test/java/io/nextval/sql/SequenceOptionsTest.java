@@ -19,7 +19,20 @@ class SequenceOptionsTest {
         assertThat(SequenceOptions.NONE.resolve())
                 .isEqualTo(
                         new SequenceDefinition(
-                                DataType.BIGINT, 1, 1, 1, Long.MAX_VALUE, false, 1, true));
+                                DataType.BIGINT,
+                                1,
+                                1,
+                                1,
+                                Long.MAX_VALUE,
+                                false,
+                                1,
+                                true,
+                                SequenceDefinition.KEEP_KEYS_SECONDS,
+                                false,
+                                Numbering.NONE,
+                                false,
+                                false,
+                                0));
     }
 
     @ParameterizedTest

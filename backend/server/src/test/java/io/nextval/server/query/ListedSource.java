@@ -8,6 +8,7 @@ import io.nextval.server.query.run.NodeRow;
 import io.nextval.server.query.run.QuerySource;
 import io.nextval.server.query.run.SequenceRow;
 import io.nextval.server.query.run.SessionInfo;
+import io.nextval.server.state.TestDefinitions;
 import io.nextval.server.state.value.Slots;
 import io.nextval.server.state.view.KnownNode;
 import io.nextval.server.state.view.SchemaInfo;
@@ -47,13 +48,12 @@ final class ListedSource implements QuerySource {
     volatile boolean silent;
 
     private static SequenceDefinition bigint(long increment, long cache, boolean cycle) {
-        return new SequenceDefinition(
+        return TestDefinitions.of(
                 DataType.BIGINT, 1, increment, 1, Long.MAX_VALUE, cycle, cache, cache == 1);
     }
 
     private static SequenceDefinition small() {
-        return new SequenceDefinition(
-                DataType.SMALLINT, -1, -1, Short.MIN_VALUE, -1, false, 1, true);
+        return TestDefinitions.of(DataType.SMALLINT, -1, -1, Short.MIN_VALUE, -1, false, 1, true);
     }
 
     private static SequenceRow row(

@@ -10,6 +10,7 @@ import io.nextval.server.command.CreateSequenceCommand;
 import io.nextval.server.command.EndNumbersCommand;
 import io.nextval.server.command.NextByNameCommand;
 import io.nextval.server.command.OnCounterCommand;
+import io.nextval.server.state.TestDefinitions;
 import io.nextval.server.state.value.Answer;
 import io.nextval.sql.DataType;
 import io.nextval.sql.Days;
@@ -48,7 +49,7 @@ final class ManyCountersTest {
 
     private void create(String name, long increment, boolean accounts) {
         SequenceDefinition definition =
-                new SequenceDefinition(
+                TestDefinitions.of(
                         DataType.BIGINT,
                         increment > 0 ? 1 : 1000,
                         increment,

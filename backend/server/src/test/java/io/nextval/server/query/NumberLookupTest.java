@@ -10,6 +10,7 @@ import io.nextval.server.command.CounterChoice;
 import io.nextval.server.command.CreateSequenceCommand;
 import io.nextval.server.command.RestoreAccountsCommand;
 import io.nextval.server.command.Summary;
+import io.nextval.server.state.TestDefinitions;
 import io.nextval.sql.DataType;
 import io.nextval.sql.Days;
 import io.nextval.sql.Numbering;
@@ -49,7 +50,7 @@ final class NumberLookupTest {
     private void fill(String format, int step) {
         Numbering plain = new Numbering(true, Numbering.Per.YEAR, 1, "", format);
         SequenceDefinition definition =
-                new SequenceDefinition(
+                TestDefinitions.of(
                         DataType.BIGINT,
                         step > 0 ? 1 : LAST,
                         step,

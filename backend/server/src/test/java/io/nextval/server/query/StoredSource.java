@@ -14,6 +14,7 @@ import io.nextval.server.query.run.QuerySource;
 import io.nextval.server.query.run.SequenceChoice;
 import io.nextval.server.query.run.SequenceRow;
 import io.nextval.server.state.GroupState;
+import io.nextval.server.state.TestDefinitions;
 import io.nextval.server.state.value.Answer;
 import io.nextval.sql.DataType;
 import io.nextval.sql.QualifiedName;
@@ -37,7 +38,7 @@ import java.util.function.Supplier;
 final class StoredSource implements QuerySource {
     private static final int MIDDLE = 2048;
     private static final SequenceDefinition PLAIN =
-            new SequenceDefinition(DataType.BIGINT, 1, 1, 1, Long.MAX_VALUE, false, 1, true);
+            TestDefinitions.of(DataType.BIGINT, 1, 1, 1, Long.MAX_VALUE, false, 1, true);
 
     private final ListedSource cluster = new ListedSource();
     private final List<GroupState> groups = new ArrayList<>();

@@ -6,6 +6,7 @@ import io.nextval.server.command.CreateSequenceCommand;
 import io.nextval.server.command.RegisterClientCommand;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.execution.LiveNode;
+import io.nextval.server.state.TestDefinitions;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Slots;
 import io.nextval.sql.Numbering;
@@ -108,7 +109,7 @@ final class UnknownZoneIT {
         SequenceDefinition plain =
                 ((CreateSequence) Parser.parse("CREATE SEQUENCE s")).options().resolve();
         SequenceDefinition zoned =
-                new SequenceDefinition(
+                TestDefinitions.of(
                         plain.dataType(),
                         1,
                         1,

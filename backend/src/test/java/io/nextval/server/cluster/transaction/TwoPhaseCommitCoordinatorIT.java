@@ -15,6 +15,7 @@ import io.nextval.server.command.Task;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.consensus.raft.GroupUnavailableException;
 import io.nextval.server.state.GroupState;
+import io.nextval.server.state.TestDefinitions;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.NoticeText;
 import io.nextval.server.state.view.TaskInfo;
@@ -39,7 +40,7 @@ import java.util.concurrent.CompletionException;
 class TwoPhaseCommitCoordinatorIT {
     private static final int CATALOG = GroupState.CATALOG_GROUP;
     private static final SequenceDefinition PLAIN =
-            new SequenceDefinition(DataType.BIGINT, 1, 1, 1, Long.MAX_VALUE, false, 1, true);
+            TestDefinitions.of(DataType.BIGINT, 1, 1, 1, Long.MAX_VALUE, false, 1, true);
 
     @TempDir Path directory;
 

@@ -90,7 +90,7 @@ public final class Requests {
 
     /** {@code CREATE SEQUENCE … CACHE 50}. */
     public static SequenceDefinition cached() {
-        return new SequenceDefinition(DataType.BIGINT, 1, 1, 1, MAX, false, 50, false);
+        return TestDefinitions.of(DataType.BIGINT, 1, 1, 1, MAX, false, 50, false);
     }
 
     /** {@code CREATE SEQUENCE} without options. */
@@ -100,7 +100,7 @@ public final class Requests {
 
     public static SequenceDefinition bounded(
             long start, long increment, long min, long max, boolean cycle) {
-        return new SequenceDefinition(DataType.BIGINT, start, increment, min, max, cycle, 1, true);
+        return TestDefinitions.of(DataType.BIGINT, start, increment, min, max, cycle, 1, true);
     }
 
     public static String sqlStateOf(Answer answer) {

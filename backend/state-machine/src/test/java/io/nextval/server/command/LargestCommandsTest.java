@@ -8,6 +8,7 @@ import io.nextval.server.command.EndDocumentsCommand.By;
 import io.nextval.server.command.EndDocumentsCommand.Document;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.Requests;
+import io.nextval.server.state.TestDefinitions;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Slots;
 import io.nextval.server.state.value.StateLimits;
@@ -130,7 +131,7 @@ class LargestCommandsTest {
     private void numbers() {
         for (String name : List.of("accounts", "keys", "restored")) {
             SequenceDefinition accounts =
-                    new SequenceDefinition(
+                    TestDefinitions.of(
                             DataType.BIGINT, 1, 1, 1, Long.MAX_VALUE, false, 1, true, 60, true);
             apply(group, Requests.createSequence(ticket(), name, accounts));
         }
@@ -405,7 +406,7 @@ class LargestCommandsTest {
                         changes,
                         Secret.NONE,
                         false);
-        return new SequenceDefinition(
+        return TestDefinitions.of(
                 DataType.BIGINT, 1, 1, 1, Long.MAX_VALUE, false, 1, true, 60, true, numbering);
     }
 

@@ -1,5 +1,6 @@
 package io.nextval.server.command;
 
+import io.nextval.server.state.TestDefinitions;
 import io.nextval.sql.DataType;
 import io.nextval.sql.Days;
 import io.nextval.sql.Interval;
@@ -25,7 +26,7 @@ final class SampleCommands {
     private static final Ticket FIRST = new Ticket(1, 1, 1);
     private static final Ticket EXTREME = new Ticket(Long.MAX_VALUE, Long.MIN_VALUE, -1);
     private static final SequenceDefinition ODD =
-            new SequenceDefinition(
+            TestDefinitions.of(
                     DataType.SMALLINT, -1, Long.MIN_VALUE, -32768, -1, true, 1000, false);
 
     private SampleCommands() {}
@@ -114,7 +115,8 @@ final class SampleCommands {
                                 false,
                                 Numbering.NONE,
                                 true,
-                                false),
+                                false,
+                                0),
                         false,
                         0));
         all.add(
@@ -183,7 +185,7 @@ final class SampleCommands {
                         FIRST,
                         "public",
                         "inv",
-                        new SequenceDefinition(
+                        TestDefinitions.of(
                                 DataType.BIGINT, 1, 1, 1, 99, false, 1, true, 60, true, numbering),
                         false,
                         0),
@@ -223,7 +225,7 @@ final class SampleCommands {
     /** The commands for keys and accounts. */
     static List<Command> keys() {
         SequenceDefinition kept =
-                new SequenceDefinition(
+                TestDefinitions.of(
                         DataType.BIGINT, 1, 1, 1, 99, false, 1, true, Interval.SECONDS_MAX, true);
         SequenceOptions options =
                 SequenceOptions.builder().start(5L).keepKeysSeconds(1L).accounts(false).build();
@@ -261,7 +263,7 @@ final class SampleCommands {
         Ticket first = FIRST;
         Ticket extreme = EXTREME;
         SequenceDefinition plain =
-                new SequenceDefinition(DataType.BIGINT, 1, 1, 1, Long.MAX_VALUE, false, 1, true);
+                TestDefinitions.of(DataType.BIGINT, 1, 1, 1, Long.MAX_VALUE, false, 1, true);
         NodeRecord node =
                 new NodeRecord(
                         "n1", uuid(11), "10.0.0.1:7651", "db.example", 7650, "10.0.0.1:7652");

@@ -9,7 +9,6 @@ import io.nextval.server.command.SetValueCommand;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Answers;
 import io.nextval.sql.DataType;
-import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SequenceOptions;
 import io.nextval.wire.Ticket;
 
@@ -136,7 +135,7 @@ class BlockPropertyTest {
                 Requests.createSequence(
                         ticket(),
                         "s",
-                        new SequenceDefinition(
+                        TestDefinitions.of(
                                 DataType.BIGINT, start, increment, 1, LENGTH, cycle, 50, false)));
     }
 

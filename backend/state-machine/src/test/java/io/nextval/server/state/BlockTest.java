@@ -330,7 +330,7 @@ class BlockTest {
 
     private static SequenceDefinition definition(
             long max, long cache, boolean ordered, boolean cycle) {
-        return new SequenceDefinition(DataType.BIGINT, 1, 1, 1, max, cycle, cache, ordered);
+        return TestDefinitions.of(DataType.BIGINT, 1, 1, 1, max, cycle, cache, ordered);
     }
 
     private Answer block(long first, long count, long validMillis, long cache) {

@@ -74,7 +74,7 @@ class CountersTest {
 
     private void create(boolean accounts) {
         SequenceDefinition definition =
-                new SequenceDefinition(
+                TestDefinitions.of(
                         DataType.BIGINT,
                         1,
                         1,

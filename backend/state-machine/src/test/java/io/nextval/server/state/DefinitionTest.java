@@ -148,7 +148,7 @@ class DefinitionTest {
     private void refused(
             String message, DataType type, long start, long inc, long min, long max, long cache) {
         SequenceDefinition definition =
-                new SequenceDefinition(type, start, inc, min, max, true, cache, true);
+                TestDefinitions.of(type, start, inc, min, max, true, cache, true);
         Answer answer = one(state, createSequence(call(++calls), "bad", definition));
         assertThat(sqlStateOf(answer)).isEqualTo("22023");
         assertThat(messageOf(answer)).isEqualTo(message);
@@ -159,7 +159,7 @@ class DefinitionTest {
     }
 
     private static SequenceDefinition cached(long cache, boolean ordered) {
-        return new SequenceDefinition(DataType.BIGINT, 1, 1, 1, 99, false, cache, ordered);
+        return TestDefinitions.of(DataType.BIGINT, 1, 1, 1, 99, false, cache, ordered);
     }
 
     private static Answer done(String sqlState, String message) {

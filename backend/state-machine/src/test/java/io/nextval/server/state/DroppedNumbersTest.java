@@ -129,7 +129,7 @@ class DroppedNumbersTest {
         one(state, new RememberDropsCommand());
         drop("orders", plain(), 7);
         SequenceDefinition ordered =
-                new SequenceDefinition(DataType.BIGINT, 1, 1, 1, MAX, false, 50, true);
+                TestDefinitions.of(DataType.BIGINT, 1, 1, 1, MAX, false, 50, true);
 
         assertThat(create("orders", ordered)).hasSize(2);
     }

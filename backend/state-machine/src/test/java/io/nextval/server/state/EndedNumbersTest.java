@@ -46,7 +46,7 @@ class EndedNumbersTest {
     private long calls;
 
     private static SequenceDefinition accounts(long start, long increment, long min, long max) {
-        return new SequenceDefinition(
+        return TestDefinitions.of(
                 DataType.BIGINT,
                 start,
                 increment,

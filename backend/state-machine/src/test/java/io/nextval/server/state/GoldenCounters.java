@@ -33,7 +33,7 @@ final class GoldenCounters {
         Numbering numbering =
                 new Numbering(true, Numbering.Per.YEAR, 4, "UTC", "{series}/{YY}-{EE}/{N:3}{luhn}");
         SequenceDefinition definition =
-                new SequenceDefinition(
+                TestDefinitions.of(
                         DataType.BIGINT, 1, 1, 1, 999, false, 1, true, 60, true, numbering);
         return List.of(
                 new Batch(

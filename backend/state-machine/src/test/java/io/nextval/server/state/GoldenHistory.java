@@ -37,7 +37,7 @@ public final class GoldenHistory {
 
     static List<Batch> sequencer() {
         SequenceDefinition strict =
-                new SequenceDefinition(DataType.SMALLINT, 7, 2, 1, 10, true, 20, true);
+                TestDefinitions.of(DataType.SMALLINT, 7, 2, 1, 10, true, 20, true);
         SequenceDefinition down =
                 bounded(Long.MAX_VALUE, Long.MIN_VALUE, Long.MIN_VALUE, Long.MAX_VALUE, false);
         return List.of(

@@ -43,7 +43,7 @@ class KeysTest {
     }
 
     private static SequenceDefinition kept(long seconds) {
-        return new SequenceDefinition(
+        return TestDefinitions.of(
                 DataType.BIGINT, 1, 1, 1, Long.MAX_VALUE, false, 1, true, seconds, false);
     }
 

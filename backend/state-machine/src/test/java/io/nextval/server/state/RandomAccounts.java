@@ -21,7 +21,7 @@ final class RandomAccounts {
     private RandomAccounts() {}
 
     static SequenceDefinition definition(long increment) {
-        return new SequenceDefinition(
+        return TestDefinitions.of(
                 DataType.BIGINT,
                 5,
                 increment,

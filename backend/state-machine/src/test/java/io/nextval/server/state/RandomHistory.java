@@ -372,8 +372,7 @@ final class RandomHistory {
             case 5, 6 -> RandomAccounts.definition(increment);
             case 0 -> Requests.bounded(5, increment, 1, 20, cycle);
             case 1 -> Requests.bounded(0, increment, Long.MIN_VALUE, Long.MAX_VALUE, cycle);
-            case 2, 3, 4 ->
-                    new SequenceDefinition(DataType.SMALLINT, 1, 1, 1, 300, cycle, 50, !cycle);
+            case 2, 3, 4 -> TestDefinitions.of(DataType.SMALLINT, 1, 1, 1, 300, cycle, 50, !cycle);
             default -> Requests.plain();
         };
     }

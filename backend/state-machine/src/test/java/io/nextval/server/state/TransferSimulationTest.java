@@ -80,7 +80,7 @@ class TransferSimulationTest {
     private record Listing(List<String> comments, long balance) {}
 
     private static SequenceDefinition definition(int kind) {
-        return new SequenceDefinition(
+        return TestDefinitions.of(
                 DataType.BIGINT,
                 1,
                 1,

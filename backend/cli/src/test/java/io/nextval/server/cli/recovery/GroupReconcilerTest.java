@@ -14,6 +14,7 @@ import io.nextval.server.command.SchemaRef;
 import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
 import io.nextval.server.state.GroupState;
+import io.nextval.server.state.TestDefinitions;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.view.SchemaInfo;
 import io.nextval.sql.DataType;
@@ -48,7 +49,7 @@ final class GroupReconcilerTest {
 
     private Answer create(String schema, String name, long schemaId) {
         SequenceDefinition plain =
-                new SequenceDefinition(DataType.BIGINT, 1, 1, 1, Long.MAX_VALUE, false, 1, true);
+                TestDefinitions.of(DataType.BIGINT, 1, 1, 1, Long.MAX_VALUE, false, 1, true);
         return group.apply(
                 new CreateSequenceCommand(group.ticket(), schema, name, plain, false, schemaId));
     }

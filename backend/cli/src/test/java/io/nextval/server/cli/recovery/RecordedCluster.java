@@ -23,6 +23,7 @@ import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
 import io.nextval.server.consensus.raft.LogEnd;
 import io.nextval.server.state.GroupState;
+import io.nextval.server.state.TestDefinitions;
 import io.nextval.server.state.TransferProtocol;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Slots;
@@ -164,7 +165,7 @@ final class RecordedCluster implements TransferProtocol.Groups<RuntimeException>
     /** Creates a sequence with accounts, and draws its first number. */
     void create(String name, long number) {
         SequenceDefinition definition =
-                new SequenceDefinition(
+                TestDefinitions.of(
                         DataType.BIGINT,
                         number * RANGE,
                         1,

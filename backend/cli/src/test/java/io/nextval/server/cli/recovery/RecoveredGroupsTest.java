@@ -14,12 +14,12 @@ import io.nextval.server.command.NumberForCommand;
 import io.nextval.server.command.Task;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.state.GroupState;
+import io.nextval.server.state.TestDefinitions;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.SlotRuns;
 import io.nextval.server.state.value.Slots;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.DataType;
-import io.nextval.sql.SequenceDefinition;
 import io.nextval.testkit.Seed;
 import io.nextval.wire.SlotRun;
 
@@ -230,8 +230,7 @@ final class RecoveredGroupsTest {
     @Test
     void continuesFromWhereASequenceWasBeforeASetvalAMoveAndARename() throws IOException {
         cluster.create(
-                A,
-                new SequenceDefinition(DataType.BIGINT, 1, 1, 1, Long.MAX_VALUE, false, 1, true));
+                A, TestDefinitions.of(DataType.BIGINT, 1, 1, 1, Long.MAX_VALUE, false, 1, true));
         cluster.setval(A, 9_000);
         cluster.setval(A, 5);
         cluster.move(A, 2);

@@ -9,6 +9,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 
+import io.nextval.server.state.TestDefinitions;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.SequenceUsage;
 import io.nextval.sql.DataType;
@@ -29,7 +30,7 @@ import java.util.concurrent.TimeUnit;
 @Timeout(60)
 class ExhaustionWarningsTest {
     private static final SequenceDefinition INT =
-            new SequenceDefinition(DataType.INTEGER, 1, 1, 1, 2_147_483_647, false, 1, true);
+            TestDefinitions.of(DataType.INTEGER, 1, 1, 1, 2_147_483_647, false, 1, true);
 
     private final Logger logger = (Logger) LoggerFactory.getLogger(ExhaustionWarnings.class);
     private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
@@ -72,7 +73,7 @@ class ExhaustionWarningsTest {
     void givesACounterNoForecastAndDoesNotSuggestCycle() {
         Numbering tenants = new Numbering(true, Numbering.Per.NONE, 1, "", "");
         SequenceDefinition definition =
-                new SequenceDefinition(
+                TestDefinitions.of(
                         DataType.INTEGER,
                         1,
                         1,

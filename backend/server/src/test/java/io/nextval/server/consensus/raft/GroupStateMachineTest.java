@@ -14,6 +14,7 @@ import io.nextval.server.command.Target;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.security.tls.ServerTls;
 import io.nextval.server.state.GroupState;
+import io.nextval.server.state.TestDefinitions;
 import io.nextval.sql.DataType;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.wire.Ticket;
@@ -53,7 +54,7 @@ import java.util.function.Consumer;
 class GroupStateMachineTest {
     private static final int GROUP = 1;
     private static final SequenceDefinition PLAIN =
-            new SequenceDefinition(DataType.BIGINT, 1, 1, 1, Long.MAX_VALUE, false, 1, true);
+            TestDefinitions.of(DataType.BIGINT, 1, 1, 1, Long.MAX_VALUE, false, 1, true);
     private static final TermIndex INSTALLED = TermIndex.valueOf(2, 90_000);
 
     @TempDir Path directory;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nextval.server.endpoint.http.AuthorizedRequest;
 import io.nextval.server.monitoring.page.SequenceIndex.Row;
 import io.nextval.server.query.run.Actor;
+import io.nextval.server.state.TestDefinitions;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.SequenceUsage;
 import io.nextval.sql.DataType;
@@ -27,7 +28,7 @@ final class SequenceDataTest {
 
     private static Row row(String schema, String name, long last, long drawn, long owner) {
         SequenceDefinition hundred =
-                new SequenceDefinition(DataType.BIGINT, 1, 1, 1, 100, false, 1, true);
+                TestDefinitions.of(DataType.BIGINT, 1, 1, 1, 100, false, 1, true);
         return new Row(
                 new SequenceInfo(
                         last,

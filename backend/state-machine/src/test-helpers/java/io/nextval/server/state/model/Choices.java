@@ -119,7 +119,9 @@ final class Choices {
                 keepKeys(),
                 accounts,
                 numbering,
-                mayLoad && oneIn(25));
+                mayLoad && oneIn(25),
+                false,
+                0);
     }
 
     boolean usesLaterFeatures() {

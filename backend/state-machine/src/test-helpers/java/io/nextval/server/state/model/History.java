@@ -19,6 +19,7 @@ import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.Requests;
+import io.nextval.server.state.TestDefinitions;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.DataType;
@@ -114,7 +115,7 @@ public final class History {
                         Requests.createSequence(
                                 ticket,
                                 name,
-                                new SequenceDefinition(
+                                TestDefinitions.of(
                                         DataType.BIGINT,
                                         1,
                                         10,

@@ -26,11 +26,11 @@ import io.nextval.server.command.RememberDropsCommand;
 import io.nextval.server.command.UseSequenceCommand;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.Requests;
+import io.nextval.server.state.TestDefinitions;
 import io.nextval.server.state.value.Answer;
 import io.nextval.sql.DataType;
 import io.nextval.sql.Days;
 import io.nextval.sql.Numbering;
-import io.nextval.sql.SequenceDefinition;
 import io.nextval.wire.Ticket;
 
 import org.junit.jupiter.api.Tag;
@@ -109,7 +109,7 @@ class HeapBytesTest {
                 createSequence(
                         ticket(),
                         "s",
-                        new SequenceDefinition(
+                        TestDefinitions.of(
                                 DataType.BIGINT,
                                 1,
                                 1,

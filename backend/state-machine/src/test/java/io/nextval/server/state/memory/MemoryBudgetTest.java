@@ -24,6 +24,7 @@ import io.nextval.server.command.RememberDropsCommand;
 import io.nextval.server.command.SetBudgetCommand;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.SnapshotWriter;
+import io.nextval.server.state.TestDefinitions;
 import io.nextval.server.state.memory.MemoryUsage.Kind;
 import io.nextval.server.state.snapshot.SnapshotFormat;
 import io.nextval.server.state.value.Answer;
@@ -44,8 +45,7 @@ import java.util.List;
 @Timeout(60)
 class MemoryBudgetTest {
     static final SequenceDefinition WITH_ACCOUNTS =
-            new SequenceDefinition(
-                    DataType.BIGINT, 1, 1, 1, Long.MAX_VALUE, false, 1, true, 60, true);
+            TestDefinitions.of(DataType.BIGINT, 1, 1, 1, Long.MAX_VALUE, false, 1, true, 60, true);
     private static final long SIDE_BYTES = 64_000;
     private static final int KEYS = 100;
 
