@@ -80,6 +80,10 @@ final class Copy implements AutoCloseable {
 
     @Override
     public void close() {
+        kill();
+    }
+
+    void kill() {
         process.destroyForcibly();
     }
 }

@@ -143,7 +143,7 @@ final class NumberServiceIT {
             awaitReady(first, second);
 
             insertSingly(shop);
-            first.close();
+            first.kill();
             insertSingly(shop);
             eventually(() -> assertThat(shop.accounts()).containsExactly("settled|120"));
             assertThat(second.terminate()).as(second.log()).isZero();
