@@ -91,7 +91,7 @@ public final class TableFile {
         } else if (!KEYS.contains(name)) {
             throw refusal(place, unknown(name));
         }
-        TableKey key = TableKey.values()[KEYS.indexOf(name)];
+        TableKey key = TableKey.valueOf(name.toUpperCase(Locale.ROOT).replace('-', '_'));
         String value = line.substring(equals + 1).strip();
         if (value.isEmpty()) {
             throw refusal(place, name + " has no value; add one, or remove the line");
