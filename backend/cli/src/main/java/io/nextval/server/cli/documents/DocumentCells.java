@@ -146,10 +146,11 @@ final class DocumentCells {
                     LogText.quoted(row.get(NUMBER))
                             + " is not a text that the sequence's FORMAT gives"
                             + (series.isEmpty() ? "" : " for series " + LogText.quoted(series))
-                            + ". Keep the row, or its number can be issued again. Correct the text if it is mistyped, or use --number-column if the column has bare numbers. "
+                            + ". Keep the row, or its number can be issued again. "
                             + (dateMustFit
                                     ? "If the cluster lacks a newer FORMAT, run its ALTER SEQUENCE first"
-                                    : "If the FORMAT is newer than the dump or the surviving logs, write its ALTER SEQUENCE statement to a file, and add --changes FILE"));
+                                    : "If the FORMAT is newer than the dump or the surviving logs, write its ALTER SEQUENCE statement to a file, and add --changes FILE")
+                            + ". Correct the text if it is mistyped. For an export of bare numbers, use --number-column");
         }
         // If the date gives another text, the text decides: a retry may have stored a later date.
         boolean fits =

@@ -1,10 +1,14 @@
 package io.nextval.server.cli.number;
 
 import io.nextval.numbering.Backlog.Summary;
+import io.nextval.server.cli.backup.Definitions;
 import io.nextval.server.cli.tables.InvoiceTable;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.StartupException;
+import io.nextval.sql.SequenceDefinition;
 
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -31,6 +35,9 @@ public record Jobs(Resources resources, Duration patience, Streams streams) {
         Forecast forecast = new Forecast(resources.cluster());
         int exitCode = forEachTable(table -> dryRun(table, forecast));
         forecast.lines().forEach(streams::report);
+        if (exitCode <= StartupException.EXIT_FAILURE) {
+            exitCode = Math.max(exitCode, forEachTable(table -> repeatsNone(table, forecast)));
+        }
         streams.report("This was a dry run: nothing was drawn or changed.");
         return exitCode;
     }
@@ -44,6 +51,7 @@ public record Jobs(Resources resources, Duration patience, Streams streams) {
         int exitCode = StartupException.EXIT_OK;
         for (InvoiceTable table : resources.tables()) {
             try {
+                requireFit(table);
                 exitCode = Math.max(exitCode, job.run(table) ? 0 : StartupException.EXIT_FAILURE);
             } catch (StartupException e) {
                 streams.warn("nextval: " + e.getMessage());
@@ -73,7 +81,7 @@ public record Jobs(Resources resources, Duration patience, Streams streams) {
                         + (isComplete
                                 ? ": nothing is left to do"
                                 : ": work remains; the warnings say why"));
-        streams.report("  rows numbered: " + completed.get());
+        streams.report("  rows announced again or numbered: " + completed.get());
         reportRest(rest);
         count("numbers that are not announced", rest.unannounced());
         count("open numbers without a row", rest.missing());
@@ -88,9 +96,59 @@ public record Jobs(Resources resources, Duration patience, Streams streams) {
         count("rows that would get a new number", rehearsal.drawn());
         count("rows that would get a number that was drawn for them before", rehearsal.resumed());
         reportRest(rest);
-        rest.problems().forEach(problem -> streams.report("  " + problem));
+        rest.problems()
+                .forEach(problem -> streams.report("  " + problem.replaceAll("\\R\\s*", ". ")));
         reportCut(rehearsal);
         return rest.waiting() == 0;
+    }
+
+    private boolean repeatsNone(InvoiceTable table, Forecast forecast) {
+        TakenNumbers taken;
+        try {
+            taken =
+                    TakenNumbers.find(
+                            CheckedTable.of(table, resources.pool(table)).rows(), forecast);
+        } catch (SQLException e) {
+            throw CheckedTable.failure(table, e);
+        }
+        if (taken.count() > 0) {
+            streams.report(
+                    "WARNING: move the counters forward before you start the numbering; see docs/operate/move-forward.md. Rows of %s already have numbers that would be given again: %d (%s)"
+                            .formatted(table, taken.count(), String.join(", ", taken.examples())));
+        }
+        return taken.count() == 0;
+    }
+
+    /**
+     * Names the part of a description that the sequence needs, before each row is refused for it.
+     */
+    private void requireFit(InvoiceTable table) {
+        SequenceDefinition definition;
+        try (Connection cluster = resources.cluster().open()) {
+            definition = Definitions.of(cluster, table.sequence());
+        } catch (SQLException e) {
+            return; // The numbering meets the same error, and knows whether to wait.
+        }
+        String name = "the sequence " + table.sequenceName().readable();
+        String problem = null;
+        if (definition == null) {
+            problem =
+                    name
+                            + " does not exist. Check its name, or run "
+                            + CheckedTable.orFail(table, resources.pool(table))
+                                    .rows()
+                                    .createStatement(table.sequenceName());
+        } else if (definition.numbering().series() && table.columns().series() == null) {
+            problem = name + " has series; name their column with series-column";
+        } else if (definition.numbering().needsDate()
+                && definition.numbering().zone().isEmpty()
+                && table.columns().date() == null) {
+            problem = name + " needs the date of each document; name its column with date-column";
+        }
+        if (problem != null) {
+            throw new StartupException(
+                    StartupException.EXIT_USAGE, "cannot number " + table + ": " + problem);
+        }
     }
 
     private boolean held(InvoiceTable table) throws InterruptedException {

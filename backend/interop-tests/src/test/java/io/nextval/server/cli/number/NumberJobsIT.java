@@ -63,6 +63,24 @@ final class NumberJobsIT {
     }
 
     @Test
+    void aDryRunWarnsOfNumbersThatOlderRowsHave() throws Exception {
+        Shop shop = Shop.create(servers, "older");
+        shop.insert("acme", "2026-03-02", 4);
+        shop.insert("beta", "2026-03-02", 1);
+        shop.execute("UPDATE invoice SET code = 'INV-2026-' || id WHERE id IN (1, 3)");
+        shop.execute("UPDATE invoice SET code = 'INV-2026-2' WHERE tenant = 'beta'");
+        assertThat(run(shop, 1, "--dry-run"))
+                .contains("move the counters forward", "given again: 1 (id 1 has INV-2026-1)");
+        Sql.execute(
+                servers.cluster(),
+                "SELECT advance('older', 3, series => 'acme', on_date => '2026-03-02')");
+        assertThat(run(shop, 0, "--dry-run")).contains("INV-2026-4 to INV-2026-5");
+
+        shop.edit("series-column", "#");
+        assertThat(run(shop, 2, "--dry-run")).contains("name their column with series-column");
+    }
+
+    @Test
     void twoTablesShareAPlainSequence() throws Exception {
         Shop shop = Shop.create(servers, "plain", "START 10 INCREMENT 5");
         shop.edit("series-column", "#");
