@@ -299,9 +299,7 @@ public final class Accounts implements AccountList {
         return isNew(value) || (called && last != null && last == value);
     }
 
-    /**
-     * Whether each account comes after the one before it. Unpacks all pages if that is in doubt.
-     */
+    /** Whether the accounts are in order. Unpacks all pages if that is in doubt. */
     public boolean isOrdered() {
         return !orderInDoubt || inOrder(forgotten, stored());
     }
@@ -417,10 +415,7 @@ public final class Accounts implements AccountList {
         return Summaries.rangesOf(this).iterator();
     }
 
-    /**
-     * Settles an open or skipped number, or makes it void if there is a reason. Returns false if it
-     * has ended before.
-     */
+    /** Settles a number, or voids it if there is a reason. Returns false if it had ended. */
     public boolean end(long number, @Nullable String reason, AccountBook book) {
         Account found = Objects.requireNonNull(findAdjacent(number));
         if (!found.open() && found.state() != Account.State.SKIPPED) {
