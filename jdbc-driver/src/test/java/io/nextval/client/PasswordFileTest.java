@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.nextval.jdbc.NextvalDataSource;
 import io.nextval.jdbc.NextvalDriver;
 import io.nextval.numbering.UrlConnector;
-import io.nextval.wire.SaslResponse;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -60,10 +59,6 @@ class PasswordFileTest {
         }
     }
 
-    private int rejectedLogins() {
-        return cluster.node(0).requests(SaslResponse.class).size() - login.succeeded();
-    }
-
     @Test
     void theNumberingReadsTheFileAgainWhenItReconnects() throws Exception {
         Files.writeString(file(), "old horse\n");
@@ -86,16 +81,22 @@ class PasswordFileTest {
         try (Connection connection = DriverManager.getConnection(url())) {
             Files.writeString(file(), "old horse\r\nnew horse\r\n");
             assertThat(reconnectAndDraw(connection)).isEqualTo(1);
-            assertThat(rejectedLogins()).isZero();
+            assertThat(login.rejected()).isZero();
 
             login.password("new horse");
             assertThat(reconnectAndDraw(connection)).isEqualTo(2);
-            int rejected = rejectedLogins();
-            assertThat(reconnectAndDraw(connection)).isEqualTo(3);
-            assertThat(rejectedLogins()).as("the accepted one is tried first").isEqualTo(rejected);
+            int rejected = login.rejected();
+            for (int number = 3; number <= 7; number++) {
+                assertThat(reconnectAndDraw(connection)).isEqualTo(number);
+            }
+            // A login in the background may have read the file before the new password was
+            // accepted.
+            assertThat(login.rejected())
+                    .as("the accepted one is tried first")
+                    .isBetween(rejected, rejected + 1);
 
             Files.writeString(file(), "new horse\n");
-            assertThat(reconnectAndDraw(connection)).isEqualTo(4);
+            assertThat(reconnectAndDraw(connection)).isEqualTo(8);
         }
     }
 
@@ -105,7 +106,7 @@ class PasswordFileTest {
 
         assertThatThrownBy(() -> DriverManager.getConnection(url()).close())
                 .hasFieldOrPropertyWithValue("SQLState", "28P01");
-        assertThat(rejectedLogins()).isEqualTo(2);
+        assertThat(login.rejected()).isEqualTo(2);
     }
 
     @Test

@@ -26,6 +26,7 @@ final class ScriptedLogin {
 
     private final byte[] salt = ScramFunctions.salt(16, new SecureRandom());
     private final AtomicInteger succeeded = new AtomicInteger();
+    private final AtomicInteger rejected = new AtomicInteger();
     private final List<String> mechanisms;
     private volatile String password;
     private volatile String iterations = "4096";
@@ -59,6 +60,11 @@ final class ScriptedLogin {
 
     int succeeded() {
         return succeeded.get();
+    }
+
+    /** How many logins had a wrong password. */
+    int rejected() {
+        return rejected.get();
     }
 
     Session begin() {
@@ -114,6 +120,7 @@ final class ScriptedLogin {
             byte[] clientKey = ScramFunctions.clientKey(SHA_256, salted);
             byte[] storedKey = ScramFunctions.storedKey(SHA_256, clientKey);
             if (!impostor && !ScramFunctions.verifyClientProof(SHA_256, proof, storedKey, all)) {
+                rejected.incrementAndGet();
                 return List.of(new Goodbye("28P01", "wrong user or password"));
             }
             byte[] serverKey =
