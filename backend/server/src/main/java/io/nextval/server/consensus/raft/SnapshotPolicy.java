@@ -6,8 +6,7 @@ package io.nextval.server.consensus.raft;
  * <p>A snapshot rewrites the whole state, so it is due only when the log since the last one weighs
  * a sixteenth of that snapshot. The snapshots then add at most 16 times its weight to each entry,
  * however large the state is. The same share bounds the log on disk, its index in the heap, and the
- * replay at a restart. With this share, replaying the longest log of invoices takes about as long
- * as loading the snapshot.
+ * replay at a restart.
  */
 public final class SnapshotPolicy {
     /** The least weight of an entry: replaying and indexing it have a fixed cost. */
