@@ -58,7 +58,7 @@
       <dependency>
         <groupId>org.springframework</groupId>
         <artifactId>spring-jdbc</artifactId>
-        <version>7.0.10</version>
+        <version>7.0.11</version>
       </dependency>
       <dependency>
         <groupId>org.springframework.boot</groupId>

@@ -226,7 +226,7 @@
           <dependency>
             <groupId>org.freemarker</groupId>
             <artifactId>freemarker</artifactId>
-            <version>2.3.34</version>
+            <version>2.3.35</version>
           </dependency>
         </dependencies>
       </plugin>
