@@ -43,10 +43,10 @@ final class Advice {
                         + " apart, because the Nextval sequence "
                         + sequence
                         + " has that increment; @NextvalSequence allocates blocks from a"
-                        + " sequence with increment 1. Once no @SequenceGenerator uses the"
-                        + " sequence, run ALTER SEQUENCE "
+                        + " sequence with increment 1. To get there with ALTER SEQUENCE "
                         + sequence.readable()
-                        + " INCREMENT BY 1. If the increment is intended, set incrementBy = "
+                        + " INCREMENT BY 1, follow docs/develop/hibernate.md#change-the-optimizer."
+                        + " If the increment is intended, set incrementBy = "
                         + step);
     }
 

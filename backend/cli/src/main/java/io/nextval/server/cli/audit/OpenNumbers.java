@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class OpenNumbers {
     private static final String PROBLEM = "old open number";
     private static final String UNANNOUNCED =
-            "if rows are numbered after the commit, it waits to be announced, as after a restore, so start or check the numbering; otherwise settle it";
+            "if your rows are numbered after the commit, start or check the numbering, because this row waits to be announced, as after a restore; otherwise settle the number";
 
     private final AuditReport report;
     private final long oldBeforeMillis;

@@ -43,7 +43,7 @@ public final class DumpMarks {
 
     /** What a restore or recovery adds if it has set NEW COUNTERS SKIP. */
     public static final String NEW_COUNTERS =
-            "Set the counters that are in use, and then run ALTER SEQUENCE name NEW COUNTERS SKIP 0. A series or period that was first used after %s is unknown here. So that it does not restart, every new counter skips the margin until then, also those of future periods. The column new_counters_skip of nextval.sequences shows the sequences: see docs/incidents/margin.md.";
+            "Set the counters that are in use, and then run ALTER SEQUENCE name NEW COUNTERS SKIP 0. A series or period that was first used after %s is unknown here, and would start again at its first number. To prevent that, every new counter skips the margin until you run that statement, also the counters of future periods. The column new_counters_skip of nextval.sequences shows the sequences: see docs/incidents/margin.md.";
 
     /** No mark is longer, in any encoding. */
     private static final int BYTES_MAX = 512;

@@ -93,7 +93,7 @@ public final class Verdict {
         require(
                 "Check that no sequence and no FORMAT is newer than "
                         + lastKnown
-                        + ". Give the statement of such a one to --changes; if you only run it again, numbers can be issued twice. See docs/incidents/restore-refusals.md#changes-since-the-backup");
+                        + ". If one is, give its CREATE or ALTER statement to --changes; running that statement yourself can issue numbers twice. See docs/incidents/restore-refusals.md#changes-since-the-backup");
     }
 
     /** Whether {@link #verify} has found a sequence that is behind. */
@@ -132,8 +132,11 @@ public final class Verdict {
             lines.add(
                     String.format(
                             Locale.ROOT,
-                            "Check that no sequence without documents has issued more values than it skips. Such sequences: %,d; each skips %s%,d values.",
-                            margins.getCount(),
+                            "Check that no sequence without documents has issued more values than it skips. %s %s%,d values.",
+                            margins.getCount() == 1
+                                    ? "One sequence has no documents, and it skips"
+                                    : margins.getCount()
+                                            + " sequences have no documents, and each skips",
                             margins.getMin() == margins.getMax() ? "" : "at least ",
                             margins.getMin()));
         }

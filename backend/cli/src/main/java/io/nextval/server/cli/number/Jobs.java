@@ -81,7 +81,7 @@ public record Jobs(Resources resources, Duration patience, Streams streams) {
                         + (isComplete
                                 ? ": nothing is left to do"
                                 : ": work remains; the warnings say why"));
-        streams.report("  rows announced again or numbered: " + completed.get());
+        streams.report("  rows that this run has numbered or announced: " + completed.get());
         reportRest(rest);
         count("numbers that are not announced", rest.unannounced());
         count("open numbers without a row", rest.missing());

@@ -192,7 +192,7 @@ final class OptimizerStatement {
                     SqlState.EXCLUSION_VIOLATION,
                     "the optimizer %s would repeat ids of applications that use sequence \"%s\" with %s"
                             .formatted(optimizer, name, all),
-                    "Set hibernate.id.optimizer.pooled.preferred=%s and allocationSize = %s. To change the optimizer instead, stop those applications, and start this one with the Hibernate property nextval.replaceOptimizer=%s."
+                    "Use @SequenceGenerator with hibernate.id.optimizer.pooled.preferred=%s and allocationSize = %s. To change the optimizer instead, or to use @NextvalSequence, whose optimizer is none, stop those applications, and start this one with the Hibernate property nextval.replaceOptimizer=%s."
                             .formatted(first.kind().word(), first.size(), all),
                     0);
         }
