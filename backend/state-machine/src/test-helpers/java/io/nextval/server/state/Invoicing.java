@@ -134,8 +134,9 @@ public final class Invoicing {
     public Answer call(Function<Ticket, Command> command) {
         calls++;
         if (registration == 0 || nowMillis - lastCallMillis > 500_000) {
-            registration =
-                    ((Answer.Registered) apply(Requests.register(1_000 + calls))).registration();
+            // The time keeps the client's id apart from those in a snapshot of an earlier run.
+            long client = 1_000 + nowMillis;
+            registration = ((Answer.Registered) apply(Requests.register(client))).registration();
         }
         lastCallMillis = nowMillis;
         return apply(command.apply(new Ticket(registration, calls, calls)));
