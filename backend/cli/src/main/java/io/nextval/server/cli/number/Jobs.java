@@ -1,6 +1,8 @@
 package io.nextval.server.cli.number;
 
 import io.nextval.numbering.Backlog.Summary;
+import io.nextval.numbering.sql.JdbcColumns;
+import io.nextval.numbering.sql.TableDescription;
 import io.nextval.server.cli.backup.Definitions;
 import io.nextval.server.cli.tables.InvoiceTable;
 import io.nextval.server.cli.terminal.Streams;
@@ -8,7 +10,9 @@ import io.nextval.server.config.StartupException;
 import io.nextval.sql.SequenceDefinition;
 
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -81,7 +85,7 @@ public record Jobs(Resources resources, Duration patience, Streams streams) {
                         + (isComplete
                                 ? ": nothing is left to do"
                                 : ": work remains; the warnings say why"));
-        streams.report("  rows that this run has numbered or announced: " + completed.get());
+        streams.report("  rows that this run has announced or numbered: " + completed.get());
         reportRest(rest);
         count("numbers that are not announced", rest.unannounced());
         count("open numbers without a row", rest.missing());
@@ -95,11 +99,39 @@ public record Jobs(Resources resources, Duration patience, Streams streams) {
         streams.report(table + ": " + (due == 1 ? "1 row is due" : due + " rows are due"));
         count("rows that would get a new number", rehearsal.drawn());
         count("rows that would get a number that was drawn for them before", rehearsal.resumed());
+        reportDrafts(table);
         reportRest(rest);
         rest.problems()
                 .forEach(problem -> streams.report("  " + problem.replaceAll("\\R\\s*", ". ")));
         reportCut(rehearsal);
         return rest.waiting() == 0;
+    }
+
+    /** Also reports a count of 0, because that is how a mistake in the condition shows. */
+    private void reportDrafts(InvoiceTable table) {
+        JdbcColumns columns = table.columns();
+        if (columns.when().equals(TableDescription.ALL)) {
+            return;
+        }
+        String sql =
+                "SELECT count(*) FROM %s WHERE %s IS NULL AND CASE WHEN %s THEN 1 ELSE 0 END = 0"
+                        .formatted(columns.table(), columns.number(), columns.when());
+        long drafts;
+        try {
+            drafts = resources.pool(table).lend(connection -> firstLong(connection, sql));
+        } catch (SQLException e) {
+            throw CheckedTable.failure(table, e);
+        }
+        streams.report(
+                "  drafts, which the condition " + columns.when() + " leaves out: " + drafts);
+    }
+
+    private static long firstLong(Connection connection, String sql) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(sql)) {
+            row.next();
+            return row.getLong(1);
+        }
     }
 
     private boolean repeatsNone(InvoiceTable table, Forecast forecast) {

@@ -44,8 +44,12 @@ final class NumberJobsIT {
         assertThat(shop.run("--dry-run").text())
                 .contains(
                         "301 rows are due",
+                        "drafts, which the condition status <> 'draft' leaves out: 1\n",
                         "sequence public.dry, series acme, 2025: 1 number, INV-2025-1\n",
                         "series acme, 2026: 300 numbers, INV-2026-1 to INV-2026-300\n");
+        shop.edit("'draft'", "'Draft'");
+        assertThat(run(shop, 0, "--dry-run")).contains("302 rows are due", "leaves out: 0\n");
+        shop.edit("'Draft'", "'draft'");
         assertThat(shop.accounts()).isEmpty();
         assertThat(shop.codes()).containsOnly("");
 
