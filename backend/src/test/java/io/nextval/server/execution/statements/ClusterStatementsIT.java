@@ -80,8 +80,7 @@ class ClusterStatementsIT {
                         "Move slots 2048 to 4095 from group 1 to group 2");
         assertThat(lines("EXPLAIN ALTER CLUSTER SET GROUPS DEFAULT"))
                 .containsExactly(
-                        "Groups with slots: 1, and more when the load or the data needs them",
-                        "No slots move");
+                        "Groups with slots: 1, and more when the load needs them", "No slots move");
         assertThat(refused("ALTER CLUSTER SET GROUPS 0")).contains("22023", "between 1 and 64");
         assertThat(refused("EXPLAIN ALTER CLUSTER SET GROUPS 65")).contains("22023");
         assertThat(placement.fixed()).isFalse();

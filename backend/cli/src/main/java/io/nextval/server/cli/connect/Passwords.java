@@ -35,7 +35,9 @@ public final class Passwords {
         if (typed == null) {
             throw new StartupException(
                     StartupException.EXIT_USAGE,
-                    "there is no terminal to ask for the password; set " + variable);
+                    "there is no terminal to ask for the password; set "
+                            + variable
+                            + ", and leave out the option that asks for the password");
         }
         return new String(typed);
     }

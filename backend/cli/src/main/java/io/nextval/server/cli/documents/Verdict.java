@@ -6,7 +6,6 @@ import io.nextval.sql.SequenceDefinition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.LongSummaryStatistics;
 
 /**
  * The last lines of a restore or a recovery: whether the operator must do anything, and what. Each
@@ -22,7 +21,7 @@ public final class Verdict {
     private final List<String> jumps = new ArrayList<>();
     private final List<String> kept = new ArrayList<>();
     private final List<String> steps = new ArrayList<>();
-    private final LongSummaryStatistics margins = new LongSummaryStatistics();
+    private final List<String> margins = new ArrayList<>();
     private boolean newCountersJump;
 
     /**
@@ -55,7 +54,7 @@ public final class Verdict {
 
     /** Adds a sequence without documents. */
     public void add(QualifiedName name, SequenceDefinition definition, long margin) {
-        margins.accept(margin);
+        margins.add(String.format(Locale.ROOT, "%s skips %,d", name.toSql(), margin));
         if (definition.accounts() && margin > 0) {
             jumps.add(String.format(Locale.ROOT, "%s by %,d", name.toSql(), margin));
             newCountersJump |= definition.numbering().hasCounters();
@@ -128,17 +127,11 @@ public final class Verdict {
             lines.add(
                     "Check that the application has no newer document: its number would be issued again.");
         }
-        if (margins.getCount() > 0) {
+        if (!margins.isEmpty()) {
             lines.add(
-                    String.format(
-                            Locale.ROOT,
-                            "Check that no sequence without documents has issued more values than it skips. %s %s%,d values.",
-                            margins.getCount() == 1
-                                    ? "One sequence has no documents, and it skips"
-                                    : margins.getCount()
-                                            + " sequences have no documents, and each skips",
-                            margins.getMin() == margins.getMax() ? "" : "at least ",
-                            margins.getMin()));
+                    "Check that no sequence without documents has issued more values than it skips: "
+                            + some(margins)
+                            + ". If one has, give a larger --margin, or move that sequence forward; see docs/incidents/margin.md#check-the-result");
         }
         lines.addAll(steps);
         String first =

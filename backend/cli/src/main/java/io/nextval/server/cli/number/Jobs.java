@@ -111,6 +111,8 @@ public record Jobs(Resources resources, Duration patience, Streams streams) {
     private void reportDrafts(InvoiceTable table) {
         JdbcColumns columns = table.columns();
         if (columns.when().equals(TableDescription.ALL)) {
+            streams.report(
+                    "  No row counts as a draft, because the description has no condition (when).");
             return;
         }
         String sql =

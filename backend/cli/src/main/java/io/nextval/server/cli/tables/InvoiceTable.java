@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
 import java.util.Objects;
+import java.util.Set;
 
 /**
  * A table whose rows get their numbers after the commit. Immutable.
@@ -24,6 +25,9 @@ public record InvoiceTable(
         QualifiedName sequence,
         JdbcColumns columns,
         @Nullable String databaseName) {
+
+    /** The SQLSTATEs of PostgreSQL and of ODBC, which MySQL and H2 use. */
+    private static final Set<String> UNDEFINED_COLUMN = Set.of("42703", "42S22");
 
     /** Returns the table's name as the user wrote it. */
     public String name() {
@@ -41,7 +45,18 @@ public record InvoiceTable(
      * @param connections lead to {@link #database}
      */
     public TableDescription describe(Connections connections) throws SQLException {
-        return columns.describe(connections, sequenceName(), databaseName);
+        try {
+            return columns.describe(connections, sequenceName(), databaseName);
+        } catch (SQLException e) {
+            if (!UNDEFINED_COLUMN.contains(String.valueOf(e.getSQLState()))) {
+                throw e;
+            }
+            throw new SQLException(
+                    "check id-column (here %s), number-column (here %s) and the other columns in the description of table %s: %s"
+                            .formatted(columns.id(), columns.number(), name(), e.getMessage()),
+                    e.getSQLState(),
+                    e);
+        }
     }
 
     /** Names the table and its database for a message, without a password. */

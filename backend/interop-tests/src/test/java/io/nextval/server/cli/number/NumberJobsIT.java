@@ -207,7 +207,8 @@ final class NumberJobsIT {
         shop.edit("sequence = wrong", "sequence = absent");
         assertThat(run(shop, 2, "--once")).contains("CREATE SEQUENCE public.absent WITH SERIES");
         shop.edit("= code", "= cdoe");
-        assertThat(run(shop, 2, "--dry-run")).contains("cdoe");
+        assertThat(run(shop, 2, "--dry-run"))
+                .contains("id-column (here id), number-column (here cdoe)");
         shop.edit("/wrong", "/nowhere");
         assertThat(run(shop, 4, "--once")).contains("cannot connect to", "nowhere");
         shop.edit("jdbc:postgresql", "jdbc:unknown");

@@ -82,9 +82,7 @@ final class GroupStatements {
         lines.add(
                 "Groups with slots: "
                         + change.wanted()
-                        + (number == null
-                                ? ", and more when the load or the data needs them"
-                                : ", fixed"));
+                        + (number == null ? ", and more when the load needs them" : ", fixed"));
         lines.addAll(change.steps(placement.slots()));
         change.warnings().forEach(warning -> lines.add("Warning: " + warning));
         return lines;
