@@ -4,14 +4,9 @@ import static io.nextval.server.state.Invoicing.DAY_MILLIS;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.command.AccountBatch;
-import io.nextval.server.command.AccountEntry;
-import io.nextval.server.command.AdvanceCountersCommand;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.command.EndDocumentsCommand.Document;
-import io.nextval.server.command.RestoreAccountsCommand;
-import io.nextval.server.command.Summary;
 import io.nextval.server.config.HeapPlan;
 import io.nextval.server.consensus.raft.SnapshotPolicy;
 import io.nextval.server.state.GroupState;
@@ -20,7 +15,6 @@ import io.nextval.server.state.model.History;
 import io.nextval.server.state.model.ModelCluster;
 import io.nextval.server.state.value.Answer;
 import io.nextval.sql.Days;
-import io.nextval.sql.statement.AdvanceCounters.Position;
 import io.nextval.testkit.Sql;
 
 import org.junit.jupiter.api.Tag;
@@ -51,8 +45,7 @@ import java.util.stream.IntStream;
  * <p>The full size is {@code -Dyears.tenants=10000}; above 10, use a multiple of 10. With {@code
  * -Dyears.data=DIRECTORY}, the test leaves a node's data directory for the first and the last year
  * there, and starts no node. It also keeps a snapshot of the latest whole year there, from which an
- * interrupted run continues. With {@code -Dyears.shortcut=true}, it drives only the last 45 days of
- * the first and the last year, and loads the summaries of all other days as a restore would.
+ * interrupted run continues.
  */
 @Timeout(value = 8, unit = TimeUnit.HOURS)
 @Tag("thorough")
@@ -60,12 +53,11 @@ final class TenYearsIT {
     private static final int TENANTS = Integer.getInteger("years.tenants", 4);
     private static final String DATA = System.getProperty("years.data", "");
 
-    private static final boolean SHORTCUT = Boolean.getBoolean("years.shortcut");
     private static final int PER_DAY = 10 * TENANTS;
     private static final int IN_ENTRY = Math.min(PER_DAY, 100);
 
     /** The days at the end of a year over which the written bytes are counted. */
-    private static final int MEASURED_DAYS = SHORTCUT ? 12 : 300;
+    private static final int MEASURED_DAYS = 300;
 
     private static final long BUDGET_BYTES =
             new HeapPlan(2_045L << 20).dataBytes(2) / 10_000 * TENANTS;
@@ -102,12 +94,6 @@ final class TenYearsIT {
         Path data = DATA.isEmpty() ? directory : Path.of(DATA);
         List<Year> years = resume(data);
         for (int year = years.size() + 1; year <= 10; year++) {
-            if (SHORTCUT && year > 1 && year < 10) {
-                skip(
-                        Invoicing.FIRST_DATE.plusYears(year - 1).lengthOfYear(),
-                        new SplittableRandom(year));
-                continue;
-            }
             years.add(runYear(year));
             if (year == 10 || (year == 1 && !DATA.isEmpty())) {
                 ModelCluster others = emptyCluster();
@@ -117,7 +103,7 @@ final class TenYearsIT {
                         data.resolve("year-" + year),
                         each -> each == owner ? state : others.group(each));
             }
-            if (!DATA.isEmpty() && !SHORTCUT) {
+            if (!DATA.isEmpty()) {
                 save(years, data);
             }
         }
@@ -168,11 +154,9 @@ final class TenYearsIT {
         SplittableRandom random = new SplittableRandom(year);
         int length = Invoicing.FIRST_DATE.plusYears(year - 1).lengthOfYear();
 
-        int skipped = SHORTCUT ? length - 45 : 0;
-        skip(skipped, random);
         long invoicesBefore = 0;
         long writtenBefore = 0;
-        for (int day = skipped; day < length; day++) {
+        for (int day = 0; day < length; day++) {
             // Writing each snapshot would take most of the time, so its size is measured less
             // often.
             if (day == length - MEASURED_DAYS || day % 90 == 0) {
@@ -223,51 +207,6 @@ final class TenYearsIT {
             invoices += IN_ENTRY;
             group.pass(DAY_MILLIS * IN_ENTRY / PER_DAY);
             snapshotIfDue();
-        }
-        group.summarize();
-    }
-
-    /**
-     * Passes the first days of a year, and gives each tenant one summary for each month of them.
-     */
-    private void skip(int days, SplittableRandom random) {
-        int first = group.today();
-        long wallMillis = group.wallMillis();
-        group.pass(days * DAY_MILLIS);
-        for (String tenant : days == 0 ? List.<String>of() : tenants) {
-            List<AccountEntry> months = new ArrayList<>();
-            for (int day = 0; day < days; ) {
-                int end = Math.min(days, day + Days.date(first + day).lengthOfMonth());
-                Summary summary =
-                        new Summary(
-                                first + day,
-                                first + end - 1,
-                                random.nextLong(),
-                                random.nextLong(),
-                                end == days ? key(random) : "");
-                months.add(
-                        AccountEntry.summarized(
-                                10L * day + 1,
-                                10L * end,
-                                1,
-                                wallMillis + day * DAY_MILLIS,
-                                wallMillis + end * DAY_MILLIS,
-                                summary));
-                day = end;
-            }
-            List<Position> position = List.of(new Position(tenant, first, 10L * days, true));
-            group.call(
-                    ticket ->
-                            new AdvanceCountersCommand(ticket, "public", Invoicing.NAME, position));
-            String packed =
-                    new AccountBatch(false, new CounterChoice(tenant, first), months).pack().get(0);
-            assertThat(
-                            group.call(
-                                    ticket ->
-                                            new RestoreAccountsCommand(
-                                                    ticket, "public", Invoicing.NAME, packed)))
-                    .isEqualTo(new Answer.Created(months.size()));
-            invoices += 10L * days;
         }
         group.summarize();
     }
