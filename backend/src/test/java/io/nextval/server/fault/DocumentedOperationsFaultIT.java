@@ -171,8 +171,12 @@ final class DocumentedOperationsFaultIT {
         draw();
 
         db(1).run(client("dump"));
+        long dumped = drawn;
         db(1).run(client("restore"));
-        drawn += DUMP_MARGIN;
+        draw(); // The cluster has kept the sequence since the dump, so it skips nothing.
+        db(1).run(page.block("client") + "nextval sql -c 'DROP SEQUENCE orders'\n");
+        db(1).run(client("restore"));
+        drawn = dumped + DUMP_MARGIN;
         for (int number = 1; number <= 3; number++) {
             db(number).run(client("upgrade"));
             draw();
