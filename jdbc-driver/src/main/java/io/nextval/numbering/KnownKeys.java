@@ -151,7 +151,7 @@ final class KnownKeys {
                     : hold(
                             names,
                             known,
-                            "which was drawn for the date "
+                            "that was drawn for the date "
                                     + account.date()
                                     + " and is "
                                     + stateOf(account));
@@ -161,7 +161,7 @@ final class KnownKeys {
                     : hold(
                             names,
                             known,
-                            "which is settled. Either the row has lost its number, or another document had this id, before a failover or in a copy of the database");
+                            "that is settled. Either the row has lost its number, or another document had this id, before a failover or in a copy of the database");
         } else if (isReleased(known, names)) {
             return store(known, Source.OWN);
         } else if (isUuid) {
@@ -174,7 +174,7 @@ final class KnownKeys {
             return hold(
                     names,
                     known,
-                    "which is open. The table lacks other numbers of that time, so another document with this id may have had it, before a failover or in a copy of the database");
+                    "that is open. The table lacks other numbers of that time, so another document with this id may have had it, before a failover or in a copy of the database");
         }
         return store(known, Source.RESUMED);
     }
@@ -311,7 +311,7 @@ final class KnownKeys {
         Document earlier = row.numbered(value, drawnFor == null ? row.date() : drawnFor);
         RowKey release = known.key().release(names.origin().place());
         return new Hold(
-                "it has no number, but its key has %s, %s. If it is the same document, run in the database: %s; If it is another document, run in Nextval: %s; See docs/incidents/held-documents.md"
+                "it has no number, but Nextval has already issued %s for its id, a number %s. If it is the same document, run in the database: %s; If it is another document, run in Nextval: %s; See docs/incidents/held-documents.md"
                         .formatted(
                                 value,
                                 finding,

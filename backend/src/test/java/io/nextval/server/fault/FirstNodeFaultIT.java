@@ -55,7 +55,7 @@ class FirstNodeFaultIT {
         n1.kill();
         Path original = Files.move(data, data.resolveSibling("original"));
 
-        assertExitsWithoutServing(n1, "counts on node n1 as a member of cluster");
+        assertExitsWithoutServing(n1, "lists node n1 as a member of cluster");
         assertThat(data.resolve("node.properties"))
                 .as("it can join with this directory")
                 .doesNotExist();

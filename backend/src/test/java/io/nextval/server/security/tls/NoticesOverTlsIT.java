@@ -84,7 +84,7 @@ class NoticesOverTlsIT {
             assertThat(ask(PeerConnection.forNotices("n1", address, n2, loops.next()), notice))
                     .isEmpty();
             assertThat(stop.get())
-                    .hasMessageContaining("node n2 at elsewhere.invalid:7000 counts on node n1");
+                    .hasMessageContaining("node n2 at elsewhere.invalid:7000 lists node n1");
         } finally {
             var unused = loops.shutdownGracefully();
         }

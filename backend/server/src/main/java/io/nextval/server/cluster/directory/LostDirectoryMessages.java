@@ -55,13 +55,13 @@ public final class LostDirectoryMessages {
                         + other.getKey()
                         + " at "
                         + other.getValue()
-                        + " counts on node "
+                        + " lists node "
                         + config.id()
                         + " as a member of cluster "
                         + cluster
                         + ", but the data directory "
                         + config.data()
-                        + " does not belong to that cluster; serving beside it could issue numbers twice. If that cluster is abandoned, stop its nodes and start this one again. Otherwise this node has lost its directory: correct --data if that still exists. "
+                        + " does not belong to that cluster; a second cluster could issue numbers twice. If that cluster is abandoned, stop its nodes and start this one again. Otherwise this node has lost its directory: if the directory still exists, correct --data. "
                         + replacement(config, other.getValue())
                                 .replaceFirst("^Replace", "If not, replace"));
     }

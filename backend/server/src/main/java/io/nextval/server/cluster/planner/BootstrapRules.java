@@ -88,7 +88,7 @@ public final class BootstrapRules {
         if (awaited.isEmpty()) {
             return "";
         }
-        return "the bootstrap needs every node once, and waits for "
+        return "all nodes of a new cluster must register before it serves, and it waits for "
                 + (awaited.size() == 1 ? "node " : "nodes ")
                 + String.join(", ", awaited)
                 + (awaited.size() == 1 ? "; start it" : "; start them");

@@ -222,7 +222,7 @@ final class TableIdentityIT {
         DocumentNumberer numberer = lab.start(lab.invoices(POSTGRES.url()));
 
         assertThat(number(numberer, 5)).isEqualTo("INV-5");
-        assertThatThrownBy(() -> number(numberer, 2)).hasMessageContaining("its key has INV-2");
+        assertThatThrownBy(() -> number(numberer, 2)).hasMessageContaining("already issued INV-2");
         assertThat(rows(CLUSTER, "SELECT key FROM nextval.numbers WHERE number = 5"))
                 .containsExactly("invoice.code@after:5");
     }
