@@ -1,6 +1,7 @@
 package io.nextval.server.cli.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nextval.server.config.NodeConfig;
 import io.nextval.server.fixtures.ThreeNodes;
@@ -205,6 +206,27 @@ final class RestoreRefusalsIT {
         assertThat(run.exitCode()).as(run.err()).isEqualTo(2);
         assertThat(run.err()).contains("changes.sql:2", problem);
         assertThat(Sql.rows(TARGET, "SELECT name FROM nextval.sequences")).isEmpty();
+    }
+
+    @Test
+    void aSequenceWhosePeriodIsNewerThanTheDumpIsCreatedAgain() throws Exception {
+        Sql.execute(SOURCE, "CREATE SEQUENCE ids");
+        invoices.dump(SOURCE);
+        String change = "ALTER SEQUENCE ids PER YEAR";
+
+        Run refused = invoices.restore(TARGET, "--changes=" + file(change + ";"));
+
+        advised(refused, "(drop the sequence, create it with its new definition)");
+        invoices.restore(TARGET).done();
+        assertThatThrownBy(() -> Sql.execute(TARGET, change))
+                .hasMessageContaining("after its first use");
+        StoredState.run(
+                TARGET,
+                "DROP SEQUENCE ids",
+                "CREATE SEQUENCE ids PER YEAR",
+                "ALTER SEQUENCE ids ADVANCE COUNTERS (NULL, '2026-12-30', 17)");
+        assertThat(Sql.rows(TARGET, "SELECT nextval('ids', on_date => '2026-12-31')"))
+                .containsExactly("18");
     }
 
     @ParameterizedTest

@@ -143,16 +143,21 @@ public final class SequenceChanges {
             SequenceDefinition now, Change change, boolean hasPositions) throws SqlException {
         AlterSequence alter = (AlterSequence) change.statement;
         SequenceDefinition to = AlteredDefinition.of(now, alter.options());
+        if (hasPositions && !to.numbering().countsLike(now.numbering())) {
+            // After the restore, ALTER is refused too, because the margin counts as a use.
+            throw refusal(
+                    change.where,
+                    "--changes cannot change the SERIES or PER of a sequence, or whether it uses dates. Delete this statement from the file. Then, before you start the applications, drop the sequence, create it with its new definition, and move it forward past the numbers that they have stored; see docs/incidents/restore-refusals.md#changes-that-need-other-steps");
+        }
         boolean countsAlike =
                 to.increment() == now.increment()
                         && to.start() == now.start()
                         && to.cycle() == now.cycle()
-                        && to.accounts() == now.accounts()
-                        && to.numbering().countsLike(now.numbering());
+                        && to.accounts() == now.accounts();
         if (alter.restart() != null || (hasPositions && !countsAlike)) {
             throw refusal(
                     change.where,
-                    "--changes cannot RESTART a sequence, or change its INCREMENT, START, CYCLE, ACCOUNTS, SERIES or PER. Run this statement afterwards instead. Then, before you start the applications, move the sequence forward past the greatest number that they have stored; see docs/operate/move-forward.md");
+                    "--changes cannot RESTART a sequence, or change its INCREMENT, START, CYCLE or ACCOUNTS. Run this statement afterwards instead. Then, before you start the applications, move the sequence forward past the greatest number that they have stored; see docs/operate/move-forward.md");
         }
         return SequenceOptions.of(to).resolve();
     }
