@@ -31,6 +31,8 @@ abstract class ScriptComparison {
     private static final ReadOptions ALL =
             new ReadOptions(new NameFilter(List.of(), List.of()), ReadOptions.COLUMN_NAMES, true);
     private static final Pattern CHOICE = Pattern.compile("\\{([^{}]*)}");
+    private static final Pattern FUNCTION_THEN_SET =
+            Pattern.compile("(?m)^CREATE FUNCTION .*\\$\\$\nSET search_path");
 
     private final Dialect dialect;
     private final List<String> schemas;
@@ -92,6 +94,9 @@ abstract class ScriptComparison {
         Map<String, String> whole = results(read(script));
         for (int at = script.indexOf(";\n"); at >= 0; at = script.indexOf(";\n", at + 1)) {
             String damaged = script.substring(0, at) + script.substring(at + 1);
+            if (FUNCTION_THEN_SET.matcher(damaged).find()) {
+                continue; // valid, with another meaning: SET is now a clause of the function
+            }
             Map<String, String> results = results(read(damaged));
             if (!results.containsKey("?")) {
                 assertThat(results).as(damaged).containsOnlyKeys(whole.keySet());
