@@ -160,7 +160,9 @@ final class NumberJobsIT {
 
         assertThat(run(shop, 1, "--dry-run")).contains("held: 2", "1 number, INV-2026-5");
         assertThat(run(shop, 1, "--held"))
-                .contains("2 rows are held", "id 2: it has no number, but Nextval has already issued INV-2026-2");
+                .contains(
+                        "2 rows are held",
+                        "id 2: it has no number, but Nextval has already issued INV-2026-2");
         assertThat(run(shop, 1, "--release=2", "--release=5", "--as=same"))
                 .contains("nothing was released", "not held");
         assertThat(shop.codes()).containsExactly("INV-2026-1", "", "", "INV-2026-4", "");

@@ -42,7 +42,7 @@ final class Column {
     /** Whether a parent table and its children share it. */
     boolean shared;
 
-    /** The sequences that are dropped with it. */
+    /** The sequences that are dropped with it, of all tables that share it. */
     final Set<Counter> owned = new LinkedHashSet<>();
 
     /**
@@ -77,9 +77,19 @@ final class Column {
         return Stream.concat(owned.stream(), sequences().stream());
     }
 
-    void own(Counter sequence) {
+    void own(Table table, Counter sequence) {
         owned.add(sequence);
-        sequence.owner = this;
+        sequence.owner = table;
+    }
+
+    /** The sequences that it owns in one of the tables that share it. */
+    List<Counter> ownedIn(Table table) {
+        return owned.stream().filter(sequence -> sequence.owner == table).toList();
+    }
+
+    /** The sequence that it owns in this table, or else in another one that shares it. */
+    @Nullable Counter sequenceIn(Table table) {
+        return Stream.concat(ownedIn(table).stream(), owned.stream()).findFirst().orElse(null);
     }
 
     /** A table that shares the column keeps the other tables' defaults. */

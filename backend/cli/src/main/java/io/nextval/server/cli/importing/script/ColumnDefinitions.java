@@ -238,10 +238,7 @@ final class ColumnDefinitions {
                 newCounter(table, column, quoted).defined = dialect.startIsPosition();
             }
         }
-        Counter counter =
-                column.identity != null
-                        ? column.identity
-                        : column.owned.stream().findFirst().orElse(null);
+        Counter counter = column.identity != null ? column.identity : column.sequenceIn(table);
         if (counter == null) {
             return;
         } else if (word.equals("SEQUENCE") && tokens.accept("NAME")) {
@@ -302,7 +299,7 @@ final class ColumnDefinitions {
         counter.defined = true;
         counter.temporary = table.temporary;
         counter.type = column.type.isEmpty() ? counter.type : column.type;
-        column.own(counter);
+        column.own(table, counter);
         return counter;
     }
 

@@ -193,11 +193,7 @@ final class Contents {
     void drop(Table table) {
         for (Table dropped : table.descendants()) {
             tables.remove(dropped);
-            for (Column column : dropped.columns) {
-                if (table.parents.stream().noneMatch(parent -> parent.columns.contains(column))) {
-                    column.owned.forEach(counters::remove);
-                }
-            }
+            dropped.columns.forEach(column -> column.ownedIn(dropped).forEach(counters::remove));
         }
         table.parents.forEach(parent -> parent.children.remove(table));
     }
@@ -205,10 +201,10 @@ final class Contents {
     /** The sequences that a table owns move to another schema with it. */
     void move(Table table, Place to) {
         for (Column column : table.columns) {
-            for (Counter owned : column.owned) {
+            for (Counter owned : column.ownedIn(table)) {
                 if (owned.place.column() != null) {
                     counters.move(owned, to.withColumn(column.name));
-                } else if (table.parents.isEmpty()) {
+                } else {
                     counters.move(owned, owned.place.withSchema(to.schema()));
                 }
             }

@@ -28,7 +28,8 @@ final class Counter extends Named {
     /** The values of a column whose explicit values advance the counter, as with AUTO_INCREMENT. */
     @Nullable Extremes follows;
 
-    @Nullable Column owner;
+    /** The table that it is moved and dropped with. */
+    @Nullable Table owner;
 
     /** The values of all its columns, at the end of the file. */
     final Extremes values = new Extremes();

@@ -48,12 +48,13 @@ final class SequenceArgument {
         }
         Table table = contents.table(name);
         Column column = table.column(contents.dialect(), tokens.text());
-        return column.owned.isEmpty()
+        Counter owned = column.sequenceIn(table);
+        return owned == null
                 ? contents.counter(
                         List.of(
                                 table.place.schema(),
                                 table.place.object() + "_" + column.name + "_seq"))
-                : column.owned.iterator().next();
+                : owned;
     }
 
     /** Moves to the end of an argument; false if there is more than casts and parentheses. */

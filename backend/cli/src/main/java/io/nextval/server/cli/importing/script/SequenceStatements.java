@@ -130,14 +130,13 @@ final class SequenceStatements {
 
     private void ownedBy(Counter counter, List<String> name) {
         if (counter.owner != null) {
-            counter.owner.owned.remove(counter);
+            counter.owner.columns.forEach(column -> column.owned.remove(counter));
             counter.owner = null;
         }
         int last = name.size() - 1;
         if (last > 0) {
-            contents.table(name.subList(0, last))
-                    .column(contents.dialect(), name.get(last))
-                    .own(counter);
+            Table table = contents.table(name.subList(0, last));
+            table.column(contents.dialect(), name.get(last)).own(table, counter);
         }
     }
 

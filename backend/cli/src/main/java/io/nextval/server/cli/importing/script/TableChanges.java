@@ -195,7 +195,12 @@ final class TableChanges {
         String name = tokens.requiredName().get(0);
         Column known = table.find(dialect, name);
         if (action.equals("DROP") && known != null) {
-            known.owned.forEach(contents.counters()::remove);
+            known.ownedIn(table).forEach(contents.counters()::remove);
+            // A partition loses the column too, but a table that inherits may keep its own.
+            Unknown why = contents.because("its column is dropped from a parent table");
+            known.owned.stream()
+                    .filter(other -> other.owner != table)
+                    .forEach(other -> other.fail(why));
             table.descendants().forEach(each -> each.columns.remove(known));
         }
         boolean add = action.equals("ADD");

@@ -131,6 +131,7 @@ final class TableStatements {
                             table.columns.add(column);
                         } else {
                             column.defaults.forEach(inherited::addDefault);
+                            inherited.owned.addAll(column.owned);
                         }
                     }
                 }
