@@ -233,8 +233,7 @@ public final class Numberer {
     }
 
     private void runPass() {
-        // Until a row shows the table's name, a mistake about it can cost only one number.
-        Batch batch = parts.backlog.nextBatch(parts.identity.isProven() ? Batches.ROWS_MAX : 1);
+        Batch batch = parts.backlog.nextBatch(pass.rowsMax());
         try {
             pass.number(batch);
             if (!batch.all().isEmpty() || parts.backlog.size() == 0) {

@@ -54,6 +54,8 @@ final class NumberingPass {
     /** The lanes whose last draw failed. */
     private final Set<Lane> stopped = new HashSet<>();
 
+    private int rowsMax = Batches.ROWS_MAX;
+
     // Of the current pass.
     private long stamp;
     private long passNanos;
@@ -69,6 +71,12 @@ final class NumberingPass {
         this.summarizedKeys = new SummarizedKeys(table, parts.ledger(), backlog, scans);
         this.knownKeys =
                 new KnownKeys(table, parts.ledger(), parts.clock(), unstored, summarizedKeys);
+    }
+
+    /** How many rows the next pass may take. */
+    int rowsMax() {
+        // Until a row shows the table's name, a mistake about it can cost only one number.
+        return identity.isProven() ? rowsMax : 1;
     }
 
     /** Drops what it remembers of rows that no longer wait. */
@@ -114,7 +122,22 @@ final class NumberingPass {
                 failedForTenant(each.getValue(), e);
             }
         }
+        adaptRowsMax(ids.size());
         store(draws);
+    }
+
+    /**
+     * A pass that is not {@link #isInTime} stores nothing. Rows of many series can each need
+     * lookups, so on a slow cluster the same rows would be too late at every attempt.
+     */
+    private void adaptRowsMax(int taken) {
+        long nanos = parts.clock().nanoTime() - passNanos;
+        long limit = KnownKeys.YOUNG_NANOS;
+        long next =
+                nanos >= limit
+                        ? taken * (limit / 4) / nanos
+                        : nanos < limit / 2 ? 2L * rowsMax : rowsMax + 1;
+        rowsMax = (int) Math.max(1, Math.min(Batches.ROWS_MAX, next));
     }
 
     /** Takes care of the rows whose numbers an earlier pass has drawn. */

@@ -91,6 +91,9 @@ final class Instance implements Scheduler {
     }
 
     <T> T callCluster(String what, Call<T> call) throws SQLException {
+        if (world.clusterCallNanos > 0) {
+            time.sleep(world.clusterCallNanos);
+        }
         return call(what, call, true);
     }
 

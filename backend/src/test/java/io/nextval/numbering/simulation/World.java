@@ -58,6 +58,9 @@ final class World {
 
     long clusterCalmSince;
 
+    /** The time that each call to the cluster takes, beside the random delays. */
+    long clusterCallNanos;
+
     private final Map<String, Long> counts;
     private final Deque<String> trace = new ArrayDeque<>();
     private final Set<String> drawn = new HashSet<>();
@@ -163,7 +166,7 @@ final class World {
         try {
             begin();
             time.runUntil(seconds(FAULT_SECONDS));
-            hasFaults = false;
+            endFaults();
             time.runUntil(time.now() + seconds(40));
             for (ModelDatabase database : databases) {
                 database.refused.clear();
@@ -180,7 +183,11 @@ final class World {
         }
     }
 
-    private boolean hasDueRows() {
+    void endFaults() {
+        hasFaults = false;
+    }
+
+    boolean hasDueRows() {
         return databases.stream()
                 .flatMap(database -> database.rows().values().stream())
                 .anyMatch(Row::isDue);
