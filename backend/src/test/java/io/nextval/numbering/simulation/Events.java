@@ -17,7 +17,7 @@ record Events(World world) {
                 world.start(database);
             }
             case NEW_MAPPING -> {
-                world.useMapping(World.MAPPING + ".invoice");
+                world.useMapping(World.NEW_MAPPING);
                 world.start(database);
             }
             case FULL_QUOTA -> fillQuota();

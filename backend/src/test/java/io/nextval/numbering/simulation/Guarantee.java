@@ -52,6 +52,9 @@ final class Guarantee {
     private final Set<String> excused = new HashSet<>();
     private long progressNanos;
 
+    /** The operator may then release a row with a new number, which leaves another gap. */
+    private boolean isHeldForEarlyGap;
+
     Guarantee(World world, Map<String, Long> counts) {
         this.world = world;
         this.counts = counts;
@@ -200,6 +203,7 @@ final class Guarantee {
     /** A copy without any number cannot know the name that its original takes. */
     void copiedWithoutNumbers(ModelDatabase copy) {
         lostNames.add(World.MAPPING + '@' + copy.incarnation);
+        lostNames.add(World.NEW_MAPPING + '@' + copy.incarnation);
     }
 
     private Set<String> namesOf(Stream<Row> rows) {
@@ -248,7 +252,9 @@ final class Guarantee {
             if (message.contains("summarized")) {
                 counts.merge("held for a summarized number", 1L, Long::sum);
             }
-            if (world.isHarmless()) {
+            if (world.isHarmless() && hasEarlyGap()) {
+                isHeldForEarlyGap = true;
+            } else if (world.isHarmless()) {
                 violated("nothing is wrong, but " + message);
             }
         } else if (message.contains("has it again")) {
@@ -350,20 +356,56 @@ final class Guarantee {
             }
         }
         counts.merge("documents", (long) announcedNumbers.size(), Long::sum);
-        if (world.isHarmless()) {
+        if (world.isHarmless() && !isHeldForEarlyGap) {
             checkGaps(numbers);
         }
     }
 
-    /** Until a table has a number, instances can disagree on its name, for one row at a time. */
+    /**
+     * Until a table has a number, instances can disagree on its name, for one row at a time. If
+     * that row cannot store its number for a while, it can draw again later, and keep the first.
+     */
     private void checkGaps(Set<String> numbers) {
         for (Account account : world.cluster.everyAccount().toList()) {
             if (!numbers.contains(account.code())) {
-                assertThat(world.drawnWithoutAName)
+                assertThat(
+                                world.drawnWithoutAName.contains(account.code())
+                                        || isSecondDrawOfAnEarlyRow(account))
                         .as("%s is a gap", account)
-                        .contains(account.code());
+                        .isTrue();
                 counts.merge("gaps among a table's first numbers", 1L, Long::sum);
             }
         }
+    }
+
+    /** Whether a row has drawn under two names, so that its table seems to have lost a number. */
+    private boolean hasEarlyGap() {
+        return world.cluster.accounts().stream()
+                .filter(
+                        account ->
+                                account.isOpen()
+                                        && world.drawnWithoutAName.contains(account.code()))
+                .anyMatch(
+                        account ->
+                                rowsOfKey(account)
+                                        .anyMatch(
+                                                row ->
+                                                        row.number() != null
+                                                                && !row.number()
+                                                                        .equals(account.code())));
+    }
+
+    private boolean isSecondDrawOfAnEarlyRow(Account gap) {
+        return rowsOfKey(gap).anyMatch(row -> world.drawnWithoutAName.contains(row.number()));
+    }
+
+    private Stream<Row> rowsOfKey(Account account) {
+        return world.databases.stream()
+                .filter(database -> account.key().contains('@' + database.label))
+                .flatMap(database -> database.rows().values().stream())
+                .filter(
+                        row ->
+                                account.key().endsWith(":" + row.id())
+                                        && account.series().equals(row.series()));
     }
 }

@@ -32,6 +32,7 @@ import java.util.stream.Stream;
 final class World {
     static final long INTERVAL = seconds(10);
     static final String MAPPING = "invoice.code";
+    static final String NEW_MAPPING = MAPPING + ".invoice";
 
     private static final int FAULT_SECONDS = 60;
     private static final int DOCUMENTS = 40;
