@@ -3,6 +3,7 @@ package io.nextval.server.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.nextval.testkit.Alone;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.HostileClients;
 import io.nextval.testkit.Hostility;
@@ -78,7 +79,9 @@ class HostileClientFaultIT {
         return url;
     }
 
+    /** A new connection gives the flooded node only the driver's few seconds to answer. */
     @Test
+    @Alone
     void hostileClientsAreRejectedAndNormalOnesServed() throws Exception {
         TestCluster cluster = start();
         NodeProcess node = cluster.nodes().get(0);

@@ -39,13 +39,10 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * The groups follow the data and the operator's statement, and callers notice no more than a pause.
- */
+/** The groups follow the operator's statement, and callers notice no more than a pause. */
 @Timeout(400)
 @Tag("thorough")
 @Tag("nightly")
@@ -187,40 +184,28 @@ class RegroupingFaultIT {
         call.granted(values);
     }
 
-    /** An open account counts 48 bytes, so 28 of these sequences fill half of the limit. */
+    /** Every node stores every group, so a second group would add no capacity. */
     @Test
-    void aNewClusterHasOneGroupAndSplitsBeforeItsAccountsReachTheLimit() throws SQLException {
+    void aNewClusterKeepsItsOneGroupForMillionsOfAccounts() throws SQLException {
         TestCluster cluster =
                 clusters.start(3, Clusters.DEFAULT_GROUPS, Clusters.BUSY_NODES, "-Xmx1g");
         String url = cluster.url();
         for (String sequence : SEQUENCES.subList(0, 30)) {
-            assertThat(
-                            Spread.at(cluster.nodes().get(0)).isEvenOver(1)
-                                    || SEQUENCES.indexOf(sequence) >= 28)
-                    .isTrue();
             Sql.execute(url, "CREATE SEQUENCE " + sequence + " WITH ACCOUNTS");
             Sql.execute(
                     url, "SELECT max(nextval('" + sequence + "')) FROM generate_series(1, 100000)");
         }
 
-        Spread.awaitEach(
-                cluster, spread -> assertThat(spread.isEvenOver(2)).as("%s", spread).isTrue());
-        String reason = "group 1 reached 5.% of its limit on accounts";
-        assertThat(cluster.nodes())
-                .anyMatch(
-                        node ->
-                                Pattern.compile("spread the slots over 2 groups, because " + reason)
-                                        .matcher(node.log())
-                                        .find());
         cluster.killAll();
         cluster.restartAll();
-        assertThat(Sql.rows(url, "SELECT added_because FROM nextval.groups WHERE group_id = 2"))
-                .singleElement()
-                .asString()
-                .matches(reason);
         for (String sequence : SEQUENCES.subList(0, 30)) {
             assertThat(Sql.next(url, sequence)).isEqualTo(100_001);
         }
+        assertThat(
+                        Sql.rows(
+                                url,
+                                "SELECT group_id, planned_slots FROM nextval.groups WHERE group_id > 0"))
+                .containsExactly("1|4096");
     }
 
     @Test
