@@ -85,6 +85,9 @@ final class Guarantee {
         if (earlier != null && !earlier.equals(number)) {
             if (lostNames.contains(nameOf(earlier)) || lostNames.contains(nameOf(number))) {
                 excuse("all numbers of a name were lost", number);
+            } else if (world.drawnWithoutAName.contains(number)
+                    && !nameOf(earlier).equals(nameOf(number))) {
+                excuse("a number was lost while instances disagreed on a new table's name", number);
             } else if (lostWithoutSign.contains(earlier)) {
                 excuse("a summarized number was lost with others", number);
             } else {
