@@ -14,6 +14,8 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +32,9 @@ record Invoices(Nextval nextval, Postgres postgres) {
                     postgres.url(),
                     "CREATE TABLE "
                             + table
-                            + " (order_id text PRIMARY KEY, tenant int, n bigint, issued_on date DEFAULT '2026-06-01', UNIQUE (n, tenant))");
+                            + " (order_id text PRIMARY KEY, tenant int, n bigint, issued_on date DEFAULT '"
+                            + LocalDate.now(ZoneOffset.UTC)
+                            + "', UNIQUE (n, tenant))");
         }
         nextval.createInvoiceNumbers("numbered", true);
         nextval.createInvoiceNumbers("drawn", true);
