@@ -180,6 +180,11 @@ public final class ClusterLedger implements Ledger {
     }
 
     @Override
+    public boolean hasRanges(SequenceName sequence) throws SQLException {
+        return !ranges.select(sequence, " LIMIT 1", List.of()).isEmpty();
+    }
+
+    @Override
     public List<Range> rangesOfName(SequenceName sequence, String name, int count)
             throws SQLException {
         String literal = likeLiteral(name);

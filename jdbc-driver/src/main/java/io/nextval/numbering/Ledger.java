@@ -87,6 +87,9 @@ public interface Ledger {
     List<Range> ranges(SequenceName sequence, String series, @Nullable LocalDate from)
             throws SQLException;
 
+    /** Whether any series has a summarized range. */
+    boolean hasRanges(SequenceName sequence) throws SQLException;
+
     /** As {@link #ofName}, for the ranges that show a last key. */
     List<Range> rangesOfName(SequenceName sequence, String name, int count) throws SQLException;
 

@@ -17,8 +17,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Many tenants have a row that needs lookups in a cluster that answers slowly. A pass with all of
- * these rows takes too long to store its numbers.
+ * Many tenants have a due row, and the cluster answers slowly. A pass with a lookup for each tenant
+ * takes too long to store its numbers.
  */
 @Timeout(120)
 final class SlowClusterTest {
@@ -41,15 +41,15 @@ final class SlowClusterTest {
             var unused = world.cluster.draw(new Call(key, row.series(), DAY.toString()));
         }
 
-        assertThatAllRowsGetNumbers(world);
+        assertThatAllRowsGetNumbers(world, 150);
     }
 
     @Test
-    void numbersTheRowsThatAreComparedWithSummaries() {
+    void needsNoLookupForEachTenantIfNothingIsSummarized() {
         World world = new World(1, Set.of(Event.SUMMARIES), threads, new TreeMap<>());
         ModelDatabase unused = commitARowOfEachTenant(world);
 
-        assertThatAllRowsGetNumbers(world);
+        assertThatAllRowsGetNumbers(world, 5);
     }
 
     private static ModelDatabase commitARowOfEachTenant(World world) {
@@ -63,10 +63,10 @@ final class SlowClusterTest {
         return database;
     }
 
-    private static void assertThatAllRowsGetNumbers(World world) {
+    private static void assertThatAllRowsGetNumbers(World world, int seconds) {
         world.clusterCallNanos = TimeUnit.MILLISECONDS.toNanos(60);
-        // The lookups alone take longer than the guarantee allows a fast cluster.
-        world.clusterCalmSince = World.seconds(150);
+        // The lookups alone can take longer than the guarantee allows a fast cluster.
+        world.clusterCalmSince = World.seconds(seconds);
         try {
             world.time.runUntil(world.clusterCalmSince);
             assertThat(world.hasDueRows()).as("some rows have no number").isFalse();

@@ -157,6 +157,11 @@ final class StateMachineLedger implements Ledger {
     }
 
     @Override
+    public boolean hasRanges(SequenceName sequence) throws SQLException {
+        return instance.callCluster("hasRanges", () -> !cluster.ranges().isEmpty());
+    }
+
+    @Override
     public List<Range> rangesOfName(SequenceName sequence, String name, int count)
             throws SQLException {
         return instance.callCluster(

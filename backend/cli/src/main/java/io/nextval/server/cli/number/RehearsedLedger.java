@@ -143,6 +143,11 @@ final class RehearsedLedger implements Ledger {
     }
 
     @Override
+    public boolean hasRanges(SequenceName sequence) throws SQLException {
+        return ledger.hasRanges(sequence);
+    }
+
+    @Override
     public List<Range> rangesOfName(SequenceName sequence, String name, int count)
             throws SQLException {
         return ledger.rangesOfName(sequence, name, count);

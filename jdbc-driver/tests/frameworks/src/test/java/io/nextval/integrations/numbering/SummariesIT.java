@@ -54,6 +54,21 @@ final class SummariesIT {
     }
 
     @Test
+    void anErasedNumberIsNoticedAmongTheRowsOfOtherTenants() throws SQLException {
+        summarize("bigint", "n", OF_YEAR, dated());
+        POSTGRES.execute(
+                "UPDATE invoice SET code = NULL WHERE id = 3",
+                "INSERT INTO invoice SELECT n, NULL, 't' || n, '2026-03-01' FROM generate_series(7, 12) n");
+
+        lab.start(dated());
+
+        awaitRows(POSTGRES.url(), "SELECT id FROM invoice WHERE code IS NULL", "3");
+        assertThat(lab.awaitLogged("invoice 3 is held")).contains("which is summarized");
+        assertThat(rows(CLUSTER, "SELECT last_value FROM nextval.series WHERE series = 'a'"))
+                .containsExactly("6");
+    }
+
+    @Test
     void aUuidGetsItsNumberBack() throws SQLException {
         summarize("uuid", "md5(n::text)::uuid", OF_YEAR, dated());
         List<String> before = rows(POSTGRES.url(), CODES);
