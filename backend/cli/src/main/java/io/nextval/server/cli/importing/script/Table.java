@@ -27,6 +27,9 @@ final class Table extends Named {
 
     boolean temporary;
 
+    /** Whether it is an attached partition. A detached one stays among the {@link #children}. */
+    boolean partition;
+
     /** Whether {@link #columns} has all columns, in their order. */
     boolean ordered;
 

@@ -29,7 +29,6 @@ final class TableChanges {
                     "VALIDATE",
                     "CHECK",
                     "NOCHECK",
-                    "DETACH",
                     "ENGINE",
                     "DEFAULT",
                     "CHARACTER",
@@ -145,7 +144,14 @@ final class TableChanges {
             case "RENAME" -> rename(table);
             case "ATTACH" -> {
                 tokens.accept("PARTITION");
-                table.adopt(dialect, contents.table(tokens.requiredName()));
+                Table partition = contents.table(tokens.requiredName());
+                partition.partition = true;
+                table.adopt(dialect, partition);
+            }
+            case "DETACH" -> {
+                if (tokens.accept("PARTITION")) {
+                    contents.table(tokens.requiredName()).partition = false;
+                }
             }
             case "INHERIT" -> contents.table(tokens.requiredName()).adopt(dialect, table);
             default -> {
@@ -195,12 +201,16 @@ final class TableChanges {
         String name = tokens.requiredName().get(0);
         Column known = table.find(dialect, name);
         if (action.equals("DROP") && known != null) {
-            known.ownedIn(table).forEach(contents.counters()::remove);
             // A partition loses the column too, but a table that inherits may keep its own.
-            Unknown why = contents.because("its column is dropped from a parent table");
-            known.owned.stream()
-                    .filter(other -> other.owner != table)
-                    .forEach(other -> other.fail(why));
+            boolean allLoseIt =
+                    table.descendants().stream().allMatch(each -> each == table || each.partition);
+            for (Counter owned : known.owned) {
+                if (allLoseIt || owned.owner == table) {
+                    contents.counters().remove(owned);
+                } else {
+                    owned.fail(contents.because("its column is dropped from a parent table"));
+                }
+            }
             table.descendants().forEach(each -> each.columns.remove(known));
         }
         boolean add = action.equals("ADD");

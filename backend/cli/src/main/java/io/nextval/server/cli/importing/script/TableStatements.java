@@ -52,6 +52,7 @@ final class TableStatements {
         table.defined = true;
         table.conditional = contents.isConditional();
         if (tokens.accept("PARTITION") && tokens.accept("OF")) {
+            table.partition = true;
             inherit(table, contents.table(tokens.requiredName()));
         } else if (tokens.accept("LIKE")) {
             like(table, 0);
