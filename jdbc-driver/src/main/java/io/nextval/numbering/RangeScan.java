@@ -277,6 +277,18 @@ final class RangeScan {
         return null;
     }
 
+    /** Whether the table lacks the first number of the row's date, and all that come before it. */
+    boolean lacksBeginning(Document row) {
+        for (Tally tally : tallies) {
+            if (tally.range.admits(row.date())) {
+                return !tally.present.get(0);
+            } else if (!tally.present.isEmpty()) {
+                return false;
+            }
+        }
+        return false;
+    }
+
     /** The position before which missing numbers are taken to be those of deleted rows. */
     private long firstPossible(Document row, boolean isDated) {
         List<Tally> used = tallies.stream().filter(each -> !each.present.isEmpty()).toList();

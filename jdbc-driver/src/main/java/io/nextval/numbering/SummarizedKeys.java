@@ -105,6 +105,9 @@ final class SummarizedKeys {
 
         private @Nullable List<Account> openAttempts;
 
+        /** Also those from before {@link #EARLIER_MONTHS}, which few rows need. */
+        private @Nullable List<Range> allRanges;
+
         Series(Sequence sequence, Names names, List<Range> ranges) {
             this.sequence = sequence;
             this.names = names;
@@ -146,6 +149,18 @@ final class SummarizedKeys {
             return possible;
         }
 
+        /** All ranges of the series, from the first to the last that has the row's date. */
+        private List<Range> rangesUpTo(Document row) throws SQLException {
+            if (allRanges == null) {
+                allRanges = ledger.ranges(sequence.name(), row.seriesOrEmpty(), null);
+            }
+            int end = allRanges.size();
+            while (end > 0 && !allRanges.get(end - 1).admits(row.date())) {
+                end--;
+            }
+            return allRanges.subList(0, end);
+        }
+
         private @Nullable Verdict judge(Document row, List<Range> possible) throws SQLException {
             boolean isReported = backlog.wasJustReported(row.id());
             boolean isDated = row.date() != null && possible.get(0).dates() != null;
@@ -160,7 +175,18 @@ final class SummarizedKeys {
                 return new Wait();
             }
             Lost lost = scan.lostBy(row);
-            Range lacking = lost != null || isReported ? null : scan.lackingFor(row, isDated);
+            Range lacking = null;
+            if (lost == null && !isReported) {
+                lacking = scan.lackingFor(row, isDated);
+                if (lacking == null && isDated && scan.lacksBeginning(row)) {
+                    // The rows were archived only if the table has no earlier number either.
+                    RangeScan wider = scans.of(sequence, names, row, rangesUpTo(row));
+                    if (wider == null) {
+                        return new Wait();
+                    }
+                    lacking = wider.lackingFor(row, isDated);
+                }
+            }
             boolean isSuspect = lost != null || lacking != null;
             RowKey key = new RowKey(names.current(), row.id().toString(), 1);
             Account release = release(row, scan, isSuspect);

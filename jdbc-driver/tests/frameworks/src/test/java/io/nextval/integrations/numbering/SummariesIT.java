@@ -94,6 +94,22 @@ final class SummariesIT {
     }
 
     @Test
+    void rowsAreHeldIfTheTableEndsLongBeforeTheirNumbers() throws SQLException {
+        summarize(
+                "uuid", "md5(n::text)::uuid", "date '2024-03-01' + n / 4 * 730", OF_YEAR, dated());
+        POSTGRES.execute(
+                "DELETE FROM invoice WHERE code > 'a/26-001'",
+                "UPDATE invoice SET code = NULL WHERE code = 'a/26-001'");
+
+        lab.start(dated());
+
+        assertThat(lab.awaitLogged(" is held"))
+                .contains("lacks some of the summarized numbers 1 to 3 of the period from 2026");
+        POSTGRES.execute("DELETE FROM invoice WHERE day < '2026-01-01'");
+        awaitRows(POSTGRES.url(), CODES, "a/26-004");
+    }
+
+    @Test
     void archivedDeletedAndEmptiedRowsHoldNoNewDocument() throws SQLException {
         summarize("bigint", "n", OF_YEAR, dated());
         POSTGRES.execute(
@@ -116,16 +132,22 @@ final class SummariesIT {
         return undated().series("tenant").date("day");
     }
 
-    /** Numbers six documents, and has the cluster summarize them and no later ones. */
     private static void summarize(
             String idType, String id, String options, DocumentNumberer.Builder builder)
+            throws SQLException {
+        summarize(idType, id, "date '2026-02-28' + n", options, builder);
+    }
+
+    /** Numbers six documents, and has the cluster summarize them and no later ones. */
+    private static void summarize(
+            String idType, String id, String day, String options, DocumentNumberer.Builder builder)
             throws SQLException {
         POSTGRES.execute(
                 "DROP TABLE IF EXISTS invoice",
                 "CREATE TABLE invoice (id %s PRIMARY KEY, code text UNIQUE, tenant text, day date)"
                         .formatted(idType),
-                "INSERT INTO invoice SELECT %s, NULL, 'a', date '2026-02-28' + n FROM generate_series(1, 6) n"
-                        .formatted(id));
+                "INSERT INTO invoice SELECT %s, NULL, 'a', %s FROM generate_series(1, 6) n"
+                        .formatted(id, day));
         cluster(
                 "CREATE SEQUENCE inv %s WITH ACCOUNTS KEEP KEYS '1 second' SUMMARIZE AFTER '1 second'"
                         .formatted(options));
@@ -133,7 +155,7 @@ final class SummariesIT {
         try {
             awaitRows(
                     CLUSTER,
-                    "SELECT state, last_number FROM nextval.numbers WHERE number = 1",
+                    "SELECT state, sum(last_number - number + 1) FROM nextval.numbers GROUP BY state",
                     "summarized|6");
         } finally {
             numberer.close();
