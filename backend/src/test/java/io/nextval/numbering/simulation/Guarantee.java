@@ -38,12 +38,16 @@ final class Guarantee {
 
     private final Map<String, Integer> announcedDocuments = new HashMap<>();
     private final Map<Integer, String> announcedNumbers = new HashMap<>();
+    private final Map<Integer, ModelDatabase> announcedIn = new HashMap<>();
 
     /** The numbers that were open while a table that had lost rows showed no sign of that. */
     private final Set<String> openWithoutSign = new HashSet<>();
 
     /** The names of which a table has lost, or hidden, all numbers. */
     private final Set<String> lostNames = new HashSet<>();
+
+    /** The tables that have had numbers, of which none led to a key for a time. */
+    private final Set<ModelDatabase> lostEveryName = new HashSet<>();
 
     /** The summarized numbers whose loss has left no evidence for a time. */
     private final Set<String> lostWithoutSign = new HashSet<>();
@@ -82,12 +86,17 @@ final class Guarantee {
         }
         twoDocuments(number, document, announcedDocuments.putIfAbsent(number, document));
         String earlier = announcedNumbers.putIfAbsent(document, number);
+        ModelDatabase first = announcedIn.computeIfAbsent(document, key -> database);
         if (earlier != null && !earlier.equals(number)) {
             if (lostNames.contains(nameOf(earlier)) || lostNames.contains(nameOf(number))) {
                 excuse("all numbers of a name were lost", number);
             } else if (world.drawnWithoutAName.contains(number)
                     && !nameOf(earlier).equals(nameOf(number))) {
                 excuse("a number was lost while instances disagreed on a new table's name", number);
+            } else if (first != database
+                    && (lostEveryName.contains(first) || lostEveryName.contains(database))
+                    && !nameOf(earlier).equals(nameOf(number))) {
+                excuse("a copy or its original took a new name", number);
             } else if (lostWithoutSign.contains(earlier)) {
                 excuse("a summarized number was lost with others", number);
             } else {
@@ -142,7 +151,11 @@ final class Guarantee {
                         .map(Account::code)
                         .collect(Collectors.toSet());
         Set<String> names = namesOf(database.rows().values().stream());
-        names.removeAll(namesOf(visible(database).filter(row -> shown.contains(row.number()))));
+        Set<String> kept = namesOf(visible(database).filter(row -> shown.contains(row.number())));
+        if (kept.isEmpty() && !names.isEmpty()) {
+            lostEveryName.add(database);
+        }
+        names.removeAll(kept);
         lostNames.addAll(names);
     }
 
