@@ -98,7 +98,7 @@ final class Guarantee {
                     && !nameOf(earlier).equals(nameOf(number))) {
                 excuse("a copy or its original took a new name", number);
             } else if (lostWithoutSign.contains(earlier)) {
-                excuse("a summarized number was lost with others", number);
+                excuse("a summarized number was lost without a sign", number);
             } else {
                 violated("2: " + id + " is announced with " + earlier + " and " + number);
             }
@@ -213,7 +213,20 @@ final class Guarantee {
                                                                         .id()
                                                         < id)
                         && present.stream().anyMatch(each -> each.number() > lost.number());
-        return present.isEmpty() || (!digestTells && (isOldest || seemsNew));
+        return present.isEmpty()
+                || hasLeftItsRange(row, lost)
+                || (!digestTells && (isOldest || seemsNew));
+    }
+
+    private boolean hasLeftItsRange(Row row, Account lost) {
+        return world.cluster.ranges().stream()
+                .filter(range -> range.series().equals(lost.series()))
+                .filter(range -> range.first() <= lost.number() && lost.number() <= range.last())
+                .flatMap(range -> Stream.ofNullable(range.dates()))
+                .anyMatch(
+                        dates ->
+                                row.date().isBefore(dates.first())
+                                        || row.date().isAfter(dates.last()));
     }
 
     /** A copy without any number cannot know the name that its original takes. */
@@ -229,7 +242,10 @@ final class Guarantee {
                 .collect(Collectors.toSet());
     }
 
-    void lookedForLosses(ModelDatabase database, String series) {
+    /**
+     * @param center as the instance has read it, which may be before a pause
+     */
+    void lookedForLosses(ModelDatabase database, Account center) {
         if (world.hasUuids
                 || !(world.events.contains(Event.FAILOVER) || world.events.contains(Event.COPY))) {
             return;
@@ -239,7 +255,8 @@ final class Guarantee {
         List<Account> accounts =
                 world.cluster
                         .everyAccount()
-                        .filter(account -> account.series().equals(series))
+                        .filter(account -> account.series().equals(center.series()))
+                        .map(account -> account.code().equals(center.code()) ? center : account)
                         .toList();
         Set<String> withSign =
                 accounts.stream()

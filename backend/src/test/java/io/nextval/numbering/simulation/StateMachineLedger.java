@@ -120,7 +120,7 @@ final class StateMachineLedger implements Ledger {
         return instance.callCluster(
                 "around " + center.code(),
                 () -> {
-                    guarantee.lookedForLosses(instance.database, center.series());
+                    guarantee.lookedForLosses(instance.database, center);
                     return cluster.selectWithRanges(
                             account ->
                                     account.series().equals(center.series())
