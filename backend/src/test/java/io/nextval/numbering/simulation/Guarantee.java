@@ -46,8 +46,8 @@ final class Guarantee {
     /** The names of which a table has lost, or hidden, all numbers. */
     private final Set<String> lostNames = new HashSet<>();
 
-    /** The tables that have had numbers, of which none led to a key for a time. */
-    private final Set<ModelDatabase> lostEveryName = new HashSet<>();
+    /** The tables with a series of whose numbers none led to a key for a time. */
+    private final Set<ModelDatabase> mayMissName = new HashSet<>();
 
     /** The summarized numbers whose loss has left no evidence for a time. */
     private final Set<String> lostWithoutSign = new HashSet<>();
@@ -94,7 +94,7 @@ final class Guarantee {
                     && !nameOf(earlier).equals(nameOf(number))) {
                 excuse("a number was lost while instances disagreed on a new table's name", number);
             } else if (first != database
-                    && (lostEveryName.contains(first) || lostEveryName.contains(database))
+                    && (mayMissName.contains(first) || mayMissName.contains(database))
                     && !nameOf(earlier).equals(nameOf(number))) {
                 excuse("a copy or its original took a new name", number);
             } else if (lostWithoutSign.contains(earlier)) {
@@ -151,11 +151,13 @@ final class Guarantee {
                         .map(Account::code)
                         .collect(Collectors.toSet());
         Set<String> names = namesOf(database.rows().values().stream());
-        Set<String> kept = namesOf(visible(database).filter(row -> shown.contains(row.number())));
-        if (kept.isEmpty() && !names.isEmpty()) {
-            lostEveryName.add(database);
+        List<Row> kept = visible(database).filter(row -> shown.contains(row.number())).toList();
+        Set<String> keptSeries = kept.stream().map(Row::series).collect(Collectors.toSet());
+        if (database.rows().values().stream()
+                .anyMatch(row -> row.number() != null && !keptSeries.contains(row.series()))) {
+            mayMissName.add(database);
         }
-        names.removeAll(kept);
+        names.removeAll(namesOf(kept.stream()));
         lostNames.addAll(names);
     }
 

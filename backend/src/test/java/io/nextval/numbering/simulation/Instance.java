@@ -62,7 +62,8 @@ final class Instance implements Scheduler {
     private boolean logged(String message) {
         if (isAlive && !time.isOver()) {
             world.trace(label + " logs: " + message);
-            if (message.startsWith("invoice ")) {
+            // The warning about a lost row can follow that about a new row with the same id.
+            if (message.startsWith("invoice ") && !message.contains("has disappeared")) {
                 warnings.put(message.split(" ", -1)[1], message);
             }
             world.guarantee.logged(message);
