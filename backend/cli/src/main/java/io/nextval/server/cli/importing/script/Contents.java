@@ -131,10 +131,26 @@ final class Contents {
         for (String schema : name.size() > 1 ? List.of(place.schema()) : path) {
             T found = among.at(place.withSchema(schema));
             if (found != null) {
-                return found;
+                return failIfHidden(found, name);
             }
         }
         return null;
+    }
+
+    /** Unread code may have defined an object of the same name earlier on the search path. */
+    private <T extends Named> T failIfHidden(T found, List<String> name) {
+        String first = path.get(0);
+        if (more != null
+                && name.size() == 1
+                && !first.isEmpty()
+                && !dialect.key(first).equals(dialect.key(found.place.schema()))) {
+            fail(
+                    found,
+                    because(
+                            "the name %s may mean another object, which code that is not evaluated has defined in the schema %s"
+                                    .formatted(name.get(0), first)));
+        }
+        return found;
     }
 
     /**
@@ -160,7 +176,7 @@ final class Contents {
                                     + " may mean an object of several schemas");
             candidates.forEach(candidate -> fail(candidate, why));
         }
-        return candidates.size() == 1 ? candidates.get(0) : null;
+        return candidates.size() == 1 ? failIfHidden(candidates.get(0), name) : null;
     }
 
     /** Looks up a sequence, and adds an undefined one if it is missing. */
