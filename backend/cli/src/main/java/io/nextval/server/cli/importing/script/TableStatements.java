@@ -53,7 +53,7 @@ final class TableStatements {
         table.conditional = contents.isConditional();
         if (tokens.accept("PARTITION") && tokens.accept("OF")) {
             table.partition = true;
-            inherit(table, contents.table(tokens.requiredName()));
+            inherit(table);
         } else if (tokens.accept("LIKE")) {
             like(table, 0);
         }
@@ -124,7 +124,7 @@ final class TableStatements {
                     List<Column> own = List.copyOf(table.columns);
                     table.columns.clear();
                     do {
-                        inherit(table, contents.table(tokens.requiredName()));
+                        inherit(table);
                     } while (tokens.accept(','));
                     for (Column column : own) {
                         Column inherited = table.find(dialect, column.name);
@@ -154,7 +154,17 @@ final class TableStatements {
         }
     }
 
-    private void inherit(Table table, Table parent) {
+    /** Reads the name of a table in the definition of another, which does not exist yet. */
+    private Table tableNamedBy(Table created) throws IOException {
+        List<String> name = tokens.requiredName();
+        contents.tables().remove(created);
+        Table named = contents.table(name);
+        contents.tables().add(created);
+        return named;
+    }
+
+    private void inherit(Table table) throws IOException {
+        Table parent = tableNamedBy(table);
         parent.adopt(dialect, table);
         table.ordered &= parent.ordered;
     }
@@ -172,7 +182,7 @@ final class TableStatements {
 
     /** After LIKE. MySQL copies everything; PostgreSQL what INCLUDING names. */
     private void like(Table table, int depth) throws IOException {
-        Table source = contents.table(tokens.requiredName());
+        Table source = tableNamedBy(table);
         boolean defaults = dialect == Dialect.MYSQL;
         boolean identity = defaults;
         boolean including = true;
