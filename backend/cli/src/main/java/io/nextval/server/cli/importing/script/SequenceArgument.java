@@ -49,12 +49,15 @@ final class SequenceArgument {
         Table table = contents.table(name);
         Column column = table.column(contents.dialect(), tokens.text());
         Counter owned = column.sequenceIn(table);
-        return owned == null
-                ? contents.counter(
-                        List.of(
-                                table.place.schema(),
-                                table.place.object() + "_" + column.name + "_seq"))
-                : owned;
+        if (owned != null) {
+            return owned;
+        }
+        List<String> usual =
+                List.of(table.place.schema(), table.place.object() + "_" + column.name + "_seq");
+        // For a column that owns no sequence, PostgreSQL returns NULL, and the call moves none.
+        return table.defined && table.ordered
+                ? new Counter(contents.place(usual), true, contents.dialect())
+                : contents.counter(usual);
     }
 
     /** Moves to the end of an argument; false if there is more than casts and parentheses. */
