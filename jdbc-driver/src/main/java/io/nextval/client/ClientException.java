@@ -62,6 +62,16 @@ public final class ClientException extends Exception {
         initCause(cause);
     }
 
+    /** Returns this error with the detail and the hint of the refusal that has caused it. */
+    ClientException causedBy(Failure refusal) {
+        String text = String.valueOf(getMessage());
+        ClientException whole =
+                new ClientException(
+                        new Failure(sqlState, retry, text, refusal.detail(), refusal.hint(), 0));
+        whole.initCause(new ClientException(refusal));
+        return whole;
+    }
+
     /** Returns this error with another message, and a position in the SQL text (0 for none). */
     public ClientException at(String message, int place) {
         ClientException placed =

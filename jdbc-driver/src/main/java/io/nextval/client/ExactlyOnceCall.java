@@ -121,11 +121,8 @@ final class ExactlyOnceCall {
                     throw request.unknown("a copy of this JVM has used the same client session");
                 }
             } else if (reply instanceof Failure refusal && leavesDoubt(current, refusal)) {
-                ClientException cause = new ClientException(refusal);
-                ClientException unknown =
-                        request.unknown("a retry was refused: " + refusal.message());
-                unknown.initCause(cause);
-                throw unknown;
+                throw request.unknown("a retry was refused: " + refusal.message())
+                        .causedBy(refusal);
             } else if (!(reply instanceof Failure failure) || !request.shouldRetryAfter(failure)) {
                 return reply;
             }

@@ -391,6 +391,26 @@ class RetryTest {
     }
 
     @Test
+    void keepsTheHintOfARefusedRetryWhoseOutcomeIsUnknown() {
+        int[] attempts = {0};
+        Say refusal = new Say(new Failure("XX000", Retry.NEVER, "broken", "why", "remedy", 0));
+        cluster.node(0)
+                .script(
+                        request ->
+                                !(request instanceof Next)
+                                        ? new Obey()
+                                        : attempts[0]++ == 0 ? new Drop(true) : refusal);
+        assertThatThrownBy(() -> orders.next(SECONDS_20))
+                .hasMessageContainingAll("a retry was refused: broken", "outcome unknown")
+                .isInstanceOfSatisfying(
+                        ClientException.class,
+                        e ->
+                                assertThat(List.of(e.sqlState(), e.retry(), e.detail(), e.hint()))
+                                        .isEqualTo(
+                                                List.of("NV001", Retry.UNKNOWN, "why", "remedy")));
+    }
+
+    @Test
     void saysThatNoNumberWasConsumedWhenThereIsNoLeader() throws Exception {
         Say unknown = new Say(new Redirect(RedirectReason.NOT_LEADER, 1, ""));
         for (int i = 0; i < 3; i++) {
