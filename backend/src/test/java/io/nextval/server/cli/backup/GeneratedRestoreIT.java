@@ -219,7 +219,17 @@ final class GeneratedRestoreIT {
                                     Identifier.quoteIfNeeded(name),
                                     "--open-minutes=" + Integer.MAX_VALUE));
             audit.addAll(documents.options(name, ""));
-            Run.of(audit.toArray(String[]::new)).done();
+            Run run = Run.of(audit.toArray(String[]::new));
+            int expected = documents.datesOutOfOrder(name);
+            if (expected == 0) {
+                run.done();
+            } else {
+                assertThat(run.exitCode()).as("%s", run).isEqualTo(1);
+                assertThat(run.out()).contains("discrepancies: " + expected + ".");
+                assertThat(run.out().lines())
+                        .filteredOn(line -> line.startsWith("  date out of order "))
+                        .hasSize(expected);
+            }
         }
     }
 
