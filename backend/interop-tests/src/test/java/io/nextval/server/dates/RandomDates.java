@@ -42,6 +42,7 @@ final class RandomDates {
                     "SELECT ("
                             + expression
                             + ")::text COLLATE \"C\" AS x, count(*) FROM t GROUP BY 1 ORDER BY 1";
+            // One row always matches. Without a row, only PostgreSQL would evaluate the constants.
             case 1 ->
                     "SELECT id, "
                             + expression
@@ -49,7 +50,7 @@ final class RandomDates {
                             + time(2)
                             + " >= "
                             + time(1)
-                            + " ORDER BY id";
+                            + " OR id = 1 ORDER BY id";
             default -> "SELECT " + expression + " FROM t ORDER BY id";
         };
     }
