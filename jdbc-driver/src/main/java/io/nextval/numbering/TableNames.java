@@ -155,7 +155,9 @@ final class TableNames {
                 ledger.latest(sequence.name(), row.seriesOrEmpty(), SAMPLED_ACCOUNTS);
         List<Pair> pairs = new ArrayList<>(evidence.pairs(latest));
         pairs.removeIf(pair -> !pair.provesName());
-        if (pairs.isEmpty() && sequence.summaries() != null) {
+        // An open number is never summarized, so its name may be older than that of the ranges.
+        if (sequence.summaries() != null
+                && pairs.stream().allMatch(pair -> pair.account().isOpen())) {
             List<Range> keyed =
                     ledger.ranges(sequence.name(), row.seriesOrEmpty(), null).stream()
                             .filter(range -> !range.lastKey().isEmpty())

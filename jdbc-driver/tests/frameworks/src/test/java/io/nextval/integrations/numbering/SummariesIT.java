@@ -54,6 +54,39 @@ final class SummariesIT {
     }
 
     @Test
+    void anOldOpenNumberDoesNotBringBackAnEarlierName() throws SQLException {
+        cluster(
+                Lab.SEQUENCE + " KEEP KEYS '1 second' SUMMARIZE AFTER '1 second'",
+                "SELECT nextcode('inv', key => 'invoice.code@before:1')");
+        POSTGRES.execute(
+                "DROP TABLE IF EXISTS invoice",
+                "CREATE TABLE invoice (id bigint PRIMARY KEY, code text)",
+                "INSERT INTO invoice SELECT n, 'INV-' || n FROM generate_series(1, 3) n",
+                "INSERT INTO invoice VALUES (4, NULL)");
+        for (String key : List.of("invoice.code@after:2", "invoice.code@after:3")) {
+            cluster(
+                    "SELECT nextcode('inv', key => '" + key + "')",
+                    "SELECT settle('inv', key => '" + key + "')");
+        }
+        awaitRows(
+                CLUSTER,
+                "SELECT sum(last_number - number + 1) FROM nextval.numbers WHERE state = 'summarized'",
+                "2");
+
+        lab.start(
+                undated()
+                        .listener(
+                                row -> {
+                                    throw new IllegalStateException("keeps the numbers open");
+                                }));
+
+        awaitRows(
+                CLUSTER,
+                "SELECT key FROM nextval.numbers WHERE number = 4",
+                "invoice.code@after:4");
+    }
+
+    @Test
     void anErasedNumberIsNoticedAmongTheRowsOfOtherTenants() throws SQLException {
         summarize("bigint", "n", OF_YEAR, dated());
         POSTGRES.execute(
