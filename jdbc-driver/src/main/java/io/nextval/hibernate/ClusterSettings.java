@@ -1,7 +1,7 @@
 package io.nextval.hibernate;
 
 import io.nextval.numbering.UrlConnector;
-import io.nextval.numbering.sql.TableOrigin;
+import io.nextval.numbering.inferred.TableOrigin;
 
 import org.jspecify.annotations.Nullable;
 

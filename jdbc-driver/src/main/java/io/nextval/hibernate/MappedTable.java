@@ -127,11 +127,13 @@ final class MappedTable {
                                 id -> id,
                                 id -> id),
                         text -> KeyForm.value(idClass, text),
+                        null,
                         column(
                                 sql.of(attribute.name()),
                                 mapping(attribute.name()),
                                 number -> number,
                                 text -> number(text.toString())),
+                        null,
                         series(),
                         definition.date().isEmpty()
                                 ? null
@@ -148,6 +150,7 @@ final class MappedTable {
                                         value -> value,
                                         value -> value),
                         new Shape(
+                                false,
                                 attribute.type() == IdType.STRING,
                                 !definition.series().isEmpty(),
                                 definition.date().isEmpty()

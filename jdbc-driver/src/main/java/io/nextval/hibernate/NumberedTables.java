@@ -8,8 +8,9 @@ import io.nextval.numbering.Document;
 import io.nextval.numbering.Numberer;
 import io.nextval.numbering.SqlStates;
 import io.nextval.numbering.Workers;
+import io.nextval.numbering.inferred.InferredKeys;
+import io.nextval.numbering.inferred.TableOrigin;
 import io.nextval.numbering.sql.SqlTable;
-import io.nextval.numbering.sql.TableOrigin;
 
 import org.hibernate.boot.Metadata;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
@@ -187,7 +188,7 @@ final class NumberedTables {
         private long locate() {
             String action = "find the table of " + table.name();
             try {
-                TableOrigin.Place found = table.place();
+                TableOrigin.Place found = new TableOrigin(table).place();
                 leaders.remove(List.of(mapped, place), this);
                 // Behind a policy, a tenant's connection may see only that tenant's rows.
                 place = found.text() + (found.mayHideRows() ? "\0" + tenant : "");
@@ -217,7 +218,8 @@ final class NumberedTables {
         private boolean isAt(String other) {
             try {
                 return place.equals(other)
-                        || (!place.isEmpty() && table.place().text().equals(other));
+                        || (!place.isEmpty()
+                                && new TableOrigin(table).place().text().equals(other));
             } catch (SQLException | RuntimeException e) {
                 return false;
             }
@@ -238,7 +240,12 @@ final class NumberedTables {
 
         private void lead() {
             leader = this;
-            use(workers.number(table, listeners.get(mapped.attribute()), interval));
+            use(
+                    workers.number(
+                            table,
+                            InferredKeys.of(table, workers.accounts()),
+                            listeners.get(mapped.attribute()),
+                            interval));
         }
 
         private void use(Numberer next) {

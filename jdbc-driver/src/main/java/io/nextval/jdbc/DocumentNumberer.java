@@ -8,17 +8,19 @@ import io.nextval.numbering.Numberer;
 import io.nextval.numbering.SequenceName;
 import io.nextval.numbering.UrlConnector;
 import io.nextval.numbering.Workers;
+import io.nextval.numbering.inferred.InferredKeys;
+import io.nextval.numbering.inferred.TableOrigin;
 import io.nextval.numbering.sql.Connections;
 import io.nextval.numbering.sql.JdbcColumns;
 import io.nextval.numbering.sql.SqlTable;
 import io.nextval.numbering.sql.TableDescription;
-import io.nextval.numbering.sql.TableOrigin;
 
 import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
@@ -83,6 +85,7 @@ public final class DocumentNumberer implements AutoCloseable {
         this.numberer =
                 workers.number(
                         rows,
+                        InferredKeys.of(rows, workers.accounts()),
                         listener == null ? null : row -> listener.numbered(numbered(row)),
                         interval);
     }
@@ -149,11 +152,15 @@ public final class DocumentNumberer implements AutoCloseable {
         private final String id;
         private final String number;
         private final Properties login = new Properties();
+        private @Nullable String key;
+        private @Nullable String placeholder;
         private @Nullable String series;
         private @Nullable String date;
         private boolean setsDate;
+        private @Nullable ZoneId timestampZone;
+        private String where = "1 = 1";
         private String when = "1 = 1";
-        private String orderBy;
+        private @Nullable String orderBy;
         private @Nullable String database;
         private Duration interval = Duration.ofMinutes(1);
         private @Nullable Listener listener;
@@ -163,7 +170,43 @@ public final class DocumentNumberer implements AutoCloseable {
             this.table = requireNonNull(table, "table");
             this.id = requireNonNull(id, "id");
             this.number = requireNonNull(number, "number");
-            this.orderBy = id;
+        }
+
+        /**
+         * The column with the UUID that each row gets when it is inserted, and that says which
+         * document it is. It may be the id. {@code nextval attach} adds such a column, with the
+         * trigger that guards it.
+         */
+        public Builder keyColumn(String column) {
+            key = requireNonNull(column, "column");
+            return this;
+        }
+
+        /**
+         * The value that stands for no number beside NULL, such as {@code ""}, {@code "/"} or
+         * {@code "0"}.
+         */
+        public Builder placeholder(String value) {
+            placeholder = requireNonNull(value, "value");
+            return this;
+        }
+
+        /**
+         * The SQL condition for the rows of this sequence, such as {@code kind = 'invoice'}, if the
+         * table has other rows too.
+         */
+        public Builder where(String condition) {
+            where = requireNonNull(condition, "condition");
+            return this;
+        }
+
+        /**
+         * The zone in which the date's column has its timestamps, if they have no offset. By
+         * default, UTC.
+         */
+        public Builder timestampZone(ZoneId zone) {
+            timestampZone = requireNonNull(zone, "zone");
+            return this;
         }
 
         /** The column with the series, for a sequence WITH SERIES. */
@@ -272,7 +315,19 @@ public final class DocumentNumberer implements AutoCloseable {
             ConnectionUrl unused = ConnectionUrl.parse(url, login);
             Connections connections = Connections.of(source);
             TableDescription description =
-                    new JdbcColumns(table, id, number, series, date, setsDate, when, orderBy)
+                    new JdbcColumns(
+                                    table,
+                                    id,
+                                    key,
+                                    number,
+                                    placeholder,
+                                    series,
+                                    date,
+                                    setsDate,
+                                    timestampZone,
+                                    where,
+                                    when,
+                                    orderBy)
                             .describe(connections, SequenceName.of("", sequence, table), database);
             return new DocumentNumberer(
                     new UrlConnector(new NextvalDriver(), url, (Properties) login.clone()),

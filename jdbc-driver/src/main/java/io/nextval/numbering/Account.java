@@ -40,7 +40,7 @@ public record Account(
         return state.equals("void");
     }
 
-    boolean isSettled() {
+    public boolean isSettled() {
         return state.equals("settled");
     }
 
@@ -66,5 +66,18 @@ public record Account(
                 Long.toString(number),
                 series,
                 date.isEmpty() ? periodStart : date);
+    }
+
+    /** Whether a row of the table has this number. */
+    public boolean isOn(Document row, DocumentTable table) {
+        return row.has(value(table.shape().storesText()), series) && isOfCounterOf(row, table);
+    }
+
+    /** Whether a row of the table draws from this number's sequence and series. */
+    boolean isOfCounterOf(Document row, DocumentTable table) {
+        return row.seriesOrEmpty().equals(series)
+                && (!table.sequence().hasTenant()
+                        || String.valueOf(row.tenant())
+                                .equals(table.sequence().tenantOf(sequence)));
     }
 }

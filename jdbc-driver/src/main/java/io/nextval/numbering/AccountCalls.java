@@ -26,7 +26,7 @@ public final class AccountCalls {
     static final int READ_SECONDS = 15;
     private static final int NUMBERS_MAX = 1_000;
     private static final int BYTES_MAX = 65_536;
-    static final int PAGE_ROWS = 10_000;
+    public static final int PAGE_ROWS = 10_000;
     private static final String STALE = "01NV2";
     static final String OF_SEQUENCE =
             " FROM nextval.numbers WHERE sequence_schema = ? AND sequence_name = ?";
@@ -34,7 +34,7 @@ public final class AccountCalls {
             "SELECT series, period_start, number, code, key, on_date, state,"
                     + " extract(epoch FROM drawn_at), extract(epoch FROM now())";
 
-    static final String OPEN = " AND state = 'open'";
+    public static final String OPEN = " AND state = 'open'";
 
     private final Connector cluster;
     private final Log log;
@@ -273,7 +273,7 @@ public final class AccountCalls {
     }
 
     /** An empty series or period stands for any. The condition begins with AND or ORDER BY. */
-    List<Account> select(
+    public List<Account> select(
             SequenceName sequence,
             String series,
             String periodStart,
@@ -293,7 +293,8 @@ public final class AccountCalls {
     }
 
     /** Selects by a condition among the accounts that another condition and its LIMIT leave. */
-    List<Account> selectAmong(SequenceName sequence, String among, String condition, Object... more)
+    public List<Account> selectAmong(
+            SequenceName sequence, String among, String condition, Object... more)
             throws SQLException {
         List<Object> values = new ArrayList<>(List.of(sequence.schema(), sequence.name()));
         values.addAll(List.of(more));

@@ -30,7 +30,7 @@ final class Announcer {
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final Ledger ledger;
-    private final OpenNumbers openNumbers;
+
     private final Outages outages;
     private final Scheduler scheduler;
     private final long intervalNanos;
@@ -47,6 +47,8 @@ final class Announcer {
     /** The numbers that were settled since the current search began. Guarded by this. */
     private @Nullable Set<NumberRef> settledMeanwhile;
 
+    private volatile @Nullable OpenNumbers openNumbers;
+
     /** Confined to the searching task. */
     private boolean hasSearched;
 
@@ -54,13 +56,12 @@ final class Announcer {
             String tableName,
             Ledger ledger,
             Numberer.@Nullable Listener listener,
-            OpenNumbers openNumbers,
             Outages outages,
             Log log,
             Scheduler scheduler,
             long intervalNanos) {
         this.ledger = ledger;
-        this.openNumbers = openNumbers;
+
         this.outages = outages;
         this.scheduler = scheduler;
         this.intervalNanos = intervalNanos;
@@ -74,7 +75,8 @@ final class Announcer {
         this.searchAction = "look for the rows of the open numbers of " + tableName;
     }
 
-    void start() {
+    void start(OpenNumbers numbers) {
+        openNumbers = numbers;
         searching.runWithin(0);
     }
 
@@ -90,7 +92,8 @@ final class Announcer {
     }
 
     Backlog.Summary summary() {
-        Collection<String> missing = openNumbers.missing();
+        OpenNumbers numbers = openNumbers;
+        Collection<String> missing = numbers == null ? List.of() : numbers.missing();
         return new Backlog.Summary(
                 0,
                 0,
@@ -155,7 +158,7 @@ final class Announcer {
         if (settled < numbers.size() && calls != null) {
             calls.drop(reason);
             if (reason == Reason.STORED) {
-                searching.runWithin(KnownKeys.YOUNG_NANOS); // the other may not know of them all
+                searching.runWithin(Draw.YOUNG_NANOS); // the other may not know of them all
             }
         }
     }
@@ -165,8 +168,7 @@ final class Announcer {
         long begin = scheduler.nanoTime();
         long ageMillis =
                 hasSearched
-                        ? TimeUnit.NANOSECONDS.toMillis(
-                                Math.min(intervalNanos, KnownKeys.YOUNG_NANOS))
+                        ? TimeUnit.NANOSECONDS.toMillis(Math.min(intervalNanos, Draw.YOUNG_NANOS))
                         : 0;
         Set<NumberRef> failed = new HashSet<>(calls == null ? Set.of() : calls.failed());
         Set<NumberRef> settled = ConcurrentHashMap.newKeySet();
@@ -174,18 +176,19 @@ final class Announcer {
             settledMeanwhile = settled;
         }
         try {
-            openNumbers.search(
-                    // A negative age comes from a node whose clock was ahead.
-                    account ->
-                            failed.contains(account.keyRef())
-                                    || Math.abs(account.ageMillis()) >= ageMillis,
-                    pair -> {
-                        NumberRef number = pair.account().keyRef();
-                        failed.remove(number);
-                        if (!isUnderWay(number) && !settled.contains(number)) {
-                            add(new Item(requireNonNull(pair.row()), number, Reason.FOUND));
-                        }
-                    });
+            requireNonNull(openNumbers)
+                    .search(
+                            // A negative age comes from a node whose clock was ahead.
+                            account ->
+                                    failed.contains(account.keyRef())
+                                            || Math.abs(account.ageMillis()) >= ageMillis,
+                            (account, row) -> {
+                                NumberRef number = account.keyRef();
+                                failed.remove(number);
+                                if (!isUnderWay(number) && !settled.contains(number)) {
+                                    add(new Item(row, number, Reason.FOUND));
+                                }
+                            });
             if (calls != null) {
                 calls.forget(failed);
             }
@@ -196,8 +199,7 @@ final class Announcer {
                     Math.min(intervalNanos, RETRY_NANOS));
         } catch (SQLException | RuntimeException | LinkageError e) {
             outages.failed(searchAction, e);
-            return Math.min(
-                    intervalNanos, SqlStates.isOfSetup(e) ? KnownKeys.YOUNG_NANOS : RETRY_NANOS);
+            return Math.min(intervalNanos, SqlStates.isOfSetup(e) ? Draw.YOUNG_NANOS : RETRY_NANOS);
         } finally {
             synchronized (this) {
                 settledMeanwhile = null;

@@ -126,7 +126,7 @@ public final class Backlog {
                 null);
     }
 
-    synchronized long stamp() {
+    public synchronized long stamp() {
         return offers;
     }
 
@@ -222,7 +222,7 @@ public final class Backlog {
     }
 
     /** Gives the row another turn, the later the longer it has waited. */
-    synchronized void postpone(Object id) {
+    public synchronized void postpone(Object id) {
         if (entries.containsKey(id)) {
             long delay = Math.max(RETRY_NANOS_MIN, Math.min(RETRY_NANOS_MAX, waitedNanos(id) / 4));
             turns.postpone(id, clock.nanoTime() + delay);
@@ -236,7 +236,7 @@ public final class Backlog {
         }
     }
 
-    synchronized long waitedNanos(Object id) {
+    public synchronized long waitedNanos(Object id) {
         Entry entry = entries.get(id);
         return entry == null ? 0 : clock.nanoTime() - entry.sinceNanos;
     }
@@ -249,8 +249,12 @@ public final class Backlog {
         return causes.size();
     }
 
-    synchronized boolean contains(Object id) {
+    public synchronized boolean contains(Object id) {
         return entries.containsKey(id);
+    }
+
+    synchronized boolean isTroubled(Object id) {
+        return causes.containsKey(id);
     }
 
     synchronized boolean wasFinal(Object id) {
@@ -265,14 +269,14 @@ public final class Backlog {
      * Whether the application has just committed the row, or waits for one that no search has
      * listed.
      */
-    synchronized boolean wasJustReported(Object id) {
+    public synchronized boolean wasJustReported(Object id) {
         Entry entry = entries.get(id);
         return entry != null
                 && (entry.wasCommitted || (entry.offeredAt > 0 && !entry.wasListed))
-                && waitedNanos(id) < KnownKeys.YOUNG_NANOS;
+                && waitedNanos(id) < Draw.YOUNG_NANOS;
     }
 
-    synchronized boolean hasWaitedSince(Object id, long nanos) {
+    public synchronized boolean hasWaitedSince(Object id, long nanos) {
         return entries.containsKey(id) && nanos - entry(id).sinceNanos >= 0;
     }
 
@@ -281,7 +285,7 @@ public final class Backlog {
         entry(row.id()).wasFinal |= row.problem() == null;
     }
 
-    synchronized void numbered(Document row, long stamp) {
+    public synchronized void numbered(Document row, long stamp) {
         Entry entry = entries.get(row.id());
         if (entry != null && entry.offeredAt <= stamp) {
             remove(row.id());

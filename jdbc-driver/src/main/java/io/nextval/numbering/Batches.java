@@ -7,7 +7,7 @@ import java.util.List;
 /** Shapes lists for statements. Stateless. */
 public final class Batches {
     /** Keeps an IN list below Oracle's limit, and a statement's text in a node's cache. */
-    static final int ROWS_MAX = 256;
+    public static final int ROWS_MAX = 256;
 
     private Batches() {}
 

@@ -9,6 +9,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,18 +22,15 @@ import java.util.regex.Pattern;
 public final class ClusterLedger implements Ledger {
     private static final int DRAW_SECONDS = 10;
 
-    /** Bounds the time of a search by name, which no index serves. */
-    private static final int SCANNED_MAX = 200_000;
-
     private static final Pattern LATER_FORMAT = Pattern.compile("FORMAT '((?:[^']|'')*+)' FROM");
 
     private final AccountCalls accounts;
-    private final RangeCalls ranges;
+
     private final KeyedDraws draws;
 
     public ClusterLedger(AccountCalls accounts, KeyedDraws draws) {
         this.accounts = accounts;
-        this.ranges = new RangeCalls(accounts);
+
         this.draws = draws;
     }
 
@@ -48,7 +46,12 @@ public final class ClusterLedger implements Ledger {
                 options.getOrDefault("dates_in_order", "").startsWith("t"),
                 options.containsKey("protected"), // both came with release 0.4.0
                 formats(options),
-                summaries(options.get(SummaryAge.COLUMN)));
+                summaries(options.get(SummaryAge.COLUMN)),
+                options.getOrDefault("time_zone", "").isEmpty()
+                        ? null
+                        : ZoneId.of(options.get("time_zone")),
+                Long.parseLong(options.getOrDefault("min_value", "1")) <= 0
+                        && Long.parseLong(options.getOrDefault("max_value", "1")) >= 0);
     }
 
     private static List<String> formats(Map<String, String> options) {
@@ -123,80 +126,5 @@ public final class ClusterLedger implements Ledger {
         }
         found.removeIf(account -> !series.contains(account.series()));
         return found;
-    }
-
-    @Override
-    public List<Account> laterAttempts(SequenceName sequence, String series, boolean openOnly)
-            throws SQLException {
-        return accounts.select(
-                sequence,
-                series,
-                "",
-                (openOnly ? AccountCalls.OPEN : "") + " AND key LIKE '% [attempt %'");
-    }
-
-    @Override
-    public List<Account> latest(SequenceName sequence, String series, int count)
-            throws SQLException {
-        return accounts.select(sequence, series, "", " ORDER BY drawn_at DESC LIMIT " + count);
-    }
-
-    @Override
-    public List<Account> around(Account account, int count) throws SQLException {
-        List<Account> found = new ArrayList<>();
-        for (String side : List.of("< ? ORDER BY number DESC", "> ? ORDER BY number")) {
-            found.addAll(
-                    accounts.select(
-                            account.sequence(),
-                            account.series(),
-                            account.periodStart(),
-                            " AND number " + side + " LIMIT " + count,
-                            account.number()));
-        }
-        return found;
-    }
-
-    @Override
-    public List<Account> ofName(SequenceName sequence, String name, boolean open, int count)
-            throws SQLException {
-        String literal = likeLiteral(name);
-        return accounts.selectAmong(
-                sequence,
-                (open ? AccountCalls.OPEN : "") + " LIMIT " + SCANNED_MAX,
-                "state = ? AND (key LIKE ? OR key LIKE ?) ORDER BY key DESC LIMIT " + count,
-                open ? "open" : "settled",
-                literal + ":%",
-                literal + "~%");
-    }
-
-    private static String likeLiteral(String name) {
-        return name.replaceAll("[\\\\%_]", "\\\\$0");
-    }
-
-    @Override
-    public List<Range> ranges(SequenceName sequence, String series, @Nullable LocalDate from)
-            throws SQLException {
-        return ranges.ofSeries(sequence, series, from);
-    }
-
-    @Override
-    public boolean hasRanges(SequenceName sequence) throws SQLException {
-        return !ranges.select(sequence, " LIMIT 1", List.of()).isEmpty();
-    }
-
-    @Override
-    public List<Range> rangesOfName(SequenceName sequence, String name, int count)
-            throws SQLException {
-        String literal = likeLiteral(name);
-        return ranges.select(
-                sequence,
-                " AND (last_key LIKE ? OR last_key LIKE ?) ORDER BY last_key DESC LIMIT " + count,
-                List.of(literal + ":%", literal + "~%"));
-    }
-
-    @Override
-    public @Nullable Long numberOf(SequenceName sequence, String series, String text)
-            throws SQLException {
-        return ranges.numberOf(sequence, series, text);
     }
 }

@@ -4,18 +4,22 @@ import org.jspecify.annotations.Nullable;
 
 import java.math.BigDecimal;
 import java.time.LocalDate;
+import java.util.List;
+import java.util.UUID;
 
 /**
  * A committed row, as it was read.
  *
+ * @param key the UUID that says which document it is; null if the table or the row has none
  * @param tenant null unless the row or its database names one
- * @param number the text or the digits; null if it has none
+ * @param number the text or the digits; null if it has none, or the table's placeholder
  * @param isFinal false for a draft, and for the row of another entity in the same table
  * @param version what the table compares before it stores a number; empty if it needs nothing
  * @param problem why the row cannot be numbered as it is; null if nothing is known
  */
 public record Document(
         Object id,
+        @Nullable UUID key,
         @Nullable Object tenant,
         @Nullable String series,
         @Nullable LocalDate date,
@@ -24,9 +28,12 @@ public record Document(
         String version,
         @Nullable String problem) {
 
+    /** What applications write for a number that is still missing. */
+    public static final List<String> BLANKS = List.of("", "/", "0");
+
     /** A final row of which only the number matters. */
     public static Document of(Object id, @Nullable String number) {
-        return new Document(id, null, null, null, number, true, "", null);
+        return new Document(id, null, null, null, null, number, true, "", null);
     }
 
     /**
@@ -49,19 +56,19 @@ public record Document(
     }
 
     public Document asDraft() {
-        return new Document(id, tenant, series, date, number, false, version, problem);
+        return new Document(id, key, tenant, series, date, number, false, version, problem);
     }
 
     public Document withProblem(String cause) {
-        return new Document(id, tenant, series, date, number, isFinal, version, cause);
+        return new Document(id, key, tenant, series, date, number, isFinal, version, cause);
     }
 
-    Document numbered(String value, @Nullable LocalDate day) {
-        return new Document(id, tenant, series, day, value, isFinal, version, problem);
+    public Document numbered(String value, @Nullable LocalDate day) {
+        return new Document(id, key, tenant, series, day, value, isFinal, version, problem);
     }
 
     /** Whether it has this number of this series. Other series have the same numbers. */
-    boolean has(String value, String ofSeries) {
+    public boolean has(String value, String ofSeries) {
         return value.stripTrailing().equals(number) && seriesOrEmpty().equals(ofSeries);
     }
 }

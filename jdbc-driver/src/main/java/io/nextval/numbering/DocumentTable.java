@@ -3,9 +3,10 @@ package io.nextval.numbering;
 import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
-import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -34,7 +35,7 @@ public interface DocumentTable {
     }
 
     /** The columns of the table. */
-    record Shape(boolean storesText, boolean hasSeries, Dates dates) {
+    record Shape(boolean hasKey, boolean storesText, boolean hasSeries, Dates dates) {
         /**
          * Returns a statement for a suitable sequence. Its format, period and time zone are
          * examples.
@@ -51,27 +52,8 @@ public interface DocumentTable {
         }
     }
 
-    /** The dates from the first to the last, both included. */
-    record Days(LocalDate first, LocalDate last) {}
-
     /** A row as it was when its number was drawn, and as it should become. */
     record Change(Document before, Document after) {}
-
-    /**
-     * What the server says about the table now. It names a table that has no numbers yet.
-     *
-     * @param place tells the table from any other, even from a copy. It may change at each restart
-     * @param fresh a name that no other table has, unless the user has configured one name twice
-     * @param legacy the name that driver 0.4.0 derives, which two servers can share
-     * @param database the database's name that the user has configured; null if there is none
-     * @param mayHideRows whether a view or a policy stands between the queries and the rows
-     */
-    record Origin(
-            String place,
-            String fresh,
-            String legacy,
-            @Nullable String database,
-            boolean mayHideRows) {}
 
     /** For messages. */
     String name();
@@ -86,7 +68,21 @@ public interface DocumentTable {
 
     Shape shape();
 
-    Origin origin() throws SQLException;
+    /** Whether a view or a policy may stand between the queries and the rows. */
+    boolean mayHideRows() throws SQLException;
+
+    /** Whether rows cannot be read before {@link #useZone}, because their dates are timestamps. */
+    default boolean needsZone() {
+        return false;
+    }
+
+    /** Takes the time zone of the sequence; null if it has none. */
+    default void useZone(@Nullable ZoneId zone) {}
+
+    /** Checks the set-up of the table, and returns a warning with a remedy for each weakness. */
+    default List<String> warnings() throws SQLException {
+        return List.of();
+    }
 
     /** The id with this text; null if there can be none. */
     @Nullable Object id(String text);
@@ -106,21 +102,19 @@ public interface DocumentTable {
     /** As {@link #due}, but only the rows of this row's tenant and series with an earlier date. */
     List<Document> dueBefore(Document row, int limit) throws SQLException;
 
-    /** The rows with a number that have the greatest ids, or the greatest below an id. */
-    List<Document> numbered(@Nullable Object below, int limit) throws SQLException;
+    /** The final rows whose numbers look like a placeholder that the description does not name. */
+    default List<Document> blank(int limit) throws SQLException {
+        return List.of();
+    }
+
+    /** The rows that have these keys, from the primary. */
+    List<Document> withKeys(List<UUID> keys) throws SQLException;
 
     /**
-     * As {@link #numbered}, but only the rows of this row's tenant and series, by descending id. It
-     * also returns the rows that have a problem.
-     *
-     * @param days null for any date
+     * The keys that rows of other tables have too, each with the name of such a table. It knows the
+     * tables of the same schema whose guards name the same sequence.
      */
-    List<Document> numberedLike(
-            Document row, @Nullable Days days, @Nullable Object below, int limit)
-            throws SQLException;
-
-    /** Whether a locking read of the table itself, which waits for locks, finds no such row. */
-    boolean isDeleted(Object id) throws SQLException;
+    Map<UUID, String> otherTablesWith(List<UUID> keys) throws SQLException;
 
     /**
      * Commits the changes durably in one transaction. It leaves out a row that differs from {@link
@@ -142,14 +136,8 @@ public interface DocumentTable {
     /** Called before the first draw from a sequence. It may create the sequence, or refuse it. */
     default void prepare(SequenceName sequence) throws SQLException {}
 
-    /**
-     * Called whenever a pass holds a row.
-     *
-     * @param earlier the row with the number that it may have had; null if that is unknown
-     * @param release the key that gives the row a new number; null if no key would
-     */
-    default void held(
-            Document row, String reason, @Nullable Document earlier, @Nullable RowKey release) {}
+    /** Called whenever a pass holds a row. */
+    default void held(Document row, Hold hold) {}
 
     /** An error that only some of a statement's rows have caused. */
     final class RowRefusal extends SQLException {

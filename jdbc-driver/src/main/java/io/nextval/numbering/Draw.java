@@ -5,6 +5,10 @@ import io.nextval.numbering.DocumentTable.Change;
 import org.jspecify.annotations.Nullable;
 
 import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A number that a pass intends to store.
@@ -13,9 +17,13 @@ import java.time.LocalDate;
  * @param value the text or the digits
  * @param date the date to store with it
  */
-record Draw(Document row, String value, NumberRef number, @Nullable LocalDate date, Source source) {
+public record Draw(
+        Document row, String value, NumberRef number, @Nullable LocalDate date, Source source) {
+    /** A numbering normally takes far less than this, from the draw until the number is settled. */
+    public static final long YOUNG_NANOS = TimeUnit.SECONDS.toNanos(10);
+
     /** Where the number comes from. */
-    enum Source {
+    public enum Source {
         /** This pass has drawn it for a new key. */
         NEW,
         /** An earlier pass of this instance has drawn it, or an operator has. */
@@ -26,7 +34,21 @@ record Draw(Document row, String value, NumberRef number, @Nullable LocalDate da
         RESTORED
     }
 
-    Change change() {
+    public Change change() {
         return new Change(row, row.numbered(value, date));
+    }
+
+    /** Whether the result of {@link DocumentTable#store} shows the number in its row. */
+    public boolean isIn(Map<Object, String> stored) {
+        return value.stripTrailing().equals(stored.get(row.id()));
+    }
+
+    /**
+     * Whether rows that draw together must get their numbers in their order, which costs a round
+     * trip.
+     */
+    public static boolean needsOrder(List<Document> rows, Set<Object> listed) {
+        return rows.stream().anyMatch(row -> listed.contains(row.id()))
+                || rows.stream().map(Document::date).distinct().count() > 1;
     }
 }

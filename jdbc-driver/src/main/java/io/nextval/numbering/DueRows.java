@@ -17,29 +17,57 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 
-/**
- * Reads waiting rows, and tells the backlog and the log what has become of them. It needs no
- * cluster. Thread-safe.
- */
-final class DueRows {
+/** Reads waiting rows, and tells the backlog and the log what has become of them. Thread-safe. */
+public final class DueRows {
     /** A report of a commit can be wrong, so an invisible row is not counted for ever. */
     private static final long INVISIBLE_NANOS_MAX = TimeUnit.HOURS.toNanos(1);
 
     private final DocumentTable table;
     private final Backlog backlog;
+    private final Sequences sequences;
     private final Log log;
+    private final long patienceNanos;
 
-    DueRows(DocumentTable table, Backlog backlog, Log log) {
+    /**
+     * The rows of a pass, by the ids that were asked for.
+     *
+     * @param locked the ids of those that another transaction is known to lock
+     */
+    public record Read(Map<Object, Document> rows, Set<Object> locked) {}
+
+    /**
+     * @param patienceNanos how long a locked row waits before that is reported
+     */
+    DueRows(
+            DocumentTable table,
+            Backlog backlog,
+            Sequences sequences,
+            Log log,
+            long patienceNanos) {
         this.table = table;
         this.backlog = backlog;
+        this.sequences = sequences;
         this.log = log;
+        this.patienceNanos = patienceNanos;
+    }
+
+    /** Reads rows on the primary, and finds out which of them are locked. It keeps no lock. */
+    Read readLocking(List<Object> ids) throws SQLException {
+        Map<Object, Document> found = readEach(ids, Freshness.LOCKED);
+        Map<Object, Document> locked =
+                readEach(
+                        ids.stream().filter(id -> !found.containsKey(id)).toList(),
+                        Freshness.PRIMARY);
+        found.putAll(locked);
+        return new Read(found, locked.keySet());
     }
 
     /**
      * Reads rows. A replica may lack a commit, so the primary confirms each row that seems to be
      * missing or a draft, and a witness that seems to have changed.
      */
-    Map<Object, Document> read(List<Object> ids, @Nullable Document witness) throws SQLException {
+    public Map<Object, Document> read(List<Object> ids, @Nullable Document witness)
+            throws SQLException {
         Set<Object> wanted = new LinkedHashSet<>(ids);
         if (witness != null) {
             wanted.add(witness.id());
@@ -95,6 +123,8 @@ final class DueRows {
                 missing.add(id);
             } else if (!row.id().equals(id)) {
                 backlog.redirect(id, row.id());
+            } else if (row.number() != null && sequences.isBlank(row)) {
+                blank(row, stamp);
             } else if (row.number() != null) {
                 backlog.numbered(row, stamp);
             } else if (!row.isFinal()) {
@@ -112,7 +142,7 @@ final class DueRows {
                 }
             }
         }
-        boolean mayHideRows = !missing.isEmpty() && table.origin().mayHideRows();
+        boolean mayHideRows = !missing.isEmpty() && table.mayHideRows();
         missing.forEach(id -> missing(id, mayHideRows, stamp));
         return due;
     }
@@ -130,11 +160,22 @@ final class DueRows {
                 : null;
     }
 
+    private void blank(Document row, long stamp) {
+        if (row.isFinal()) {
+            String problem =
+                    "its number is '%s'. If that stands for no number, name it as the placeholder in the table's description"
+                            .formatted(row.number());
+            refuse(row.id(), new SQLException(problem, "22000"), stamp);
+        } else {
+            draft(row.id(), stamp);
+        }
+    }
+
     private void draft(Object id, long stamp) {
         if (backlog.wasFinal(id)) {
             hold(
                     id,
-                    "it was final, but no longer fulfils the condition of when. A final document must stay final: write the condition so that it holds in all later states, as in status <> 'draft'",
+                    "it was final, but no longer fulfils the condition of when. A final document must stay final: write the condition so that it holds in all later states, as in finalized_at IS NOT NULL",
                     stamp);
         } else {
             backlog.notDue(
@@ -196,8 +237,14 @@ final class DueRows {
                 stamp);
     }
 
-    void delayed(Object id, String reason) {
-        report(id, Trouble.DELAYED, "still waits: " + reason, new SQLException(reason), 0);
+    /** Gives a row that could not be locked or updated another turn. */
+    public void postponeLocked(Object id) {
+        if (backlog.waitedNanos(id) > patienceNanos) {
+            String reason =
+                    "the row cannot be updated. A transaction locks it, or a policy or a trigger prevents the UPDATE";
+            report(id, Trouble.DELAYED, "still waits: " + reason, new SQLException(reason), 0);
+        }
+        backlog.postpone(id);
     }
 
     private void report(Object id, Trouble trouble, String text, SQLException cause, long stamp) {
@@ -208,7 +255,7 @@ final class DueRows {
         }
     }
 
-    void warn(Object id, String message) {
+    public void warn(Object id, String message) {
         log.write(Level.WARNING, table.name() + " " + id + " " + message);
     }
 }

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
 import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -22,13 +23,17 @@ public interface Ledger {
      * @param reportsNewKeys false for nodes before 0.4.0, whose draws never say that a key is new
      * @param formats its first FORMAT and the later ones
      * @param summaries null for nodes before 0.5.0, which have none
+     * @param zone null if it has no TIME ZONE
+     * @param reachesZero whether 0 is among its numbers
      */
     record Sequence(
             SequenceName name,
             boolean datesInOrder,
             boolean reportsNewKeys,
             List<String> formats,
-            @Nullable Summaries summaries) {}
+            @Nullable Summaries summaries,
+            @Nullable ZoneId zone,
+            boolean reachesZero) {}
 
     /**
      * Says that a sequence may have summaries, which outlast its SUMMARIZE AFTER.
@@ -61,38 +66,4 @@ public interface Ledger {
     List<Account> ofKeys(
             SequenceName sequence, Set<String> series, List<String> keys, boolean openOnly)
             throws SQLException;
-
-    /** The accounts of a series whose keys are later attempts. It scans as {@link #ofKeys} does. */
-    List<Account> laterAttempts(SequenceName sequence, String series, boolean openOnly)
-            throws SQLException;
-
-    /** The accounts of a series that were drawn last. */
-    List<Account> latest(SequenceName sequence, String series, int count) throws SQLException;
-
-    /** Up to this many accounts of the same counter on each side of an account. */
-    List<Account> around(Account account, int count) throws SQLException;
-
-    /**
-     * Some open or settled accounts whose keys have a table's name or a later generation of it,
-     * those of the latest generation first. In a large sequence, it may miss settled ones.
-     */
-    List<Account> ofName(SequenceName sequence, String name, boolean open, int count)
-            throws SQLException;
-
-    /**
-     * The summarized ranges of a series, in the order of their periods and draws.
-     *
-     * @param from leaves out the ranges with only earlier dates; null for none
-     */
-    List<Range> ranges(SequenceName sequence, String series, @Nullable LocalDate from)
-            throws SQLException;
-
-    /** Whether any series has a summarized range. */
-    boolean hasRanges(SequenceName sequence) throws SQLException;
-
-    /** As {@link #ofName}, for the ranges that show a last key. */
-    List<Range> rangesOfName(SequenceName sequence, String name, int count) throws SQLException;
-
-    /** The number of a text; null if it has none. It requires SELECT on the sequence. */
-    @Nullable Long numberOf(SequenceName sequence, String series, String text) throws SQLException;
 }

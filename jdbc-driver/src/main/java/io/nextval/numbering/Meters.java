@@ -5,6 +5,7 @@ import io.nextval.numbering.Backlog.Summary;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Collection;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -30,6 +31,10 @@ final class Meters {
 
     static void remove(Numberer numberer) {
         OF_JVM.remove(numberer);
+    }
+
+    static Collection<Numberer> numberers() {
+        return OF_JVM;
     }
 
     static @Nullable Summary ofJvm() {

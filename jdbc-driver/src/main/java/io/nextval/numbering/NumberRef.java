@@ -29,7 +29,7 @@ public record NumberRef(SequenceName sequence, By by, String text, String series
                         literal(reason));
     }
 
-    static String literal(String text) {
+    public static String literal(String text) {
         return '\'' + text.replace("'", "''") + '\'';
     }
 

@@ -9,12 +9,18 @@ import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Numbers one table: it connects the parts, and decides when a {@link NumberingPass} runs.
@@ -30,7 +36,9 @@ public final class Numberer {
     /** A slow search delays new documents no longer than this. */
     private static final long SEARCH_WAIT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    private final Parts parts;
+    final Parts parts;
+    private final KeySource keys;
+    private final OpenNumbers openNumbers;
     private final NumberingPass pass;
     private final Search search;
     private final Scheduler.Task task;
@@ -49,7 +57,7 @@ public final class Numberer {
     }
 
     /** What the tasks of one table share. */
-    record Parts(
+    public record Parts(
             DocumentTable table,
             Ledger ledger,
             Scheduler clock,
@@ -59,60 +67,82 @@ public final class Numberer {
             Backlog backlog,
             DueRows rows,
             Sequences sequences,
-            TableIdentity identity,
             Announcer announcer) {
         Lane laneOf(Document row) {
             return new Lane(sequences.nameOf(row), row.seriesOrEmpty());
         }
 
-        /** How long a document waits before that is reported. */
-        long patienceNanos() {
-            return Math.min(intervalNanos, KnownKeys.YOUNG_NANOS);
+        Map<Lane, List<Document>> byLane(List<Document> documents) {
+            return documents.stream()
+                    .collect(
+                            Collectors.groupingBy(
+                                    this::laneOf, LinkedHashMap::new, Collectors.toList()));
+        }
+
+        /** Passes on a row that has committed its number. */
+        public void stored(Draw draw, Document row, long stamp) {
+            boolean isRestored = draw.source() == Draw.Source.RESTORED;
+            if (isRestored) {
+                rows.warn(row.id(), "had lost its number " + draw.value() + ", and has it again");
+            }
+            announcer.stored(row, draw.number(), isRestored);
+            backlog.numbered(row, stamp);
         }
     }
 
     /**
+     * Where the tasks of a table run.
+     *
      * @param numbering runs the searches and the passes
      * @param settling runs the listener and the settling
+     * @param numberers all that may share a sequence with the table
      */
+    public record Host(
+            Scheduler numbering, Scheduler settling, Supplier<Collection<Numberer>> numberers) {}
+
+    /** Starts nothing yet. */
     public Numberer(
             DocumentTable table,
+            Function<Parts, KeySource> keySource,
             Ledger ledger,
             @Nullable Listener listener,
             Log log,
-            Scheduler numbering,
-            Scheduler settling,
+            Host host,
             Duration interval) {
+        Scheduler numbering = host.numbering;
+        long intervalNanos = interval.toNanos();
         Backlog backlog = new Backlog(numbering);
         Outages outages = new Outages(log);
         Sequences sequences = new Sequences(table, ledger);
-        TableIdentity identity = new TableIdentity(new TableNames(table, ledger, sequences), log);
-        Announcer announcer =
-                new Announcer(
-                        table.name(),
-                        ledger,
-                        listener,
-                        new OpenNumbers(table, ledger, sequences, identity, log),
-                        outages,
-                        log,
-                        settling,
-                        interval.toNanos());
         this.parts =
                 new Parts(
                         table,
                         ledger,
                         numbering,
                         log,
-                        interval.toNanos(),
+                        intervalNanos,
                         outages,
                         backlog,
-                        new DueRows(table, backlog, log),
+                        new DueRows(
+                                table,
+                                backlog,
+                                sequences,
+                                log,
+                                Math.min(intervalNanos, Draw.YOUNG_NANOS)),
                         sequences,
-                        identity,
-                        announcer);
-        this.pass = new NumberingPass(parts);
+                        new Announcer(
+                                table.name(),
+                                ledger,
+                                listener,
+                                outages,
+                                log,
+                                host.settling,
+                                intervalNanos));
+        this.keys = keySource.apply(parts);
+        this.openNumbers = new OpenNumbers(parts, keys);
+        this.pass = new NumberingPass(parts, keys, new DateOrder(parts, host.numberers));
         this.task = numbering.task(this::step);
-        this.search = new Search(parts, this::searched);
+        this.search = new Search(parts, keys, this::searched);
         this.action =
                 "number the documents of " + table.name() + ", which wait for the next attempt";
         this.notBeforeNanos = numbering.nanoTime();
@@ -122,12 +152,12 @@ public final class Numberer {
     /** Searches now, and at each interval. A further call only repeats the search. */
     public void start() {
         search.request();
-        parts.announcer.start();
+        parts.announcer.start(openNumbers);
     }
 
     /**
-     * From now on, checks the table's name directly after each search, and not before the next
-     * draw. A lone row then gets its number sooner, and an idle table causes more queries.
+     * From now on, lets the {@link KeySource} prepare the next draw directly after each search. A
+     * lone row then gets its number sooner, and an idle table causes more queries.
      */
     public void stayReady() {
         staysReady = true;
@@ -190,6 +220,13 @@ public final class Numberer {
         }
     }
 
+    /** Has a due row read now, without taking that for a report of its commit. */
+    void hasten(Object id) {
+        if (!parts.backlog.contains(id)) {
+            search.request();
+        }
+    }
+
     private void wake() {
         task.runWithin(0);
         search.watch();
@@ -218,11 +255,7 @@ public final class Numberer {
         }
         runPass();
         if (searched && staysReady && !isFailing() && !parts.backlog.turns(Turns::hasReadyLanes)) {
-            try {
-                parts.identity.confirm(parts.sequences);
-            } catch (SQLException | RuntimeException e) {
-                // The name is still expired, so the next pass derives it, and reports any failure.
-            }
+            keys.prepare();
         }
         if (!parts.backlog.turns(Turns::hasReadyLanes) && search.takeMore()) {
             search.request();
@@ -233,7 +266,7 @@ public final class Numberer {
     }
 
     private void runPass() {
-        Batch batch = parts.backlog.nextBatch(pass.rowsMax());
+        Batch batch = parts.backlog.nextBatch(keys.rowsMax());
         try {
             pass.number(batch);
             if (!batch.all().isEmpty() || parts.backlog.size() == 0) {

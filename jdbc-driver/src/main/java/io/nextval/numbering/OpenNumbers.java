@@ -1,18 +1,14 @@
 package io.nextval.numbering;
 
-import io.nextval.numbering.Evidence.Pair;
-import io.nextval.numbering.TableNames.Names;
-
 import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.logging.Level;
 
@@ -21,27 +17,16 @@ import java.util.logging.Level;
  * no instance has announced, and reports those whose documents are missing. It voids nothing: a row
  * that a query does not return may still exist. {@link #search} is for one thread at a time.
  */
-final class OpenNumbers {
+public final class OpenNumbers {
+    private final Numberer.Parts parts;
     private final DocumentTable table;
-    private final Ledger ledger;
-    private final Sequences sequences;
-    private final TableIdentity identity;
-    private final Evidence evidence;
-    private final Log log;
+    private final KeySource keys;
     private volatile Map<NumberRef, String> missing = Map.of();
 
-    OpenNumbers(
-            DocumentTable table,
-            Ledger ledger,
-            Sequences sequences,
-            TableIdentity identity,
-            Log log) {
-        this.table = table;
-        this.ledger = ledger;
-        this.sequences = sequences;
-        this.identity = identity;
-        this.evidence = new Evidence(table);
-        this.log = log;
+    OpenNumbers(Numberer.Parts parts, KeySource keys) {
+        this.parts = parts;
+        this.table = parts.table();
+        this.keys = keys;
     }
 
     /** A message for each open number of the table that no row has or waits for. Thread-safe. */
@@ -49,95 +34,99 @@ final class OpenNumbers {
         return missing.values();
     }
 
-    /**
-     * Passes on each wanted open number that its row has. The others are reported once they are
-     * older than a numbering takes.
-     */
-    void search(Predicate<Account> wanted, Consumer<Pair> stored) throws SQLException {
-        Map<NumberRef, String> found = new LinkedHashMap<>();
+    /** Whether a number was drawn longer ago than a numbering takes. */
+    public static boolean isOld(Account account) {
+        return account.ageMillis() >= TimeUnit.NANOSECONDS.toMillis(Draw.YOUNG_NANOS);
+    }
+
+    /** Passes on each wanted open number that its row has. The others are reported once old. */
+    void search(Predicate<Account> wanted, BiConsumer<Account, Document> stored)
+            throws SQLException {
+        Findings findings = new Findings(stored);
         SQLException failure = null;
-        for (SequenceName sequence : sequences.all()) {
+        for (SequenceName sequence : parts.sequences().all()) {
             try {
-                ledger.open(
-                        sequence,
-                        page ->
-                                compare(
-                                        sequence,
-                                        page.stream().filter(wanted).toList(),
-                                        stored,
-                                        found));
+                parts.ledger()
+                        .open(
+                                sequence,
+                                page ->
+                                        keys.compare(
+                                                sequence,
+                                                page.stream().filter(wanted).toList(),
+                                                findings));
             } catch (SQLException e) {
                 failure = e; // the other tenants' sequences may work
             }
         }
-        found.forEach(
+        findings.messages.forEach(
                 (number, message) -> {
                     if (!missing.containsKey(number)) {
-                        log.write(Level.WARNING, message);
+                        parts.log().write(Level.WARNING, message);
                     }
                 });
-        missing = found;
+        missing = findings.messages;
         if (failure != null) {
             throw failure;
         }
     }
 
-    private void compare(
-            SequenceName sequence,
-            List<Account> open,
-            Consumer<Pair> stored,
-            Map<NumberRef, String> found)
-            throws SQLException {
-        List<Pair> unproven = new ArrayList<>();
-        for (Pair pair : evidence.pairs(open)) {
-            if (pair.provesName()) {
-                stored.accept(pair);
-            } else if (pair.isOnRow() || isOld(pair.account())) {
-                unproven.add(pair);
+    /** Takes what one search has found out about each open number. */
+    public final class Findings {
+        private final BiConsumer<Account, Document> stored;
+        private final Map<NumberRef, String> messages = new LinkedHashMap<>();
+
+        private Findings(BiConsumer<Account, Document> stored) {
+            this.stored = stored;
+        }
+
+        boolean isOn(Account account, Document row) {
+            return account.isOn(row, table);
+        }
+
+        /** The row has the number. */
+        public void stored(Account account, Document row) {
+            stored.accept(account, row);
+        }
+
+        /**
+         * The number was drawn for the row with this id, which lacks it.
+         *
+         * @param row null if no read returns it
+         */
+        public void unstored(Account account, String id, @Nullable Document row) {
+            String cause =
+                    row == null
+                            ? "cannot be found. It was deleted or lost, or a filter hides it"
+                            : row.number() != null
+                                    ? "has the number " + row.number()
+                                    : !row.isFinal()
+                                            ? "is no longer final"
+                                            : account.isOfCounterOf(row, table)
+                                                    ? null // a pass takes care of it
+                                                    : "has another series now";
+            if (cause != null) {
+                report(account, table.name() + ' ' + id + ' ' + cause);
             }
         }
-        if (unproven.isEmpty()) {
-            return;
+
+        /** No row of the table has the number's key. */
+        void nowhere(Account account, UUID key) {
+            report(
+                    account,
+                    "no row of %s has its key %s. The row was deleted or lost, a filter hides it, or it is in another table that shares the sequence"
+                            .formatted(table.name(), key));
         }
-        Names names = identity.forReports(sequence);
-        for (Pair pair : unproven) {
-            String cause = names.include(pair.key().name()) ? cause(pair) : null;
-            if (pair.isOnRow() && names.include(pair.key().name())) {
-                stored.accept(pair);
-            } else if (cause != null && found.size() < Backlog.SIZE_MAX) {
-                found.put(pair.account().keyRef(), message(pair, cause));
+
+        private void report(Account account, String cause) {
+            if (isOld(account) && messages.size() < Backlog.SIZE_MAX) {
+                messages.put(
+                        account.keyRef(),
+                        "the number %s stays open, because %s. If no document was issued with it, run in Nextval: %s; See docs/incidents/held-documents.md"
+                                .formatted(
+                                        account.value(table.shape().storesText()),
+                                        cause,
+                                        account.keyRef().voidStatement("no document has it")));
             }
         }
-    }
-
-    private static boolean isOld(Account account) {
-        return account.ageMillis() >= TimeUnit.NANOSECONDS.toMillis(KnownKeys.YOUNG_NANOS);
-    }
-
-    /** Null if the row is due, so that a pass takes care of it. */
-    private @Nullable String cause(Pair pair) {
-        Document row = pair.row();
-        if (row == null) {
-            return "cannot be found. It was deleted or lost, or a filter hides it";
-        } else if (row.number() != null) {
-            return "has the number " + row.number();
-        } else if (!row.isFinal()) {
-            return "is no longer final";
-        }
-        return row.seriesOrEmpty().equals(pair.account().series())
-                        && evidence.isOfTenant(pair.account().sequence(), row)
-                ? null
-                : "has another series now";
-    }
-
-    private String message(Pair pair, String cause) {
-        Account account = pair.account();
-        return "the number %s stays open, because %s %s %s. If no document was issued with it, run in Nextval: %s; See docs/incidents/held-documents.md"
-                .formatted(
-                        account.value(table.shape().storesText()),
-                        table.name(),
-                        pair.key().id(),
-                        cause,
-                        account.keyRef().voidStatement("no document has it"));
     }
 }

@@ -29,16 +29,16 @@ public record Range(
     /** The earliest and the latest date, and the sum of the hashes of the numbers with theirs. */
     public record Dates(LocalDate first, LocalDate last, long digest) {}
 
-    long step() {
+    public long step() {
         return count == 1 ? 1 : (last - first) / (count - 1);
     }
 
-    long number(int index) {
+    public long number(int index) {
         return first + index * step();
     }
 
     /** The position of a number in this range; negative if it has no such number. */
-    int indexOf(long number) {
+    public int indexOf(long number) {
         return number < Math.min(first, last)
                         || number > Math.max(first, last)
                         || (number - first) % step() != 0
@@ -47,7 +47,7 @@ public record Range(
     }
 
     /** Whether a document of this date can have one of these numbers. Any can without a date. */
-    boolean admits(@Nullable LocalDate date) {
+    public boolean admits(@Nullable LocalDate date) {
         return date == null
                 || dates == null
                 || !(date.isBefore(dates.first) || date.isAfter(dates.last));

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The statements about summarized ranges. Thread-safe. */
-final class RangeCalls {
+public final class RangeCalls {
     private static final String UNDEFINED_COLUMN = "42703";
     private static final String SELECT =
             "SELECT series, period_start, number, last_number, \"count\", code, first_date, last_date,"
@@ -18,12 +18,15 @@ final class RangeCalls {
 
     private final AccountCalls calls;
 
-    RangeCalls(AccountCalls calls) {
+    public RangeCalls(AccountCalls calls) {
         this.calls = calls;
     }
 
-    /** See {@link Ledger#ranges}. */
-    List<Range> ofSeries(SequenceName sequence, String series, @Nullable LocalDate from)
+    /**
+     * The ranges of a series in the order of their periods and draws, without those that end before
+     * a date.
+     */
+    public List<Range> ofSeries(SequenceName sequence, String series, @Nullable LocalDate from)
             throws SQLException {
         StringBuilder condition = new StringBuilder();
         List<Object> values = new ArrayList<>();
@@ -48,7 +51,7 @@ final class RangeCalls {
     }
 
     /** A node before 0.5.0 lacks the columns, and while a cluster has one, it has no summaries. */
-    List<Range> select(SequenceName sequence, String condition, List<Object> more)
+    public List<Range> select(SequenceName sequence, String condition, List<Object> more)
             throws SQLException {
         List<Object> values = new ArrayList<>(List.of(sequence.schema(), sequence.name()));
         values.addAll(more);
@@ -88,8 +91,9 @@ final class RangeCalls {
         return hex.isEmpty() ? 0 : Long.parseUnsignedLong(hex, 16);
     }
 
-    /** See {@link Ledger#numberOf}. */
-    @Nullable Long numberOf(SequenceName sequence, String series, String text) throws SQLException {
+    /** The number of a text; null if it has none. It requires SELECT on the sequence. */
+    public @Nullable Long numberOf(SequenceName sequence, String series, String text)
+            throws SQLException {
         String number =
                 calls.query(
                                 "SELECT number_of(%s, ?%s)"

@@ -8,14 +8,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The idempotency key of a row, such as {@code invoice.code@shop:42 [attempt 2]}.
+ * The idempotency key of a row. That of a row with a key column is {@code row@key:UUID}. Any other
+ * has an inferred name, as in {@code invoice.code@shop:42 [attempt 2]}.
  *
- * @param name the table's name among all that share the sequence: {@code table.column@database},
- *     perhaps with {@code /tenant} and {@code ~generation}
- * @param id the text of the row's id
+ * @param name {@link #KEYED}, or the table's name among all that share the sequence: {@code
+ *     table.column@database}, perhaps with {@code /tenant} and {@code ~generation}
+ * @param id the text of the row's key or id
  * @param attempt counts from 1
  */
 public record RowKey(String name, String id, int attempt) {
+    /** The name in the keys of all rows that have a key column. An inferred name contains a dot. */
+    public static final String KEYED = "row@key";
+
     private static final int MARKS = 1_000_000;
     private static final String ATTEMPT = " [attempt ";
     private static final Pattern DATABASE =
@@ -23,6 +27,17 @@ public record RowKey(String name, String id, int attempt) {
     private static final Pattern GENERATION = Pattern.compile("~([0-9]{6,9})\\z");
     private static final Pattern UUID_TEXT =
             Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+
+    /** The key of a row that has this UUID in its key column. */
+    public static RowKey of(UUID key, int attempt) {
+        return new RowKey(KEYED, key.toString(), attempt);
+    }
+
+    /** The UUID in an account's key; null unless that came from a key column. */
+    public static @Nullable UUID uuidOf(String key) {
+        RowKey parsed = key.startsWith(KEYED + ':') ? parse(key) : null;
+        return parsed != null && isUuid(parsed.id) ? UUID.fromString(parsed.id) : null;
+    }
 
     /** Returns null for a key that the numbering has not made. */
     public static @Nullable RowKey parse(String key) {
@@ -52,7 +67,7 @@ public record RowKey(String name, String id, int attempt) {
         return name + ':' + id.replace("[", "[[") + (attempt == 1 ? "" : ATTEMPT + attempt + "]");
     }
 
-    RowKey next() {
+    public RowKey next() {
         return new RowKey(name, id, attempt + 1);
     }
 
@@ -60,15 +75,15 @@ public record RowKey(String name, String id, int attempt) {
      * The later key with which an operator gives the row a new number. Its attempt ends with a mark
      * of the table's place, so that a copy with the same row does not take that number too.
      */
-    RowKey release(String place) {
+    public RowKey release(String place) {
         return new RowKey(name, id, (attempt / MARKS + 1) * MARKS + mark(place));
     }
 
-    boolean isRelease() {
+    public boolean isRelease() {
         return attempt >= MARKS;
     }
 
-    boolean isReleaseAt(String place) {
+    public boolean isReleaseAt(String place) {
         return isRelease() && attempt % MARKS == mark(place);
     }
 
@@ -76,7 +91,7 @@ public record RowKey(String name, String id, int attempt) {
         return Math.floorMod(place.hashCode(), MARKS);
     }
 
-    boolean isOfSameRow(RowKey other) {
+    public boolean isOfSameRow(RowKey other) {
         return name.equals(other.name) && id.equals(other.id);
     }
 
@@ -85,7 +100,7 @@ public record RowKey(String name, String id, int attempt) {
         return generation == 0 ? name : String.format(Locale.ROOT, "%s~%06d", name, generation);
     }
 
-    static int generation(String name) {
+    public static int generation(String name) {
         Matcher suffix = GENERATION.matcher(name);
         return suffix.find() ? Integer.parseInt(suffix.group(1)) : 0;
     }

@@ -1,6 +1,7 @@
 package io.nextval.numbering;
 
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -9,13 +10,15 @@ import java.util.logging.Level;
 /**
  * Lists the due rows of one table at each interval. Between two searches, it reads the rows that a
  * pass has not reached, so that it notices if one stops being final. It runs beside the passes, and
- * needs no cluster. Thread-safe.
+ * needs the cluster only to learn a time zone. Thread-safe.
  */
 final class Search {
     private static final long WATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long BLANK_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final Numberer.Parts parts;
+    private final KeySource keys;
     private final Runnable whenDone;
     private final Scheduler.Task task;
     private final String action;
@@ -26,13 +29,17 @@ final class Search {
     // What follows is confined to the task.
     private long dueNanos;
     private boolean isOverdue;
+    private boolean hasChecked;
+    private long blankNanos;
 
-    Search(Numberer.Parts parts, Runnable whenDone) {
+    Search(Numberer.Parts parts, KeySource keys, Runnable whenDone) {
+        this.keys = keys;
         this.parts = parts;
         this.whenDone = whenDone;
         this.task = parts.clock().task(this::step);
         this.action = "search " + parts.table().name() + " for documents without a number";
         this.dueNanos = parts.clock().nanoTime();
+        this.blankNanos = dueNanos;
     }
 
     /** Requests a search that begins after this call. */
@@ -72,7 +79,7 @@ final class Search {
         } catch (SQLException | RuntimeException | LinkageError e) {
             parts.outages().failed(action, e);
             // A table that is unreachable and has no known work must not occupy a shared thread.
-            long delay = parts.backlog().size() == 0 ? parts.patienceNanos() : RETRY_NANOS;
+            long delay = parts.backlog().size() == 0 ? Draw.YOUNG_NANOS : RETRY_NANOS;
             dueNanos = parts.clock().nanoTime() + Math.min(delay, parts.intervalNanos());
         }
         completed = request;
@@ -86,7 +93,8 @@ final class Search {
     private void search() throws SQLException {
         Backlog backlog = parts.backlog();
         parts.sequences().forget();
-        parts.identity().expire();
+        parts.sequences().prepareReads();
+        keys.searchBegins();
         int limit = Backlog.SIZE_MAX + backlog.troubledCount();
         List<Document> due = parts.table().due(limit);
         List<Object> unlisted = backlog.searched(due, parts::laneOf);
@@ -94,6 +102,28 @@ final class Search {
         whenDone.run();
         recheck(unlisted); // these are numbered, deleted, drafts or new
         warnIfOverdue(backlog.summary());
+        findBlankNumbers();
+        if (!hasChecked) {
+            parts.table().warnings().forEach(warning -> parts.log().write(Level.WARNING, warning));
+            hasChecked = true;
+        }
+    }
+
+    /** No index may serve this query, so it takes at most a hundredth of the time. */
+    private void findBlankNumbers() throws SQLException {
+        long begin = parts.clock().nanoTime();
+        if (begin - blankNanos >= 0) {
+            List<Object> ids = new ArrayList<>();
+            for (Document row : parts.table().blank(Batches.ROWS_MAX)) {
+                if (parts.sequences().isBlank(row)) {
+                    parts.backlog().due(row);
+                    ids.add(row.id());
+                }
+            }
+            recheck(ids);
+            long end = parts.clock().nanoTime();
+            blankNanos = end + Math.max(BLANK_NANOS, 100 * (end - begin));
+        }
     }
 
     private void recheck(List<Object> ids) throws SQLException {
@@ -110,8 +140,7 @@ final class Search {
                 summary.problems().isEmpty()
                         && parts.outages().isEmpty()
                         && summary.oldestSeconds() * 1e9
-                                > Math.max(
-                                        parts.intervalNanos() / 2.0, 2.0 * KnownKeys.YOUNG_NANOS);
+                                > Math.max(parts.intervalNanos() / 2.0, 2.0 * Draw.YOUNG_NANOS);
         if (overdue && !isOverdue) {
             parts.log()
                     .write(

@@ -1,5 +1,7 @@
 package io.nextval.numbering;
 
+import static java.util.Objects.requireNonNull;
+
 import io.nextval.numbering.Ledger.Sequence;
 
 import org.jspecify.annotations.Nullable;
@@ -12,7 +14,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Looks up the sequences of one table, and remembers them until the next search. Thread-safe. */
-final class Sequences {
+public final class Sequences {
     private final DocumentTable table;
     private final Ledger ledger;
     private final Map<SequenceName, Sequence> checked = new ConcurrentHashMap<>();
@@ -23,12 +25,12 @@ final class Sequences {
     }
 
     /** The name as the application gives it. A row's own tenant selects its sequence. */
-    SequenceName nameOf(Document row) {
+    public SequenceName nameOf(Document row) {
         return table.sequence().withTenant(String.valueOf(row.tenant()));
     }
 
     /** A sequence from which the table may draw; otherwise an error of class 42. */
-    Sequence forDrawing(SequenceName name) throws SQLException {
+    public Sequence forDrawing(SequenceName name) throws SQLException {
         Sequence sequence = checked.get(name);
         if (sequence == null) {
             table.prepare(name);
@@ -39,18 +41,21 @@ final class Sequences {
                                 .formatted(name, table.createStatement(name), name.readable()),
                         "42P01");
             }
+            if (!table.sequence().hasTenant()) {
+                table.useZone(sequence.zone());
+            }
             checked.put(name, sequence);
         }
         return sequence;
     }
 
     /** The name with its schema; null if there is no such sequence with accounts. */
-    @Nullable SequenceName find(SequenceName name) throws SQLException {
+    public @Nullable SequenceName find(SequenceName name) throws SQLException {
         Sequence sequence = describe(name);
         return sequence == null ? null : sequence.name();
     }
 
-    @Nullable Sequence describe(SequenceName name) throws SQLException {
+    public @Nullable Sequence describe(SequenceName name) throws SQLException {
         Sequence sequence = checked.get(name);
         return sequence != null ? sequence : ledger.describe(name);
     }
@@ -70,6 +75,30 @@ final class Sequences {
             }
         }
         return found;
+    }
+
+    /** Gives the table its sequence's time zone, if it cannot read its dates without that. */
+    void prepareReads() throws SQLException {
+        if (table.needsZone()) {
+            table.useZone(forDrawing(table.sequence()).zone());
+        }
+    }
+
+    /** Whether the table's rows may draw from this sequence, as far as its name tells. */
+    boolean drawsFrom(SequenceName sequence) {
+        SequenceName own = table.sequence();
+        return own.name().equals(sequence.name())
+                && (own.schema().isEmpty() || own.schema().equals(sequence.schema()));
+    }
+
+    /** Whether a row's number is a usual placeholder, which its sequence cannot have issued. */
+    boolean isBlank(Document row) throws SQLException {
+        String number = requireNonNull(row.number()).strip();
+        if (!number.equals("0")) {
+            return Document.BLANKS.contains(number);
+        }
+        Sequence sequence = describe(nameOf(row));
+        return sequence != null && !sequence.reachesZero();
     }
 
     void forget() {

@@ -29,7 +29,7 @@ public final class SqlStates {
     }
 
     /** Whether the user lacks a privilege. */
-    static boolean isDenied(Throwable error) {
+    public static boolean isDenied(Throwable error) {
         return of(error).equals("42501");
     }
 

@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
@@ -42,11 +43,18 @@ public final class Workers implements AutoCloseable {
                 .runWithin(RESIZE_NANOS);
     }
 
+    public AccountCalls accounts() {
+        return accounts;
+    }
+
     /** Starts to number a table, and searches it now and at each interval. */
     public Numberer number(
-            DocumentTable table, Numberer.@Nullable Listener listener, Duration interval) {
-        Numberer numberer =
-                new Numberer(table, ledger, listener, log, numbering, settling, interval);
+            DocumentTable table,
+            Function<Numberer.Parts, KeySource> keys,
+            Numberer.@Nullable Listener listener,
+            Duration interval) {
+        Numberer.Host host = new Numberer.Host(numbering, settling, Meters::numberers);
+        Numberer numberer = new Numberer(table, keys, ledger, listener, log, host, interval);
         numberers.add(numberer);
         Meters.add(numberer);
         numberer.start();

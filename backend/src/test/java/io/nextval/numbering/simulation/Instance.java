@@ -6,12 +6,14 @@ import io.nextval.numbering.Document;
 import io.nextval.numbering.Log;
 import io.nextval.numbering.Numberer;
 import io.nextval.numbering.Scheduler;
+import io.nextval.numbering.inferred.InferredKeys;
 import io.nextval.numbering.simulation.ModelDatabase.Row;
 import io.nextval.numbering.simulation.VirtualTime.Killed;
 
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.logging.Logger;
@@ -48,14 +50,16 @@ final class Instance implements Scheduler {
         this.calmSince = time.now();
         Logger logger = Logger.getAnonymousLogger();
         logger.setFilter(record -> logged(record.getMessage()));
+        ModelTable table = new ModelTable(this, mapping, hasUuids);
+        StateMachineLedger ledger = new StateMachineLedger(this, world.cluster, world.guarantee);
         this.numberer =
                 new Numberer(
-                        new ModelTable(this, mapping, hasUuids),
-                        new StateMachineLedger(this, world.cluster, world.guarantee),
+                        table,
+                        parts -> new InferredKeys(parts, table, ledger),
+                        ledger,
                         this::listen,
                         new Log(logger),
-                        this,
-                        this,
+                        new Numberer.Host(this, this, List::of),
                         Duration.ofNanos(World.INTERVAL));
     }
 

@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNull;
 import io.nextval.numbering.Document;
 import io.nextval.numbering.DocumentTable;
 import io.nextval.numbering.SequenceName;
+import io.nextval.numbering.inferred.TableHistory;
+import io.nextval.numbering.inferred.TableHistory.Origin;
 import io.nextval.numbering.simulation.ModelDatabase.Row;
 
 import org.jspecify.annotations.Nullable;
@@ -21,7 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** One instance's connection to the table of a {@link ModelDatabase}. */
-final class ModelTable implements DocumentTable {
+final class ModelTable implements DocumentTable, TableHistory {
     private final Instance instance;
     private final ModelDatabase database;
     private final String mapping;
@@ -50,7 +52,7 @@ final class ModelTable implements DocumentTable {
 
     @Override
     public Shape shape() {
-        return new Shape(true, true, Dates.GIVEN);
+        return new Shape(false, true, true, Dates.GIVEN);
     }
 
     @Override
@@ -67,6 +69,31 @@ final class ModelTable implements DocumentTable {
     }
 
     @Override
+    public boolean mayHideRows() throws SQLException {
+        return instance.callDatabase("mayHideRows", () -> database.isFiltered);
+    }
+
+    @Override
+    public boolean isGuarded() {
+        return false;
+    }
+
+    @Override
+    public boolean hasOwnTriggers() {
+        return false;
+    }
+
+    @Override
+    public List<Document> withKeys(List<UUID> keys) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public Map<UUID, String> otherTablesWith(List<UUID> keys) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
     public @Nullable Object id(String text) {
         return hasUuids ? UUID.fromString(text) : Long.valueOf(text);
     }
@@ -77,7 +104,15 @@ final class ModelTable implements DocumentTable {
 
     private static Document document(Row row) {
         return new Document(
-                row.id(), null, row.series(), row.date(), row.number(), row.isFinal(), "", null);
+                row.id(),
+                null,
+                null,
+                row.series(),
+                row.date(),
+                row.number(),
+                row.isFinal(),
+                "",
+                null);
     }
 
     @Override

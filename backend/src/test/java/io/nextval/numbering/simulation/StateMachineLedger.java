@@ -8,6 +8,7 @@ import io.nextval.numbering.Ledger;
 import io.nextval.numbering.NumberRef;
 import io.nextval.numbering.Range;
 import io.nextval.numbering.SequenceName;
+import io.nextval.numbering.inferred.AccountHistory;
 
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +21,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** One instance's connection to the {@link StateMachine}. */
-final class StateMachineLedger implements Ledger {
+final class StateMachineLedger implements Ledger, AccountHistory {
     static final SequenceName SEQUENCE = new SequenceName("public", "invoices");
 
     private final Instance instance;
@@ -38,7 +39,15 @@ final class StateMachineLedger implements Ledger {
         Summaries summaries = cluster.summarizes() ? new Summaries(LocalDate.MAX) : null;
         return instance.callCluster(
                 "describe",
-                () -> new Sequence(SEQUENCE, false, true, List.of(StateMachine.FORMAT), summaries));
+                () ->
+                        new Sequence(
+                                SEQUENCE,
+                                false,
+                                true,
+                                List.of(StateMachine.FORMAT),
+                                summaries,
+                                null,
+                                false));
     }
 
     @Override

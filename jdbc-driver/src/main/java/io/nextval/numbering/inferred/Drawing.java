@@ -1,13 +1,21 @@
-package io.nextval.numbering;
+package io.nextval.numbering.inferred;
 
+import io.nextval.numbering.Account;
+import io.nextval.numbering.Document;
+import io.nextval.numbering.DocumentTable;
 import io.nextval.numbering.DocumentTable.Dates;
 import io.nextval.numbering.DocumentTable.Freshness;
+import io.nextval.numbering.Draw;
+import io.nextval.numbering.Draws;
 import io.nextval.numbering.KeyedDraws.Call;
 import io.nextval.numbering.KeyedDraws.Drawn;
-import io.nextval.numbering.KnownKeys.Known;
-import io.nextval.numbering.KnownKeys.Verdict;
+import io.nextval.numbering.Ledger;
 import io.nextval.numbering.Ledger.Sequence;
-import io.nextval.numbering.TableNames.Names;
+import io.nextval.numbering.NumberRef;
+import io.nextval.numbering.RowKey;
+import io.nextval.numbering.inferred.KnownKeys.Known;
+import io.nextval.numbering.inferred.KnownKeys.Verdict;
+import io.nextval.numbering.inferred.TableNames.Names;
 
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +33,7 @@ import java.util.stream.Collectors;
 
 /**
  * Gets the numbers for the rows of one sequence in one pass. It only collects the outcomes; the
- * {@link NumberingPass} acts on them. Used once, by one thread.
+ * pass acts on them. Used once, by one thread.
  */
 final class Drawing {
     private static final int ATTEMPTS_MAX = 1_000;
@@ -34,15 +42,12 @@ final class Drawing {
     /** No index serves a lookup by key, and the time of the scan grows with the keys. */
     private static final int SCANNED_ROWS_MAX = 16;
 
-    final List<Draw> draws = new ArrayList<>();
-    final List<Document> waiting = new ArrayList<>();
-
     /** New numbers that must not be stored before their rows are checked again. */
     final List<Draw> withdrawn = new ArrayList<>();
 
-    final Map<Document, SQLException> refused = new LinkedHashMap<>();
-    final Map<Document, KnownKeys.Hold> held = new LinkedHashMap<>();
+    private final Draws draws = new Draws();
 
+    private final Sources sources;
     private final DocumentTable table;
     private final Ledger ledger;
     private final KnownKeys knownKeys;
@@ -54,15 +59,15 @@ final class Drawing {
     private record Answered(Document row, RowKey key, Drawn drawn) {}
 
     Drawing(
-            DocumentTable table,
-            Ledger ledger,
+            Sources sources,
             KnownKeys knownKeys,
             SummarizedKeys summarizedKeys,
             Sequence sequence,
             Names names,
             long passNanos) {
-        this.table = table;
-        this.ledger = ledger;
+        this.sources = sources;
+        this.table = sources.table();
+        this.ledger = sources.ledger();
         this.knownKeys = knownKeys;
         this.summarizedKeys = summarizedKeys;
         this.sequence = sequence;
@@ -74,7 +79,7 @@ final class Drawing {
      * @param rows in the order in which they must get their numbers
      * @param listed the ids of those that a search has found
      */
-    void run(List<Document> rows, Set<Object> listed) throws SQLException {
+    Draws run(List<Document> rows, Set<Object> listed) throws SQLException {
         Map<Document, RowKey> keys = new LinkedHashMap<>();
         Map<Object, RowKey> earlier = earlierKeys(rows, listed);
         Map<Document, Verdict> old = summarizedKeys.judge(sequence, names, rows);
@@ -85,16 +90,14 @@ final class Drawing {
                 keys.put(row, released.getOrDefault(row, earlier.getOrDefault(row.id(), first)));
             }
         }
-        boolean inOrder =
-                rows.stream().anyMatch(row -> listed.contains(row.id()))
-                        || rows.stream().map(Document::date).distinct().count() > 1;
+        boolean inOrder = Draw.needsOrder(rows, listed);
         for (int attempt = 1; !keys.isEmpty() && attempt <= ATTEMPTS_MAX; attempt++) {
             keys = draw(keys, inOrder);
         }
         keys.keySet()
                 .forEach(
                         row ->
-                                refused.put(
+                                draws.refused.put(
                                         row,
                                         new SQLException(
                                                 "its id has had "
@@ -102,20 +105,23 @@ final class Drawing {
                                                         + " void numbers; give it another id",
                                                 "22023")));
         withdrawIfSummarized();
+        return draws;
     }
 
     /** A key may have been summarized between the check and the draw. */
     private void withdrawIfSummarized() throws SQLException {
         List<Document> drawn =
-                draws.stream()
+                draws.numbers.stream()
                         .filter(draw -> draw.source() == Draw.Source.NEW)
                         .map(Draw::row)
                         .toList();
         Map<Document, Verdict> verdicts = summarizedKeys.judge(sequence, names, drawn);
         verdicts.values().removeIf(KnownKeys.DrawAgain.class::isInstance);
-        draws.stream().filter(draw -> verdicts.containsKey(draw.row())).forEach(withdrawn::add);
-        draws.removeAll(withdrawn);
-        waiting.addAll(verdicts.keySet());
+        draws.numbers.stream()
+                .filter(draw -> verdicts.containsKey(draw.row()))
+                .forEach(withdrawn::add);
+        draws.numbers.removeAll(withdrawn);
+        draws.waiting.addAll(verdicts.keySet());
     }
 
     /** The keys that already have numbers for some rows, and that are not their first ones. */
@@ -147,7 +153,7 @@ final class Drawing {
                             false));
         }
         for (String series : names.earlierAreRecent() ? bySeries.keySet() : Set.<String>of()) {
-            accounts.addAll(ledger.latest(sequence.name(), series, LATEST_ACCOUNTS));
+            accounts.addAll(sources.accounts().latest(sequence.name(), series, LATEST_ACCOUNTS));
         }
         for (Account account : accounts) {
             RowKey key = account.isVoid() ? null : RowKey.parse(account.key());
@@ -195,9 +201,9 @@ final class Drawing {
                     Answered answered = new Answered(row, key, outcomes.next());
                     SQLException refusal = answered.drawn.refusal();
                     if (refusal != null) {
-                        refused.put(row, refusal);
+                        draws.refused.put(row, refusal);
                     } else if (answered.drawn.isNew() && !needsDate(row)) {
-                        draws.add(newDraw(answered, row.date()));
+                        draws.numbers.add(newDraw(answered, row.date()));
                     } else {
                         unchecked.add(answered);
                     }
@@ -237,14 +243,14 @@ final class Drawing {
         for (Answered each : answers) {
             Account account = open.get(ref(each));
             if (account == null && !each.row.equals(now.get(each.row.id()))) {
-                waiting.add(each.row);
+                draws.waiting.add(each.row);
             } else if (account != null && needsDate(each.row) && account.date().isEmpty()) {
-                refused.put(
+                draws.refused.put(
                         each.row,
                         new SQLException(
                                 "the sequence has no dates; set the document's date", "22004"));
             } else if (account != null && each.drawn.isNew()) {
-                draws.add(newDraw(each, LocalDate.parse(account.date())));
+                draws.numbers.add(newDraw(each, LocalDate.parse(account.date())));
             } else {
                 known.add(new Known(each.row, account != null ? account : endedAccount(each)));
             }
@@ -272,13 +278,13 @@ final class Drawing {
         verdicts.forEach(
                 (row, verdict) -> {
                     if (verdict instanceof KnownKeys.Store store) {
-                        draws.add(store.draw());
+                        draws.numbers.add(store.draw());
                     } else if (verdict instanceof KnownKeys.DrawAgain next) {
                         again.put(row, next.key());
-                    } else if (verdict instanceof KnownKeys.Hold hold) {
-                        held.put(row, hold);
+                    } else if (verdict instanceof KnownKeys.Held held) {
+                        draws.held.put(row, held.hold());
                     } else {
-                        waiting.add(row);
+                        draws.waiting.add(row);
                     }
                 });
         return again;

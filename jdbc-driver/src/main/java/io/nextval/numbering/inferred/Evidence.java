@@ -1,9 +1,16 @@
-package io.nextval.numbering;
+package io.nextval.numbering.inferred;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nextval.numbering.Account;
+import io.nextval.numbering.Batches;
+import io.nextval.numbering.Document;
+import io.nextval.numbering.DocumentTable;
 import io.nextval.numbering.DocumentTable.Freshness;
 import io.nextval.numbering.Ledger.Sequence;
+import io.nextval.numbering.Range;
+import io.nextval.numbering.RowKey;
+import io.nextval.numbering.SqlStates;
 
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +75,7 @@ final class Evidence {
     }
 
     /** As {@link #pairs}, for the last numbers of the ranges that show their keys. */
-    List<Pair> pairsOfLastKeys(Ledger ledger, Sequence sequence, List<Range> ranges)
+    List<Pair> pairsOfLastKeys(AccountHistory accounts, Sequence sequence, List<Range> ranges)
             throws SQLException {
         Map<Account, Range> byAccount = new LinkedHashMap<>();
         ranges.forEach(range -> byAccount.put(lastAccount(range, "", ""), range));
@@ -77,7 +84,7 @@ final class Evidence {
             Range range = requireNonNull(byAccount.get(pair.account));
             Document row = pair.row;
             NumberTexts texts =
-                    new NumberTexts(ledger, sequence, range.series(), table.shape().storesText());
+                    new NumberTexts(accounts, sequence, range.series(), table.shape().storesText());
             if (row != null && hasLastNumber(row, range, texts)) {
                 String date = Objects.toString(row.date(), "");
                 pairs.add(
@@ -126,15 +133,6 @@ final class Evidence {
     }
 
     Pair pair(Account account, RowKey key, @Nullable Document row) {
-        boolean isOnRow =
-                row != null
-                        && row.has(account.value(table.shape().storesText()), account.series())
-                        && isOfTenant(account.sequence(), row);
-        return new Pair(account, key, row, isOnRow);
-    }
-
-    boolean isOfTenant(SequenceName sequence, Document row) {
-        return !table.sequence().hasTenant()
-                || String.valueOf(row.tenant()).equals(table.sequence().tenantOf(sequence));
+        return new Pair(account, key, row, row != null && account.isOn(row, table));
     }
 }

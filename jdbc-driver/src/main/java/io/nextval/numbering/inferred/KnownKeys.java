@@ -1,15 +1,24 @@
-package io.nextval.numbering;
+package io.nextval.numbering.inferred;
 
 import static io.nextval.numbering.NumberRef.literal;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nextval.numbering.Account;
+import io.nextval.numbering.Document;
+import io.nextval.numbering.DocumentTable;
 import io.nextval.numbering.DocumentTable.Dates;
+import io.nextval.numbering.Draw;
 import io.nextval.numbering.Draw.Source;
-import io.nextval.numbering.Evidence.Pair;
+import io.nextval.numbering.Hold;
 import io.nextval.numbering.Ledger.Sequence;
-import io.nextval.numbering.TableNames.Names;
-import io.nextval.numbering.UnstoredDraws.Unstored;
+import io.nextval.numbering.NumberRef;
+import io.nextval.numbering.RowKey;
+import io.nextval.numbering.Scheduler;
+import io.nextval.numbering.SequenceName;
+import io.nextval.numbering.inferred.Evidence.Pair;
+import io.nextval.numbering.inferred.TableNames.Names;
+import io.nextval.numbering.inferred.UnstoredDraws.Unstored;
 
 import org.jspecify.annotations.Nullable;
 
@@ -31,13 +40,11 @@ import java.util.function.Predicate;
  * shows that it is the same document. Otherwise it is held.
  */
 final class KnownKeys {
-    /** For this long, an open number is left to the instance that has drawn it. */
-    static final long YOUNG_NANOS = TimeUnit.SECONDS.toNanos(10);
-
     private static final int NEIGHBOURS = 128;
 
+    private final Sources sources;
     private final DocumentTable table;
-    private final Ledger ledger;
+
     private final Scheduler clock;
     private final UnstoredDraws unstored;
     private final SummarizedKeys summarizedKeys;
@@ -71,19 +78,21 @@ final class KnownKeys {
 
     record DrawAgain(RowKey key) implements Verdict {}
 
-    /** See {@link DocumentTable#held}. */
-    record Hold(String reason, @Nullable Document earlier, @Nullable RowKey release)
-            implements Verdict {}
+    record Held(Hold hold) implements Verdict {
+        Held(String reason, @Nullable Document earlier, @Nullable RowKey release) {
+            this(new Hold(reason, earlier, release));
+        }
+    }
 
     KnownKeys(
-            DocumentTable table,
-            Ledger ledger,
+            Sources sources,
             Scheduler clock,
             UnstoredDraws unstored,
             SummarizedKeys summarizedKeys) {
         this.summarizedKeys = summarizedKeys;
-        this.table = table;
-        this.ledger = ledger;
+        this.sources = sources;
+        this.table = sources.table();
+
         this.clock = clock;
         this.unstored = unstored;
         this.evidence = new Evidence(table);
@@ -126,7 +135,7 @@ final class KnownKeys {
             } else {
                 Known last = lastAttempt(first, names, attempts);
                 Verdict verdict = judge(sequence, last, names, losses);
-                if (!last.account.isOpen() || verdict instanceof Hold) {
+                if (!last.account.isOpen() || verdict instanceof Held) {
                     held.put(row.id(), last.account);
                 }
                 verdicts.put(row, verdict);
@@ -191,11 +200,12 @@ final class KnownKeys {
                                                 clock.nanoTime() - passNanos));
     }
 
+    /** For its first seconds, an open number is left to the instance that has drawn it. */
     private boolean mustWait(Known known) {
         Account account = known.account;
         Unstored own = unstored.of(known.row.id());
         if (!account.isOpen()
-                || account.ageMillis() >= TimeUnit.NANOSECONDS.toMillis(YOUNG_NANOS)
+                || account.ageMillis() >= TimeUnit.NANOSECONDS.toMillis(Draw.YOUNG_NANOS)
                 || (own != null && own.draw().number().equals(account.keyRef()))) {
             return false;
         }
@@ -204,7 +214,7 @@ final class KnownKeys {
             seen = new Seen(account.keyRef(), clock.nanoTime());
             young.put(known.row.id(), seen);
         }
-        return clock.nanoTime() - seen.nanos < YOUNG_NANOS;
+        return clock.nanoTime() - seen.nanos < Draw.YOUNG_NANOS;
     }
 
     /** An operator releases a row by drawing with a later key. Driver 0.4.0 did so by itself. */
@@ -217,7 +227,9 @@ final class KnownKeys {
         List<Object> query = List.of(account.series(), openOnly);
         List<Account> later = attempts.get(query);
         if (later == null) {
-            later = ledger.laterAttempts(account.sequence(), account.series(), openOnly);
+            later =
+                    sources.accounts()
+                            .laterAttempts(account.sequence(), account.series(), openOnly);
             attempts.put(query, later);
         }
         Known last = first;
@@ -253,7 +265,7 @@ final class KnownKeys {
                         account.number() / (NEIGHBOURS / 2));
         Neighbours neighbours = losses.get(window);
         if (neighbours == null) {
-            List<Account> around = ledger.around(account, NEIGHBOURS);
+            List<Account> around = sources.accounts().around(account, NEIGHBOURS);
             neighbours =
                     new Neighbours(
                             evidence.pairs(around).stream()
@@ -303,14 +315,14 @@ final class KnownKeys {
         return account.isOpen() ? "open" : "settled";
     }
 
-    private Hold hold(Names names, Known known, String finding) {
+    private Held hold(Names names, Known known, String finding) {
         Document row = known.row;
         Account account = known.account;
         String value = account.value(table.shape().storesText());
         LocalDate drawnFor = dateOf(account);
         Document earlier = row.numbered(value, drawnFor == null ? row.date() : drawnFor);
         RowKey release = known.key().release(names.origin().place());
-        return new Hold(
+        return new Held(
                 "it has no number, but Nextval has already issued %s for its id, a number %s. If it is the same document, run in the database: %s; If it is another document, run in Nextval: %s; See docs/incidents/held-documents.md"
                         .formatted(
                                 value,

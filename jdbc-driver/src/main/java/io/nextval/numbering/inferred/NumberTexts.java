@@ -1,6 +1,8 @@
-package io.nextval.numbering;
+package io.nextval.numbering.inferred;
 
 import io.nextval.numbering.Ledger.Sequence;
+import io.nextval.numbering.Range;
+import io.nextval.numbering.SequenceName;
 
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +20,7 @@ import java.util.regex.Pattern;
 final class NumberTexts {
     private static final Pattern FIELD = Pattern.compile("\\{([^{}:]+)(?::([0-9]{1,2}))?}");
 
-    private final Ledger ledger;
+    private final AccountHistory accounts;
     private final SequenceName sequence;
     private final String series;
     private final boolean storesText;
@@ -32,8 +34,8 @@ final class NumberTexts {
      */
     private record Format(Pattern pattern, int width, boolean hasCheckDigits) {}
 
-    NumberTexts(Ledger ledger, Sequence sequence, String series, boolean storesText) {
-        this.ledger = ledger;
+    NumberTexts(AccountHistory accounts, Sequence sequence, String series, boolean storesText) {
+        this.accounts = accounts;
         this.sequence = sequence.name();
         this.series = series;
         this.storesText = storesText && !sequence.formats().isEmpty();
@@ -92,7 +94,7 @@ final class NumberTexts {
                 return Long.valueOf(text.group(1));
             }
         }
-        return needsCluster ? ledger.numberOf(sequence, series, value) : null;
+        return needsCluster ? accounts.numberOf(sequence, series, value) : null;
     }
 
     /** The value of a number of a range; null if only the cluster could print it. */

@@ -1,9 +1,13 @@
-package io.nextval.numbering;
+package io.nextval.numbering.inferred;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nextval.numbering.Document;
+import io.nextval.numbering.DocumentTable;
 import io.nextval.numbering.DocumentTable.Freshness;
-import io.nextval.numbering.TableNames.Names;
+import io.nextval.numbering.Range;
+import io.nextval.numbering.RowKey;
+import io.nextval.numbering.inferred.TableNames.Names;
 
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +38,7 @@ final class RangeScan {
     private static final int PAGE_ROWS = 2_000;
     private static final int NAMES_MAX = 4;
 
+    private final Sources sources;
     private final DocumentTable table;
     private final NumberTexts texts;
     private final Names own;
@@ -84,8 +89,9 @@ final class RangeScan {
     /**
      * @param ranges in the order of their periods and draws
      */
-    RangeScan(DocumentTable table, NumberTexts texts, Names own, List<Range> ranges) {
-        this.table = table;
+    RangeScan(Sources sources, NumberTexts texts, Names own, List<Range> ranges) {
+        this.sources = sources;
+        this.table = sources.table();
         this.texts = texts;
         this.own = own;
         Set<String> all = new LinkedHashSet<>(List.of(own.current()));
@@ -133,14 +139,15 @@ final class RangeScan {
         List<LocalDate> bounds = new ArrayList<>();
         dates.forEach(each -> bounds.addAll(List.of(each.first(), each.last())));
         List<Document> page =
-                table.numberedLike(
-                        like,
-                        isDated
-                                ? new DocumentTable.Days(
-                                        Collections.min(bounds), Collections.max(bounds))
-                                : null,
-                        below,
-                        PAGE_ROWS);
+                sources.history()
+                        .numberedLike(
+                                like,
+                                isDated
+                                        ? new TableHistory.Days(
+                                                Collections.min(bounds), Collections.max(bounds))
+                                        : null,
+                                below,
+                                PAGE_ROWS);
         if (!like.equals(table.read(List.of(like.id()), Freshness.PRIMARY).get(like.id()))) {
             return false;
         }

@@ -1,7 +1,12 @@
-package io.nextval.numbering;
+package io.nextval.numbering.inferred;
 
+import io.nextval.numbering.Backlog;
+import io.nextval.numbering.Document;
+import io.nextval.numbering.DocumentTable;
 import io.nextval.numbering.Ledger.Sequence;
-import io.nextval.numbering.TableNames.Names;
+import io.nextval.numbering.Range;
+import io.nextval.numbering.Scheduler;
+import io.nextval.numbering.inferred.TableNames.Names;
 
 import org.jspecify.annotations.Nullable;
 
@@ -24,8 +29,9 @@ final class RangeScans {
     /** A result is kept this many times as long as it took, which bounds the load of held rows. */
     private static final int KEPT_TIMES = 20;
 
+    private final Sources sources;
     private final DocumentTable table;
-    private final Ledger ledger;
+
     private final Backlog backlog;
     private final Scheduler clock;
     private final Map<Key, Run> running = new HashMap<>();
@@ -47,9 +53,10 @@ final class RangeScans {
         }
     }
 
-    RangeScans(DocumentTable table, Ledger ledger, Backlog backlog, Scheduler clock) {
-        this.table = table;
-        this.ledger = ledger;
+    RangeScans(Sources sources, Backlog backlog, Scheduler clock) {
+        this.sources = sources;
+        this.table = sources.table();
+
         this.backlog = backlog;
         this.clock = clock;
     }
@@ -66,7 +73,8 @@ final class RangeScans {
     }
 
     NumberTexts texts(Sequence sequence, Document row) {
-        return new NumberTexts(ledger, sequence, row.seriesOrEmpty(), table.shape().storesText());
+        return new NumberTexts(
+                sources.accounts(), sequence, row.seriesOrEmpty(), table.shape().storesText());
     }
 
     /** Returns the finished scan of these ranges for a row; null if the row must ask again. */
@@ -81,7 +89,7 @@ final class RangeScans {
         if (run == null) {
             run =
                     new Run(
-                            new RangeScan(table, texts(sequence, row), names, ranges),
+                            new RangeScan(sources, texts(sequence, row), names, ranges),
                             clock.nanoTime());
             running.put(key, run);
         }

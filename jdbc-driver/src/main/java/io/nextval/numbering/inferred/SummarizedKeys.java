@@ -1,16 +1,25 @@
-package io.nextval.numbering;
+package io.nextval.numbering.inferred;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nextval.numbering.KnownKeys.DrawAgain;
-import io.nextval.numbering.KnownKeys.Hold;
-import io.nextval.numbering.KnownKeys.Store;
-import io.nextval.numbering.KnownKeys.Verdict;
-import io.nextval.numbering.KnownKeys.Wait;
+import io.nextval.numbering.Account;
+import io.nextval.numbering.Backlog;
+import io.nextval.numbering.Document;
+import io.nextval.numbering.DocumentTable;
+import io.nextval.numbering.Draw;
 import io.nextval.numbering.Ledger.Sequence;
 import io.nextval.numbering.Ledger.Summaries;
-import io.nextval.numbering.RangeScan.Lost;
-import io.nextval.numbering.TableNames.Names;
+import io.nextval.numbering.NumberRef;
+import io.nextval.numbering.Range;
+import io.nextval.numbering.RowKey;
+import io.nextval.numbering.SqlStates;
+import io.nextval.numbering.inferred.KnownKeys.DrawAgain;
+import io.nextval.numbering.inferred.KnownKeys.Held;
+import io.nextval.numbering.inferred.KnownKeys.Store;
+import io.nextval.numbering.inferred.KnownKeys.Verdict;
+import io.nextval.numbering.inferred.KnownKeys.Wait;
+import io.nextval.numbering.inferred.RangeScan.Lost;
+import io.nextval.numbering.inferred.TableNames.Names;
 
 import org.jspecify.annotations.Nullable;
 
@@ -38,17 +47,19 @@ final class SummarizedKeys {
     /** To find the range before that of a date, which is normally of the same month or the last. */
     private static final int EARLIER_MONTHS = 2;
 
+    private final Sources sources;
     private final DocumentTable table;
-    private final Ledger ledger;
+
     private final Backlog backlog;
     private final RangeScans scans;
 
     /** The later attempts of a scan's series. Reading them scans the accounts. */
     private final Map<RangeScan, List<Account>> attempts = new WeakHashMap<>();
 
-    SummarizedKeys(DocumentTable table, Ledger ledger, Backlog backlog, RangeScans scans) {
-        this.table = table;
-        this.ledger = ledger;
+    SummarizedKeys(Sources sources, Backlog backlog, RangeScans scans) {
+        this.sources = sources;
+        this.table = sources.table();
+
         this.backlog = backlog;
         this.scans = scans;
     }
@@ -64,7 +75,7 @@ final class SummarizedKeys {
             }
         }
         Map<Document, Verdict> verdicts = new LinkedHashMap<>();
-        if (bySeries.size() > 2 && !ledger.hasRanges(sequence.name())) {
+        if (bySeries.size() > 2 && !sources.accounts().hasRanges(sequence.name())) {
             return verdicts; // one call in place of one for each series
         }
         for (Map.Entry<String, List<Document>> each : bySeries.entrySet()) {
@@ -74,10 +85,13 @@ final class SummarizedKeys {
                             .min(Comparator.naturalOrder())
                             .orElseThrow();
             List<Range> ranges =
-                    ledger.ranges(
-                            sequence.name(),
-                            each.getKey(),
-                            earliest.getYear() < 2 ? null : earliest.minusMonths(EARLIER_MONTHS));
+                    sources.accounts()
+                            .ranges(
+                                    sequence.name(),
+                                    each.getKey(),
+                                    earliest.getYear() < 2
+                                            ? null
+                                            : earliest.minusMonths(EARLIER_MONTHS));
             Series series = new Series(sequence, names, ranges);
             for (Document row : each.getValue()) {
                 Verdict verdict = series.judge(row);
@@ -125,7 +139,7 @@ final class SummarizedKeys {
                 if (!SqlStates.isDenied(e)) {
                     throw e;
                 }
-                return new Hold(
+                return new Held(
                         "it may have lost a summarized number, and the numbers cannot be compared: "
                                 + e.getMessage()
                                 + ". Grant SELECT on the sequence "
@@ -152,7 +166,7 @@ final class SummarizedKeys {
         /** All ranges of the series, from the first to the last that has the row's date. */
         private List<Range> rangesUpTo(Document row) throws SQLException {
             if (allRanges == null) {
-                allRanges = ledger.ranges(sequence.name(), row.seriesOrEmpty(), null);
+                allRanges = sources.accounts().ranges(sequence.name(), row.seriesOrEmpty(), null);
             }
             int end = allRanges.size();
             while (end > 0 && !allRanges.get(end - 1).admits(row.date())) {
@@ -208,11 +222,12 @@ final class SummarizedKeys {
             } else if (!(row.id() instanceof Number)) {
                 return false;
             }
-            List<Document> before = table.numberedLike(row, null, row.id(), PREDECESSORS);
+            List<Document> before =
+                    sources.history().numberedLike(row, null, row.id(), PREDECESSORS);
             if (before.size() < PREDECESSORS) {
                 return false;
             }
-            RangeScan all = new RangeScan(table, scans.texts(sequence, row), names, ranges);
+            RangeScan all = new RangeScan(sources, scans.texts(sequence, row), names, ranges);
             for (Document each : before) {
                 if (!all.isOutside(each)) {
                     return false;
@@ -227,10 +242,14 @@ final class SummarizedKeys {
                 throws SQLException {
             if (!attempts.containsKey(scan)) {
                 attempts.put(
-                        scan, ledger.laterAttempts(sequence.name(), row.seriesOrEmpty(), false));
+                        scan,
+                        sources.accounts()
+                                .laterAttempts(sequence.name(), row.seriesOrEmpty(), false));
             }
             if (isSuspect && openAttempts == null) {
-                openAttempts = ledger.laterAttempts(sequence.name(), row.seriesOrEmpty(), true);
+                openAttempts =
+                        sources.accounts()
+                                .laterAttempts(sequence.name(), row.seriesOrEmpty(), true);
             }
             List<Account> all = new ArrayList<>(requireNonNull(attempts.get(scan)));
             all.addAll(openAttempts == null ? List.of() : openAttempts);
@@ -265,7 +284,7 @@ final class SummarizedKeys {
                     value);
         }
 
-        private Hold hold(Document row, RowKey key, Range lacking) {
+        private Held hold(Document row, RowKey key, Range lacking) {
             return hold(
                     row,
                     key,
@@ -279,10 +298,10 @@ final class SummarizedKeys {
                     null);
         }
 
-        private Hold hold(Document row, RowKey key, String finding, @Nullable String value) {
+        private Held hold(Document row, RowKey key, String finding, @Nullable String value) {
             Document earlier = row.numbered(value != null ? value : "<number>", row.date());
             RowKey release = key.release(names.origin().place());
-            return new Hold(
+            return new Held(
                     "it has no number, but %s. If it was issued with a number, run in the database: %s; If it is a new document, run in Nextval: %s; See docs/incidents/held-documents.md"
                             .formatted(
                                     finding,
@@ -300,7 +319,7 @@ final class SummarizedKeys {
             Sequence sequence, Names names, Document row, Account open, int steps)
             throws SQLException {
         List<Range> near = new ArrayList<>();
-        for (Range range : ledger.ranges(sequence.name(), open.series(), null)) {
+        for (Range range : sources.accounts().ranges(sequence.name(), open.series(), null)) {
             long distance =
                     Math.min(
                             Math.abs(range.first() - open.number()),

@@ -1,8 +1,13 @@
-package io.nextval.numbering;
+package io.nextval.numbering.inferred;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nextval.numbering.TableNames.Names;
+import io.nextval.numbering.Document;
+import io.nextval.numbering.Log;
+import io.nextval.numbering.RowKey;
+import io.nextval.numbering.SequenceName;
+import io.nextval.numbering.Sequences;
+import io.nextval.numbering.inferred.TableNames.Names;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,10 +1,18 @@
-package io.nextval.numbering;
+package io.nextval.numbering.inferred;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nextval.numbering.DocumentTable.Origin;
-import io.nextval.numbering.Evidence.Pair;
+import io.nextval.numbering.Account;
+import io.nextval.numbering.Document;
+import io.nextval.numbering.DocumentTable;
+import io.nextval.numbering.Ledger;
 import io.nextval.numbering.Ledger.Sequence;
+import io.nextval.numbering.Range;
+import io.nextval.numbering.RowKey;
+import io.nextval.numbering.SequenceName;
+import io.nextval.numbering.Sequences;
+import io.nextval.numbering.inferred.Evidence.Pair;
+import io.nextval.numbering.inferred.TableHistory.Origin;
 
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +41,7 @@ final class TableNames {
     private static final int SAMPLED_ACCOUNTS = 64;
     private static final long RECENT_MILLIS = TimeUnit.HOURS.toMillis(1);
 
+    private final Sources sources;
     private final DocumentTable table;
     private final Ledger ledger;
     private final Sequences sequences;
@@ -65,9 +74,10 @@ final class TableNames {
         }
     }
 
-    TableNames(DocumentTable table, Ledger ledger, Sequences sequences) {
-        this.table = table;
-        this.ledger = ledger;
+    TableNames(Sources sources, Sequences sequences) {
+        this.sources = sources;
+        this.table = sources.table();
+        this.ledger = sources.ledger();
         this.sequences = sequences;
         this.evidence = new Evidence(table);
     }
@@ -83,10 +93,10 @@ final class TableNames {
             @Nullable Names before,
             @Nullable Document witness)
             throws SQLException {
-        Origin origin = table.origin();
-        Set<Document> sample = new LinkedHashSet<>(table.numbered(null, SAMPLED_ROWS));
+        Origin origin = sources.history().origin();
+        Set<Document> sample = new LinkedHashSet<>(sources.history().numbered(null, SAMPLED_ROWS));
         if (!due.isEmpty() && !sample.isEmpty()) {
-            sample.addAll(table.numbered(due.get(0).id(), SAMPLED_ROWS));
+            sample.addAll(sources.history().numbered(due.get(0).id(), SAMPLED_ROWS));
         }
         if (witness != null) {
             sample.add(witness);
@@ -152,19 +162,19 @@ final class TableNames {
             return List.of();
         }
         List<Account> latest =
-                ledger.latest(sequence.name(), row.seriesOrEmpty(), SAMPLED_ACCOUNTS);
+                sources.accounts().latest(sequence.name(), row.seriesOrEmpty(), SAMPLED_ACCOUNTS);
         List<Pair> pairs = new ArrayList<>(evidence.pairs(latest));
         pairs.removeIf(pair -> !pair.provesName());
         // An open number is never summarized, so its name may be older than that of the ranges.
         if (sequence.summaries() != null
                 && pairs.stream().allMatch(pair -> pair.account().isOpen())) {
             List<Range> keyed =
-                    ledger.ranges(sequence.name(), row.seriesOrEmpty(), null).stream()
+                    sources.accounts().ranges(sequence.name(), row.seriesOrEmpty(), null).stream()
                             .filter(range -> !range.lastKey().isEmpty())
                             .toList();
             List<Range> last =
                     keyed.subList(Math.max(0, keyed.size() - SAMPLED_ACCOUNTS), keyed.size());
-            pairs.addAll(evidence.pairsOfLastKeys(ledger, sequence, last));
+            pairs.addAll(evidence.pairsOfLastKeys(sources.accounts(), sequence, last));
             pairs.removeIf(pair -> !pair.provesName());
         }
         return pairs;
@@ -262,11 +272,12 @@ final class TableNames {
             throws SQLException {
         List<Pair> pairs =
                 new ArrayList<>(
-                        evidence.pairs(ledger.ofName(sequence, name, open, SAMPLED_ACCOUNTS)));
+                        evidence.pairs(
+                                sources.accounts().ofName(sequence, name, open, SAMPLED_ACCOUNTS)));
         Sequence described = open ? null : sequences.describe(sequence);
         if (described != null && described.summaries() != null) {
-            List<Range> ranges = ledger.rangesOfName(sequence, name, SAMPLED_ACCOUNTS);
-            pairs.addAll(evidence.pairsOfLastKeys(ledger, described, ranges));
+            List<Range> ranges = sources.accounts().rangesOfName(sequence, name, SAMPLED_ACCOUNTS);
+            pairs.addAll(evidence.pairsOfLastKeys(sources.accounts(), described, ranges));
             pairs.sort(Comparator.comparing((Pair pair) -> pair.account().key()).reversed());
         }
         return pairs;

@@ -1,7 +1,11 @@
-package io.nextval.numbering.sql;
+package io.nextval.numbering.inferred;
 
-import io.nextval.numbering.DocumentTable.Origin;
+import io.nextval.numbering.inferred.TableHistory.Origin;
+import io.nextval.numbering.sql.Database;
+import io.nextval.numbering.sql.SqlTable;
+import io.nextval.numbering.sql.TableDescription;
 import io.nextval.numbering.sql.TableDescription.Naming;
+import io.nextval.numbering.sql.TableName;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -9,19 +13,14 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.sql.Connection;
-import java.sql.DatabaseMetaData;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.UUID;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Asks the server which table a name stands for. Thread-safe.
@@ -32,10 +31,9 @@ import java.util.regex.Pattern;
  */
 public final class TableOrigin {
     private static final int DIGEST_BYTES = 6;
-    private static final String PART = "(?:[\\w$]+|\"[^\"]+\"|`[^`]+`|\\[[^]]+])";
-    private static final Pattern TABLE = Pattern.compile("(?:(" + PART + ")\\.)*(" + PART + ")");
     private static final String THIS_JVM = UUID.randomUUID().toString();
 
+    private final SqlTable rows;
     private final Database database;
     private final TableDescription table;
 
@@ -46,9 +44,10 @@ public final class TableOrigin {
      */
     public record Place(String text, boolean mayHideRows) {}
 
-    TableOrigin(Database database, TableDescription table) {
-        this.database = database;
-        this.table = table;
+    public TableOrigin(SqlTable rows) {
+        this.rows = rows;
+        this.database = rows.database();
+        this.table = rows.description();
     }
 
     /** Whether a user's name for a database keeps the parts of a key apart. */
@@ -84,20 +83,20 @@ public final class TableOrigin {
                 + database;
     }
 
-    Place place() throws SQLException {
-        Matcher name = TABLE.matcher(table.table().strip());
-        boolean isPlainName = name.matches();
-        if (database.isPostgres() && isPlainName) {
+    public Place place() throws SQLException {
+        TableName name = TableName.parse(table.table());
+        boolean mayHideRows = rows.mayHideRows();
+        if (database.isPostgres() && name != null) {
             List<String> row =
                     query(
-                            "SELECT current_database(), extract(epoch FROM pg_postmaster_start_time()), oid, relkind NOT IN ('r', 'p') OR row_security_active(oid) FROM pg_class WHERE oid = to_regclass(?)",
-                            name.group());
+                            "SELECT current_database(), extract(epoch FROM pg_postmaster_start_time()), oid FROM pg_class WHERE oid = to_regclass(?)",
+                            name.sql());
             if (!row.isEmpty()) {
-                return new Place(row.subList(0, 3).toString(), row.get(3).startsWith("t"));
+                return new Place(row.toString(), mayHideRows);
             }
         }
         List<String> server = server();
-        boolean isQualified = isPlainName && name.group(1) != null;
+        boolean isQualified = name != null && name.schema() != null;
         boolean catalogIsSchema = database.product().matches("MySQL|MariaDB");
         return database.onPrimary(
                 connection ->
@@ -109,7 +108,7 @@ public final class TableOrigin {
                                         + (isQualified ? "" : "\0" + connection.getSchema())
                                         + '\0'
                                         + table.table(),
-                                !isPlainName || !isBaseTable(connection, name.group(2))));
+                                mayHideRows));
     }
 
     private List<String> server() throws SQLException {
@@ -150,32 +149,6 @@ public final class TableOrigin {
         } catch (UnknownHostException e) {
             return String.valueOf(e.getMessage()); // begins with the name
         }
-    }
-
-    /** Only if everything of that name is a table. Oracle and SQL Server have hidden policies. */
-    private static boolean isBaseTable(Connection connection, String written) throws SQLException {
-        DatabaseMetaData metaData = connection.getMetaData();
-        if (!metaData.getDatabaseProductName().matches("MySQL|MariaDB|H2|SQLite")) {
-            return false;
-        }
-        String name =
-                written.matches("[\\w$]+") ? written : written.substring(1, written.length() - 1);
-        Set<String> types = new HashSet<>();
-        for (String spelling :
-                new HashSet<>(
-                        List.of(
-                                name,
-                                name.toUpperCase(Locale.ROOT),
-                                name.toLowerCase(Locale.ROOT)))) {
-            try (ResultSet row = metaData.getTables(null, null, spelling, null)) {
-                while (row.next()) {
-                    if (name.equalsIgnoreCase(row.getString("TABLE_NAME"))) {
-                        types.add(row.getString("TABLE_TYPE"));
-                    }
-                }
-            }
-        }
-        return !types.isEmpty() && Set.of("TABLE", "BASE TABLE").containsAll(types);
     }
 
     /** Exactly what driver 0.4.0 derives. */

@@ -1,8 +1,14 @@
-package io.nextval.numbering;
+package io.nextval.numbering.inferred;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nextval.numbering.Document;
+import io.nextval.numbering.DocumentTable;
 import io.nextval.numbering.DocumentTable.Freshness;
+import io.nextval.numbering.Draw;
+import io.nextval.numbering.Ledger;
+import io.nextval.numbering.Log;
+import io.nextval.numbering.Scheduler;
 
 import org.jspecify.annotations.Nullable;
 
@@ -24,8 +30,9 @@ import java.util.logging.Level;
  * other number may be on a document that the database has lost or hides, and stays open.
  */
 final class UnstoredDraws {
-    private static final long VOID_NANOS_MAX = KnownKeys.YOUNG_NANOS / 2;
+    private static final long VOID_NANOS_MAX = Draw.YOUNG_NANOS / 2;
 
+    private final Sources sources;
     private final DocumentTable table;
     private final Ledger ledger;
     private final Scheduler clock;
@@ -50,9 +57,10 @@ final class UnstoredDraws {
     /** Another instance has given the row a number of another key. */
     record Overtaken(Document row) implements Outcome {}
 
-    UnstoredDraws(DocumentTable table, Ledger ledger, Scheduler clock, Log log) {
-        this.table = table;
-        this.ledger = ledger;
+    UnstoredDraws(Sources sources, Scheduler clock, Log log) {
+        this.sources = sources;
+        this.table = sources.table();
+        this.ledger = sources.ledger();
         this.clock = clock;
         this.log = log;
     }
@@ -123,7 +131,7 @@ final class UnstoredDraws {
 
     private @Nullable Outcome absent(Unstored unstored) throws SQLException {
         Object id = unstored.draw.row().id();
-        if (mayVoid(unstored) && table.isDeleted(id)) {
+        if (mayVoid(unstored) && sources.history().isDeleted(id)) {
             voidIfYoung(unstored, "the document was deleted");
         }
         byId.remove(id);

@@ -19,7 +19,7 @@ import java.util.Locale;
  * The transactions on one table, and the SQL that differs between databases. It tries a clause
  * rather than trust a version, because drivers and proxies report wrong ones. Thread-safe.
  */
-final class Database {
+public final class Database {
     private static final int MYSQL_LOCK_TIMEOUT = 1205;
     private static final int SQLITE_BUSY = 5;
     private static final int SQLITE_LOCKED = 6;
@@ -35,7 +35,7 @@ final class Database {
     private record Traits(String product, boolean endsOldTransactions) {}
 
     /** A way to lock rows: a hint after the table's name, and a clause at the end. */
-    record Lock(String hint, String clause) {
+    public record Lock(String hint, String clause) {
         static final Lock NONE = new Lock("", "");
 
         String select(String columns, String table, String condition) {
@@ -47,18 +47,18 @@ final class Database {
      * @param skipping leaves out the rows that others have locked, if the database can
      * @param limit a format for the clause that limits a result; empty if there is none
      */
-    record Clauses(Lock skipping, Lock waiting, String limit) {}
+    public record Clauses(Lock skipping, Lock waiting, String limit) {}
 
-    Database(Connections connections, TableDescription table) {
+    public Database(Connections connections, TableDescription table) {
         this.connections = connections;
         this.table = table;
     }
 
-    boolean isPostgres() throws SQLException {
+    public boolean isPostgres() throws SQLException {
         return product().equals("PostgreSQL");
     }
 
-    String product() throws SQLException {
+    public String product() throws SQLException {
         Traits known = traits;
         return (known != null ? known : connections.lend(this::traits)).product;
     }
@@ -86,7 +86,7 @@ final class Database {
     }
 
     /** Runs one statement. With auto-commit, that takes one round trip. */
-    <T> T statement(boolean commits, Work<T> work) throws SQLException {
+    public <T> T statement(boolean commits, Work<T> work) throws SQLException {
         return connections.lend(
                 connection ->
                         connection.getAutoCommit()
@@ -99,7 +99,7 @@ final class Database {
         return work.with(connection);
     }
 
-    <T> T transaction(boolean commits, Work<T> work) throws SQLException {
+    public <T> T transaction(boolean commits, Work<T> work) throws SQLException {
         return connections.lend(connection -> transaction(connection, commits, work));
     }
 
@@ -107,7 +107,7 @@ final class Database {
      * Reads on the primary. Proxies send a transaction there once it has made a locking read, and a
      * standby refuses that read.
      */
-    <T> T onPrimary(Work<T> work) throws SQLException {
+    public <T> T onPrimary(Work<T> work) throws SQLException {
         String pin = locking("1", clauses().waiting, "1 = 0");
         return transaction(
                 false,
@@ -148,11 +148,11 @@ final class Database {
         return result;
     }
 
-    String locking(String columns, Lock lock, String condition) {
+    public String locking(String columns, Lock lock, String condition) {
         return lock.select(columns, table.table(), condition);
     }
 
-    Clauses clauses() throws SQLException {
+    public Clauses clauses() throws SQLException {
         Clauses known = clauses;
         if (known == null) {
             Clauses wanted = locks(product());
@@ -200,7 +200,7 @@ final class Database {
     }
 
     /** Whether the database runs a statement that affects no row. */
-    boolean accepts(String sql) throws SQLException {
+    public boolean accepts(String sql) throws SQLException {
         try {
             run(sql);
             return true;
@@ -242,7 +242,7 @@ final class Database {
      * Whether the connection, the server or its resources have failed, or a login or a write is
      * refused.
      */
-    static boolean isOfServer(SQLException error) {
+    public static boolean isOfServer(SQLException error) {
         return error instanceof SQLRecoverableException
                 || (error instanceof SQLTransientConnectionException
                         && !SqlStates.of(error).matches("HY000|45..."))

@@ -20,24 +20,34 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.sql.Types;
 import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.UUID;
 
 /**
  * The table and the columns that a user has named, as SQL. Their types come from the database.
  *
+ * @param key the column with each row's UUID; null if there is none
+ * @param placeholder what the number's column has in place of NULL, as a value without quotes; null
+ *     if nothing
+ * @param timestampZone the zone of timestamps that have no offset; null if the user has named none
+ * @param where the condition for the rows of the sequence
  * @param when the condition for a final document
- * @param orderBy what tells the age of the documents of one date
+ * @param orderBy what tells the age of the documents of one date; null for the default
  */
 public record JdbcColumns(
         String table,
         String id,
+        @Nullable String key,
         String number,
+        @Nullable String placeholder,
         @Nullable String series,
         @Nullable String date,
         boolean setsDate,
+        @Nullable ZoneId timestampZone,
+        String where,
         String when,
-        String orderBy) {
+        @Nullable String orderBy) {
 
     private enum Kind implements ColumnType {
         INTEGER,
@@ -146,7 +156,9 @@ public record JdbcColumns(
                 table,
                 new Column(id, kinds.get(0)),
                 kinds.get(0)::parse,
+                key,
                 new Column(number, new NumberType(storesText)),
+                placeholder == null ? null : TableDescription.placeholder(placeholder, storesText),
                 series == null
                         ? null
                         : new Column(
@@ -155,13 +167,14 @@ public record JdbcColumns(
                 date == null ? null : new Column(date, Kind.DATE),
                 null,
                 new Shape(
+                        key != null,
                         storesText,
                         series != null,
                         date == null ? Dates.NONE : setsDate ? Dates.SET_IF_NULL : Dates.GIVEN),
-                TableDescription.ALL,
+                where,
                 when,
                 TableDescription.ALL,
-                orderBy,
+                requireNonNullElse(orderBy, id),
                 new Naming(inKeys, inKeys, database, null));
     }
 
@@ -169,15 +182,16 @@ public record JdbcColumns(
     private List<Kind> kinds(Connection connection) throws SQLException {
         int unused = requireCommittedReads(connection);
         String sql =
-                "SELECT %s, %s, %s, %s, CASE WHEN %s THEN 1 ELSE 0 END FROM %s WHERE 1 = 0 ORDER BY %s"
+                "SELECT %s, %s, %s, %s, CASE WHEN (%s) AND (%s) THEN 1 ELSE 0 END FROM %s WHERE 1 = 0 ORDER BY %s"
                         .formatted(
                                 id,
                                 number,
                                 requireNonNullElse(series, "NULL"),
                                 requireNonNullElse(date, "NULL"),
+                                where,
                                 when,
                                 table,
-                                orderBy);
+                                requireNonNullElse(orderBy, id));
         try (Statement statement = connection.createStatement();
                 ResultSet none = statement.executeQuery(sql)) {
             ResultSetMetaData types = none.getMetaData();
@@ -192,14 +206,24 @@ public record JdbcColumns(
                     number,
                     "must be an integer or a text");
             require(
-                    types.isNullable(2) != ResultSetMetaData.columnNoNulls,
+                    placeholder != null || types.isNullable(2) != ResultSetMetaData.columnNoNulls,
                     number,
-                    "must allow NULL, because a document commits without its number");
+                    "must allow NULL, because a document commits without its number. Otherwise name the placeholder that it has until then");
             require(kinds.get(2) != Kind.OTHER, series, "must be an integer, a text or a UUID");
             require(
                     date == null || types.getColumnTypeName(4).equalsIgnoreCase("date"),
                     date,
                     "must be a DATE, which is one day in every time zone");
+            require(
+                    placeholder == null
+                            || kinds.get(1) != Kind.INTEGER
+                            || placeholder.matches("-?[0-9]{1,18}"),
+                    number,
+                    "is an integer, so its placeholder must be one too");
+            require(
+                    key == null || KeyType.of(connection, table, key) != null,
+                    key,
+                    "must hold a UUID, as that type, as a text or as 16 bytes");
             return kinds;
         }
     }

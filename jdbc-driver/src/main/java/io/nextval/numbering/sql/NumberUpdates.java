@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.nextval.numbering.Batches;
 import io.nextval.numbering.Document;
+import io.nextval.numbering.DocumentTable;
 import io.nextval.numbering.DocumentTable.Change;
 
 import org.jspecify.annotations.Nullable;
@@ -96,7 +97,7 @@ final class NumberUpdates {
                 FROM (VALUES %s) AS nextval_change (nextval_id, nextval_number, nextval_version%s) \
                 WHERE %s = nextval_id \
                 AND CASE WHEN %s = ANY (ARRAY(SELECT %s FROM %s WHERE %s FOR UPDATE SKIP LOCKED)) \
-                AND %s IS NULL AND %s THEN %s END = nextval_version RETURNING %s, %s, %s"""
+                AND %s AND %s THEN %s END = nextval_version RETURNING %s, %s, %s"""
                 .formatted(
                         table.table(),
                         table.number().sql(),
@@ -113,7 +114,7 @@ final class NumberUpdates {
                         id,
                         table.table(),
                         queries.idIn(rows),
-                        table.number().sql(),
+                        table.lacksNumber(),
                         table.isFinal(),
                         queries.version(),
                         id,
@@ -186,13 +187,13 @@ final class NumberUpdates {
 
     private void update(Connection connection, List<Change> changes) throws SQLException {
         String sql =
-                "UPDATE %s SET %s = ?%s WHERE %s = ? AND %s IS NULL"
+                "UPDATE %s SET %s = ?%s WHERE %s = ? AND %s"
                         .formatted(
                                 table.table(),
                                 table.number().sql(),
                                 table.setsDate() ? ", " + date().sql() + " = ?" : "",
                                 table.id().sql(),
-                                table.number().sql());
+                                table.lacksNumber());
         try (PreparedStatement update = connection.prepareStatement(sql)) {
             for (Change change : changes) {
                 int index = 1;

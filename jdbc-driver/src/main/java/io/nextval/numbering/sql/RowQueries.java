@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Selects rows as {@link Document}s. Thread-safe. */
-final class RowQueries {
+public final class RowQueries {
     private static final int DRAFT = 0;
     private static final int HIDDEN = 2;
 
@@ -37,26 +37,41 @@ final class RowQueries {
         }
     }
 
-    RowQueries(TableDescription table) {
+    public RowQueries(TableDescription table) {
         this.table = table;
-        this.columns = columnsBeforeVersion(table) + "NULL";
-        this.columnsWithVersion = columnsBeforeVersion(table) + version(table);
+        this.columns =
+                columnsBeforeVersion(table) + "NULL, " + requireNonNullElse(table.key(), "NULL");
+        this.columnsWithVersion =
+                columnsBeforeVersion(table)
+                        + version(table)
+                        + ", "
+                        + requireNonNullElse(table.key(), "NULL");
     }
 
     /** The select list. */
-    String columns(boolean withVersion) {
+    public String columns(boolean withVersion) {
         return withVersion ? columnsWithVersion : columns;
+    }
+
+    /** The number, with NULL for the placeholder. */
+    static String number(TableDescription table) {
+        return table.placeholder() == null
+                ? table.number().sql()
+                : "NULLIF(" + table.number().sql() + ", " + table.placeholder() + ")";
     }
 
     /** A row with a number is final, unless it is another entity's. */
     private static String columnsBeforeVersion(TableDescription table) {
-        return Stream.of(table.id(), table.number(), table.series(), table.date(), table.tenant())
-                        .map(column -> column == null ? "NULL" : column.sql())
+        return Stream.concat(
+                                Stream.of(table.id().sql(), number(table)),
+                                Stream.of(table.series(), table.date(), table.tenant())
+                                        .map(column -> column == null ? "NULL" : column.sql()))
                         .collect(Collectors.joining(", "))
-                + ", CASE WHEN %s IS NOT NULL AND (%s) THEN 1 WHEN %1$s IS NULL AND %s THEN %s ELSE 0 END, "
+                + ", CASE WHEN %s AND (%s) THEN 1 WHEN %s AND %s THEN %s ELSE 0 END, "
                         .formatted(
-                                table.number().sql(),
+                                table.hasNumber(),
                                 table.scope(),
+                                table.lacksNumber(),
                                 table.isFinal(),
                                 table.visible().equals(TableDescription.ALL)
                                         ? "1"
@@ -69,13 +84,15 @@ final class RowQueries {
     }
 
     private static String version(TableDescription table) {
-        return Stream.of(table.series(), table.date(), table.tenant())
-                .filter(Objects::nonNull)
-                .map(Column::sql)
+        return Stream.concat(
+                        Stream.of(table.series(), table.date(), table.tenant())
+                                .filter(Objects::nonNull)
+                                .map(Column::sql),
+                        Stream.ofNullable(table.key()))
                 .collect(Collectors.joining(", ", "CAST(ROW(", ") AS text)"));
     }
 
-    String idIn(int count) {
+    public String idIn(int count) {
         return table.id().sql() + " IN (" + Batches.marks(count) + ")";
     }
 
@@ -83,13 +100,13 @@ final class RowQueries {
      * @param ids the values of all parameters
      * @param limit 0 for none
      */
-    List<Document> select(Connection connection, String sql, List<Object> ids, int limit)
+    public List<Document> select(Connection connection, String sql, List<Object> ids, int limit)
             throws SQLException {
         return select(connection, sql, ids, List.of(), limit);
     }
 
     /** As the other, for a statement whose last parameters are dates. */
-    List<Document> select(
+    public List<Document> select(
             Connection connection, String sql, List<Object> ids, List<LocalDate> dates, int limit)
             throws SQLException {
         try (PreparedStatement query = connection.prepareStatement(sql)) {
@@ -110,7 +127,8 @@ final class RowQueries {
         }
     }
 
-    private Document document(ResultSet row) throws SQLException {
+    /** Reads a row of the {@link #columns}. */
+    public Document document(ResultSet row) throws SQLException {
         Object id = table.id().type().read(row, 1);
         String number = Document.text(table.number().type().read(row, 2));
         int state = row.getInt(6);
@@ -122,6 +140,7 @@ final class RowQueries {
         try {
             return new Document(
                     id,
+                    KeyType.read(row, 8),
                     table.tenant() == null
                             ? table.naming().tenant()
                             : value(table.tenant(), row, 5),
@@ -136,7 +155,7 @@ final class RowQueries {
         } catch (SQLException | RuntimeException e) {
             Document unreadable =
                     Document.of(id, number)
-                            .withProblem("its series, date or tenant cannot be read: " + e);
+                            .withProblem("its key, series, date or tenant cannot be read: " + e);
             return state == DRAFT ? unreadable.asDraft() : unreadable;
         }
     }

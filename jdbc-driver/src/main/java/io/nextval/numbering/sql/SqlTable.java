@@ -15,7 +15,6 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.LocalDate;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -23,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -30,14 +30,15 @@ import java.util.stream.Stream;
 
 /** A table of documents that is reached through JDBC. Thread-safe. */
 public final class SqlTable implements DocumentTable {
-    private static final int LOCK_WAIT_SECONDS = 2;
+    /** A locking read needs no durable commit. Lasts for the transaction. */
+    private static final String VOLATILE = ", set_config('synchronous_commit', 'off', true)";
 
     private final TableDescription table;
     private final TableOwner owner;
     private final Database database;
     private final RowQueries queries;
     private final NumberUpdates updates;
-    private final TableOrigin origin;
+    private final KeyLookups lookups;
 
     /** The rows of the last search that no id can select. */
     private volatile Map<Object, Document> invalid = Map.of();
@@ -49,7 +50,7 @@ public final class SqlTable implements DocumentTable {
         this.database = new Database(connections, table);
         this.queries = new RowQueries(table);
         this.updates = new NumberUpdates(database, table, queries);
-        this.origin = new TableOrigin(database, table);
+        this.lookups = new KeyLookups(database, table, queries, new Triggers(database, table));
     }
 
     /** Locks a row in the caller's transaction, and returns its number; null if it has none. */
@@ -57,7 +58,8 @@ public final class SqlTable implements DocumentTable {
             Connection connection, TableDescription table, Object id) throws SQLException {
         Database.Lock lock =
                 Database.locks(connection.getMetaData().getDatabaseProductName()).waiting();
-        String sql = lock.select(table.number().sql(), table.table(), table.id().sql() + " = ?");
+        String sql =
+                lock.select(RowQueries.number(table), table.table(), table.id().sql() + " = ?");
         try (PreparedStatement query = connection.prepareStatement(sql)) {
             table.id().type().bind(query, 1, id);
             try (ResultSet row = query.executeQuery()) {
@@ -86,13 +88,36 @@ public final class SqlTable implements DocumentTable {
         return table.shape();
     }
 
-    @Override
-    public Origin origin() throws SQLException {
-        return origin.origin();
+    public TableDescription description() {
+        return table;
     }
 
-    public TableOrigin.Place place() throws SQLException {
-        return origin.place();
+    public Database database() {
+        return database;
+    }
+
+    public RowQueries queries() {
+        return queries;
+    }
+
+    @Override
+    public boolean mayHideRows() throws SQLException {
+        return Visibility.mayHideRows(database, table.table());
+    }
+
+    @Override
+    public List<String> warnings() throws SQLException {
+        return new TableChecks(this).warnings();
+    }
+
+    @Override
+    public List<Document> withKeys(List<UUID> keys) throws SQLException {
+        return lookups.rows(keys, queries.columns(updates.hasSingleStatement()));
+    }
+
+    @Override
+    public Map<UUID, String> otherTablesWith(List<UUID> keys) throws SQLException {
+        return lookups.otherTables(keys);
     }
 
     @Override
@@ -143,7 +168,10 @@ public final class SqlTable implements DocumentTable {
         String columns = queries.columns(updates.hasSingleStatement());
         Database.Lock lock =
                 freshness == Freshness.LOCKED ? database.clauses().skipping() : Database.Lock.NONE;
-        String sql = database.locking(columns, lock, queries.idIn(padded.size()));
+        boolean locksAlone = freshness == Freshness.LOCKED && updates.hasSingleStatement();
+        String sql =
+                database.locking(
+                        columns + (locksAlone ? VOLATILE : ""), lock, queries.idIn(padded.size()));
         Connections.Work<List<Document>> query =
                 connection -> queries.select(connection, sql, padded, 0);
         List<Document> found;
@@ -152,7 +180,10 @@ public final class SqlTable implements DocumentTable {
                     switch (freshness) {
                         case ANY -> database.statement(false, query);
                         case PRIMARY -> database.onPrimary(query);
-                        case LOCKED -> database.transaction(false, query);
+                        case LOCKED ->
+                                locksAlone
+                                        ? database.statement(false, query)
+                                        : database.transaction(false, query);
                     };
         } catch (SQLException e) {
             throw database.isConflict(e)
@@ -213,7 +244,7 @@ public final class SqlTable implements DocumentTable {
     }
 
     /** A condition whose parameter is the id of the other row. */
-    private String comparedWithRow(String column, String operator) {
+    public String comparedWithRow(String column, String operator) {
         return " AND %1$s %2$s (SELECT %1$s FROM %3$s WHERE %4$s = ?)"
                 .formatted(column, operator, table.table(), table.id().sql());
     }
@@ -226,11 +257,11 @@ public final class SqlTable implements DocumentTable {
     private List<Document> due(String condition, List<Object> ids, String order, int limit)
             throws SQLException {
         String sql =
-                "SELECT %s FROM %s WHERE %s IS NULL AND %s%s ORDER BY %s"
+                "SELECT %s FROM %s WHERE %s AND %s%s ORDER BY %s"
                         .formatted(
                                 queries.columns(false),
                                 table.table(),
-                                table.number().sql(),
+                                table.lacksNumber(),
                                 table.isFinal(),
                                 condition,
                                 order);
@@ -244,74 +275,6 @@ public final class SqlTable implements DocumentTable {
                 return due;
             }
         }
-    }
-
-    @Override
-    public List<Document> numbered(@Nullable Object below, int limit) throws SQLException {
-        return numbered("", List.of(), null, below, limit).stream()
-                .filter(row -> row.problem() == null && row.number() != null)
-                .toList();
-    }
-
-    @Override
-    public List<Document> numberedLike(
-            Document row, @Nullable Days days, @Nullable Object below, int limit)
-            throws SQLException {
-        StringBuilder condition = new StringBuilder();
-        table.laneColumns().forEach(column -> condition.append(comparedWithRow(column, "=")));
-        return numbered(
-                condition.toString(),
-                Collections.nCopies(table.laneColumns().size(), row.id()),
-                days,
-                below,
-                limit);
-    }
-
-    private List<Document> numbered(
-            String condition,
-            List<Object> ofCondition,
-            @Nullable Days days,
-            @Nullable Object below,
-            int limit)
-            throws SQLException {
-        String sql =
-                "SELECT %s FROM %s WHERE %s IS NOT NULL AND (%s)%s%s%s ORDER BY %s DESC%s"
-                        .formatted(
-                                queries.columns(false),
-                                table.table(),
-                                table.number().sql(),
-                                table.scope(),
-                                condition,
-                                below == null ? "" : " AND " + table.id().sql() + " < ?",
-                                days == null
-                                        ? ""
-                                        : " AND "
-                                                + requireNonNull(table.date()).sql()
-                                                + " BETWEEN ? AND ?",
-                                table.id().sql(),
-                                String.format(Locale.ROOT, database.clauses().limit(), limit));
-        List<Object> ids = Stream.concat(ofCondition.stream(), Stream.ofNullable(below)).toList();
-        List<LocalDate> dates = days == null ? List.of() : List.of(days.first(), days.last());
-        return database.onPrimary(connection -> queries.select(connection, sql, ids, dates, limit));
-    }
-
-    @Override
-    public boolean isDeleted(Object id) throws SQLException {
-        if (place().mayHideRows()) {
-            return false;
-        }
-        String sql = database.locking("1", database.clauses().waiting(), queries.idIn(1));
-        return database.transaction(
-                false,
-                connection -> {
-                    try (PreparedStatement query = connection.prepareStatement(sql)) {
-                        query.setQueryTimeout(LOCK_WAIT_SECONDS);
-                        table.id().type().bind(query, 1, id);
-                        try (ResultSet row = query.executeQuery()) {
-                            return !row.next();
-                        }
-                    }
-                });
     }
 
     @Override
@@ -329,7 +292,7 @@ public final class SqlTable implements DocumentTable {
         String number = requireNonNull(row.number());
         boolean setsDate =
                 row.date() != null && table.date() != null && !table.date().sql().startsWith("(");
-        return "UPDATE %s SET %s = %s%s WHERE %s = %s AND %s IS NULL"
+        return "UPDATE %s SET %s = %s%s WHERE %s = %s AND %s"
                 .formatted(
                         table.table(),
                         table.number().sql(),
@@ -343,7 +306,7 @@ public final class SqlTable implements DocumentTable {
                                 : "",
                         table.id().sql(),
                         row.id() instanceof Number ? row.id() : literal(row.id().toString()),
-                        table.number().sql());
+                        table.lacksNumber());
     }
 
     private String literal(String text) {

@@ -17,6 +17,8 @@ import java.util.stream.Stream;
  * @param name for messages
  * @param id a unique column
  * @param ids returns the id with a text; null if there can be none
+ * @param key the column with each row's UUID; null if there is none
+ * @param placeholder the literal that stands for no number, beside NULL; null if there is none
  * @param date a plain column if the numbering sets it
  * @param scope the condition for the rows that are this application's documents at all
  * @param when the condition for a final document
@@ -29,7 +31,9 @@ public record TableDescription(
         String table,
         Column id,
         Function<String, @Nullable Object> ids,
+        @Nullable String key,
         Column number,
+        @Nullable String placeholder,
         @Nullable Column series,
         @Nullable Column date,
         @Nullable Column tenant,
@@ -56,6 +60,11 @@ public record TableDescription(
     public record Naming(
             String table, String legacyTable, @Nullable String database, @Nullable Object tenant) {}
 
+    /** Returns a placeholder as a literal. It must be an integer unless the column is a text. */
+    public static String placeholder(String value, boolean isText) {
+        return isText ? "'" + value.replace("'", "''") + "'" : Long.toString(Long.parseLong(value));
+    }
+
     /** The table that a tenant's connections lead to. */
     public TableDescription ofTenant(Object of) {
         return new TableDescription(
@@ -64,7 +73,9 @@ public record TableDescription(
                 table,
                 id,
                 ids,
+                key,
                 number,
+                placeholder,
                 series,
                 date,
                 tenant,
@@ -76,12 +87,27 @@ public record TableDescription(
                 new Naming(naming.table, naming.legacyTable, naming.database, of));
     }
 
-    String isFinal() {
+    /** The condition for a row without a number. */
+    public String lacksNumber() {
+        return placeholder == null
+                ? number.sql + " IS NULL"
+                : "(%1$s IS NULL OR %1$s = %2$s)".formatted(number.sql, placeholder);
+    }
+
+    /** The condition for a row with a number. */
+    public String hasNumber() {
+        return placeholder == null
+                ? number.sql + " IS NOT NULL"
+                : number.sql + " <> " + placeholder;
+    }
+
+    /** The condition for a row of the sequence that is no draft. */
+    public String isFinal() {
         return scope.equals(ALL) ? "(" + when + ")" : "(" + scope + ") AND (" + when + ")";
     }
 
     /** The columns that select a row's counter, and that exist. */
-    List<String> laneColumns() {
+    public List<String> laneColumns() {
         return Stream.of(tenant, series).filter(Objects::nonNull).map(Column::sql).toList();
     }
 

@@ -238,7 +238,10 @@ final class DocumentOptions {
                 tables.tables(
                         only,
                         schema,
-                        name -> tableColumns(new Selection(name, names, schema)),
+                        name ->
+                                tableColumns(
+                                        new Selection(name, names, schema),
+                                        exported.contains(name)),
                         database.login(streams, environment));
         Map<QualifiedName, DocumentSources.Given> given = new LinkedHashMap<>();
         for (QualifiedName name : names) {
@@ -267,10 +270,14 @@ final class DocumentOptions {
         return new DocumentSources(given);
     }
 
-    /** A column's type says whether it has texts, so both options name the same thing. */
-    private TableOptions.Columns tableColumns(Selection of) {
+    /**
+     * A column's type says whether it has texts, so both options name the same thing. Beside an
+     * export, the key's option names only the export's column.
+     */
+    private TableOptions.Columns tableColumns(Selection of, boolean hasExport) {
         DocumentColumns columns = columns(of);
         return new TableOptions.Columns(
+                hasExport ? null : columns.key(),
                 columns.number() != null ? columns.number() : columns.code(),
                 columns.series(),
                 columns.date());

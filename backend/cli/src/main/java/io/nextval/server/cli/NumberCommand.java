@@ -63,6 +63,13 @@ final class NumberCommand implements Callable<Integer> {
     private @Nullable String sequence;
 
     @Option(
+            names = "--key-column",
+            paramLabel = "COLUMN",
+            description =
+                    "Column of --table with the UUID that says which document a row is. It may be the id.")
+    private @Nullable String key;
+
+    @Option(
             names = "--number-column",
             paramLabel = "COLUMN",
             description =
@@ -192,7 +199,8 @@ final class NumberCommand implements Callable<Integer> {
     }
 
     private List<InvoiceTable> describedTables(String schema) {
-        if (!tables.hasTableOption() && (number != null || series != null || date != null)) {
+        if (!tables.hasTableOption()
+                && (key != null || number != null || series != null || date != null)) {
             throw DatabaseOptions.usage(
                     "the column options apply only to --table; add that option, or write their keys into the table file");
         }
@@ -202,7 +210,7 @@ final class NumberCommand implements Callable<Integer> {
                                 ? null
                                 : DatabaseOptions.sequence(sequence, schema, "--sequence"),
                         schema,
-                        name -> new TableOptions.Columns(number, series, date),
+                        name -> new TableOptions.Columns(key, number, series, date),
                         login.login(streams, environment));
         if (described.isEmpty()) {
             throw DatabaseOptions.usage(

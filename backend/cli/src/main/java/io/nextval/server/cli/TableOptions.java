@@ -60,6 +60,27 @@ final class TableOptions {
     private @Nullable String id;
 
     @Option(
+            names = "--placeholder",
+            paramLabel = "VALUE",
+            description =
+                    "Value of --number-column that stands for no number beside NULL, such as '', / or 0.")
+    private @Nullable String placeholder;
+
+    @Option(
+            names = "--timestamp-zone",
+            paramLabel = "ZONE",
+            description =
+                    "Time zone of the timestamps in --date-column, if they have no offset. Default: UTC.")
+    private @Nullable String timestampZone;
+
+    @Option(
+            names = "--where",
+            paramLabel = "SQL",
+            description =
+                    "Condition for the rows of --table that belong to the sequence, such as kind = 'invoice'. Default: every row.")
+    private @Nullable String where;
+
+    @Option(
             names = "--default-today",
             description =
                     "A row of --table whose --date-column is NULL gets today's date with its number.")
@@ -91,10 +112,14 @@ final class TableOptions {
     private @Nullable List<TableSettings> read;
 
     /**
-     * The values of {@code --number-column}, {@code --series-column} and {@code --date-column}, for
-     * {@code --table}. Each is null if it was not given.
+     * The values of {@code --key-column}, {@code --number-column}, {@code --series-column} and
+     * {@code --date-column}, for {@code --table}. Each is null if it was not given.
      */
-    record Columns(@Nullable String number, @Nullable String series, @Nullable String date) {}
+    record Columns(
+            @Nullable String key,
+            @Nullable String number,
+            @Nullable String series,
+            @Nullable String date) {}
 
     /** Whether {@code --table} was given, so that the column options have a table to describe. */
     boolean hasTableOption() {
@@ -108,7 +133,7 @@ final class TableOptions {
      * @param schema of the names that have none
      */
     List<QualifiedName> sequences(@Nullable QualifiedName only, String schema) {
-        return settings(only, schema, sequence -> new Columns(null, null, null)).stream()
+        return settings(only, schema, sequence -> new Columns(null, null, null, null)).stream()
                 .map(each -> each.sequence(schema))
                 .distinct()
                 .toList();
@@ -150,6 +175,7 @@ final class TableOptions {
                 String.valueOf(table.database().user()),
                 table.name(),
                 table.columns().number(),
+                table.columns().where(),
                 table.columns().when());
     }
 
@@ -172,6 +198,7 @@ final class TableOptions {
             Columns named = columns.apply(sequence);
             put(values, TableKey.SEQUENCE, sequence.toSql());
             put(values, TableKey.TABLE, isPrefixed ? parts.group(2) : table);
+            put(values, TableKey.KEY_COLUMN, named.key());
             put(values, TableKey.NUMBER_COLUMN, named.number());
             put(values, TableKey.SERIES_COLUMN, named.series());
             put(values, TableKey.DATE_COLUMN, named.date());
@@ -191,6 +218,10 @@ final class TableOptions {
         put(values, TableKey.DATABASE_NAME, databaseName);
         put(values, TableKey.ID_COLUMN, id);
         put(values, TableKey.DEFAULT_TODAY, defaultToday ? "true" : null);
+
+        put(values, TableKey.PLACEHOLDER, "".equals(placeholder) ? "''" : placeholder);
+        put(values, TableKey.TIMESTAMP_ZONE, timestampZone);
+        put(values, TableKey.WHERE, where);
         put(values, TableKey.WHEN, when);
         put(values, TableKey.ORDER_BY, orderBy);
         return values;

@@ -67,7 +67,7 @@ final class TableOptionsTest {
                 .tables(
                         only,
                         "public",
-                        sequence -> new TableOptions.Columns("code", null, null),
+                        sequence -> new TableOptions.Columns(null, "code", null, null),
                         (url, user, file) -> new SourceDatabase(url, user, null, List.of()));
     }
 }

@@ -36,7 +36,9 @@ import java.util.stream.Stream;
 /** What is in the driver's jar, and what is not. */
 @Timeout(60)
 final class PackagedJarIT {
-    private static final long BYTES_MAX = 1_650_000;
+    /** Every application ships this jar, so it stays below twice the size of pgjdbc. */
+    private static final long BYTES_MAX = 2_000_000;
+
     private static final String METADATA = "META-INF/native-image/io.nextval/nextval-jdbc/";
 
     /** Annotations whose classes need not be there when a program runs. */

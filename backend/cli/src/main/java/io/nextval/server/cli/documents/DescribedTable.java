@@ -2,8 +2,10 @@ package io.nextval.server.cli.documents;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.nextval.numbering.DocumentTable.Origin;
+import io.nextval.numbering.inferred.SqlHistory;
+import io.nextval.numbering.inferred.TableHistory.Origin;
 import io.nextval.numbering.sql.Connections;
+import io.nextval.numbering.sql.Connections.Work;
 import io.nextval.numbering.sql.JdbcColumns;
 import io.nextval.numbering.sql.SqlTable;
 import io.nextval.numbering.sql.TableDescription;
@@ -139,7 +141,9 @@ public record DescribedTable(InvoiceTable table) implements DocumentSource {
     @Nullable Origin origin() throws IOException {
         try (Connection connection = table.database().connect()) {
             Connections connections = lent(connection);
-            return new SqlTable(connections, table.describe(connections), sequence -> "").origin();
+            return new SqlHistory(
+                            new SqlTable(connections, table.describe(connections), sequence -> ""))
+                    .origin();
         } catch (SQLException e) {
             return null;
         }

@@ -1,7 +1,7 @@
 package io.nextval.server.cli.documents;
 
-import io.nextval.numbering.DocumentTable.Origin;
 import io.nextval.numbering.RowKey;
+import io.nextval.numbering.inferred.TableHistory.Origin;
 import io.nextval.server.cli.tables.InvoiceTable;
 import io.nextval.server.command.Summary;
 import io.nextval.server.monitoring.report.ReportedAccount;

@@ -71,6 +71,7 @@ public record Jobs(Resources resources, Duration patience, Streams streams) {
         SingleRun run =
                 new SingleRun(
                         checked.rows(),
+                        resources.keys(checked.rows()),
                         resources.ledger(),
                         document -> {
                             checked.announce(document);
@@ -196,7 +197,9 @@ public record Jobs(Resources resources, Duration patience, Streams streams) {
                                 ? "no row is held"
                                 : (count == 1 ? "1 row is" : count + " rows are")
                                         + " held; release each with --release ID --as same, or with --release ID --as new"));
-        rehearsal.held().forEach((id, row) -> streams.report("  id " + id + ": " + row.reason()));
+        rehearsal
+                .held()
+                .forEach((id, row) -> streams.report("  id " + id + ": " + row.hold().reason()));
         count("rows that could not be checked, because they are locked", rehearsal.undecided());
         reportCut(rehearsal);
         return count == 0 && rehearsal.undecided() == 0 && !rehearsal.isCut();

@@ -3,6 +3,7 @@ package io.nextval.server.cli.number;
 import io.nextval.numbering.Backlog.Summary;
 import io.nextval.numbering.Numberer;
 import io.nextval.numbering.Workers;
+import io.nextval.numbering.inferred.InferredKeys;
 import io.nextval.server.cli.tables.InvoiceTable;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.threads.DaemonThreads;
@@ -100,6 +101,7 @@ public final class NumberService {
         Numberer numberer =
                 workers.number(
                         checked.rows(),
+                        InferredKeys.of(checked.rows(), workers.accounts()),
                         document -> {
                             checked.announce(document);
                             table.announced.incrementAndGet();

@@ -3,6 +3,7 @@ package io.nextval.server.cli.number;
 import io.nextval.numbering.Backlog.Summary;
 import io.nextval.numbering.DocumentTable;
 import io.nextval.numbering.Log;
+import io.nextval.numbering.sql.SqlTable;
 import io.nextval.server.cli.number.RehearsedTable.HeldRow;
 import io.nextval.server.cli.tables.InvoiceTable;
 import io.nextval.server.config.StartupException;
@@ -33,11 +34,11 @@ record Rehearsal(
     static Rehearsal of(
             InvoiceTable described, Resources resources, Forecast forecast, Duration patience)
             throws InterruptedException {
-        DocumentTable rows = CheckedTable.orFail(described, resources.pool(described)).rows();
+        SqlTable rows = CheckedTable.orFail(described, resources.pool(described)).rows();
         RehearsedTable table = new RehearsedTable(rows);
         RehearsedLedger ledger = new RehearsedLedger(resources.ledger(), forecast);
         Log quiet = new Log(message -> Resources.LOG.debug("rehearsal: {}", message));
-        SingleRun run = new SingleRun(table, ledger, null, quiet);
+        SingleRun run = new SingleRun(table, resources.keys(rows), ledger, null, quiet);
         Summary rest = run.run(patience, false);
         if (run.isFailing()) {
             throw new StartupException(StartupException.EXIT_FAILURE, rest.problems().get(0));

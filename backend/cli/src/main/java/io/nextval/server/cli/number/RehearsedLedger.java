@@ -6,14 +6,12 @@ import io.nextval.numbering.KeyedDraws.Call;
 import io.nextval.numbering.KeyedDraws.Drawn;
 import io.nextval.numbering.Ledger;
 import io.nextval.numbering.NumberRef;
-import io.nextval.numbering.Range;
 import io.nextval.numbering.SequenceName;
 import io.nextval.numbering.SqlStates;
 
 import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -111,51 +109,5 @@ final class RehearsedLedger implements Ledger {
     public List<Account> find(SequenceName sequence, String series, Object codeOrNumber)
             throws SQLException {
         return ledger.find(sequence, series, codeOrNumber);
-    }
-
-    @Override
-    public List<Account> laterAttempts(SequenceName sequence, String series, boolean openOnly)
-            throws SQLException {
-        return ledger.laterAttempts(sequence, series, openOnly);
-    }
-
-    @Override
-    public List<Account> latest(SequenceName sequence, String series, int count)
-            throws SQLException {
-        return ledger.latest(sequence, series, count);
-    }
-
-    @Override
-    public List<Account> around(Account account, int count) throws SQLException {
-        return ledger.around(account, count);
-    }
-
-    @Override
-    public List<Account> ofName(SequenceName sequence, String name, boolean open, int count)
-            throws SQLException {
-        return ledger.ofName(sequence, name, open, count);
-    }
-
-    @Override
-    public List<Range> ranges(SequenceName sequence, String series, @Nullable LocalDate from)
-            throws SQLException {
-        return ledger.ranges(sequence, series, from);
-    }
-
-    @Override
-    public boolean hasRanges(SequenceName sequence) throws SQLException {
-        return ledger.hasRanges(sequence);
-    }
-
-    @Override
-    public List<Range> rangesOfName(SequenceName sequence, String name, int count)
-            throws SQLException {
-        return ledger.rangesOfName(sequence, name, count);
-    }
-
-    @Override
-    public @Nullable Long numberOf(SequenceName sequence, String series, String text)
-            throws SQLException {
-        return ledger.numberOf(sequence, series, text);
     }
 }

@@ -4,16 +4,18 @@ import static java.util.Objects.requireNonNull;
 
 import io.nextval.numbering.Document;
 import io.nextval.numbering.DocumentTable;
-import io.nextval.numbering.RowKey;
+import io.nextval.numbering.Hold;
 import io.nextval.numbering.SequenceName;
 
 import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
+import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.function.BooleanSupplier;
 
 /** A table that keeps its new numbers in memory, and changes no row. For one thread. */
@@ -26,9 +28,7 @@ final class RehearsedTable implements DocumentTable {
     private final Map<Object, HeldRow> held = new LinkedHashMap<>();
     private boolean isCut;
 
-    /** See {@link DocumentTable#held}. */
-    record HeldRow(
-            Document row, String reason, @Nullable Document earlier, @Nullable RowKey release) {}
+    record HeldRow(Document row, Hold hold) {}
 
     RehearsedTable(DocumentTable table) {
         this.table = table;
@@ -50,9 +50,8 @@ final class RehearsedTable implements DocumentTable {
     }
 
     @Override
-    public void held(
-            Document row, String reason, @Nullable Document earlier, @Nullable RowKey release) {
-        held.put(row.id(), new HeldRow(row, reason, earlier, release));
+    public void held(Document row, Hold hold) {
+        held.put(row.id(), new HeldRow(row, hold));
     }
 
     @Override
@@ -80,6 +79,7 @@ final class RehearsedTable implements DocumentTable {
                 ? row
                 : new Document(
                         row.id(),
+                        row.key(),
                         row.tenant(),
                         row.series(),
                         row.date(),
@@ -125,8 +125,18 @@ final class RehearsedTable implements DocumentTable {
     }
 
     @Override
-    public Origin origin() throws SQLException {
-        return table.origin();
+    public boolean mayHideRows() throws SQLException {
+        return table.mayHideRows();
+    }
+
+    @Override
+    public boolean needsZone() {
+        return table.needsZone();
+    }
+
+    @Override
+    public void useZone(@Nullable ZoneId zone) {
+        table.useZone(zone);
     }
 
     @Override
@@ -135,20 +145,18 @@ final class RehearsedTable implements DocumentTable {
     }
 
     @Override
-    public List<Document> numbered(@Nullable Object below, int limit) throws SQLException {
-        return table.numbered(below, limit);
+    public List<Document> blank(int limit) throws SQLException {
+        return table.blank(limit);
     }
 
     @Override
-    public List<Document> numberedLike(
-            Document row, @Nullable Days days, @Nullable Object below, int limit)
-            throws SQLException {
-        return table.numberedLike(row, days, below, limit);
+    public List<Document> withKeys(List<UUID> keys) throws SQLException {
+        return table.withKeys(keys).stream().map(this::rehearsed).toList();
     }
 
     @Override
-    public boolean isDeleted(Object id) throws SQLException {
-        return table.isDeleted(id);
+    public Map<UUID, String> otherTablesWith(List<UUID> keys) throws SQLException {
+        return table.otherTablesWith(keys);
     }
 
     @Override

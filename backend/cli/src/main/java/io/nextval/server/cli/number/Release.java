@@ -45,7 +45,8 @@ public record Release(Resources resources, InvoiceTable table, Streams streams) 
         for (HeldRow held : rows) {
             streams.report(
                     decision == Decision.SAME
-                            ? storeEarlier(rehearsal.rows(), Objects.requireNonNull(held.earlier()))
+                            ? storeEarlier(
+                                    rehearsal.rows(), Objects.requireNonNull(held.hold().earlier()))
                             : drawNew(rehearsal.rows(), held));
         }
     }
@@ -55,10 +56,12 @@ public record Release(Resources resources, InvoiceTable table, Streams streams) 
         HeldRow held = typed == null ? null : rehearsal.held().get(typed);
         if (held == null) {
             throw refusal(id, "it is not held; --held lists the rows that are");
-        } else if (held.release() == null) {
-            throw refusal(id, held.reason());
-        } else if (decision == Decision.SAME && held.earlier() == null) {
-            throw refusal(id, "the cluster does not know its earlier number: " + held.reason());
+        } else if (held.hold().release() == null
+                && (decision == Decision.NEW || held.hold().earlier() == null)) {
+            throw refusal(id, held.hold().reason());
+        } else if (decision == Decision.SAME && held.hold().earlier() == null) {
+            throw refusal(
+                    id, "the cluster does not know its earlier number: " + held.hold().reason());
         }
         return held;
     }
@@ -91,7 +94,7 @@ public record Release(Resources resources, InvoiceTable table, Streams streams) 
 
     private String drawNew(DocumentTable rows, HeldRow held) throws SQLException {
         Document row = held.row();
-        RowKey key = Objects.requireNonNull(held.release());
+        RowKey key = Objects.requireNonNull(held.hold().release());
         Call call = new Call(key.text(), row.series(), Objects.toString(row.date(), null));
         Drawn drawn =
                 resources

@@ -6,10 +6,14 @@ import io.nextval.jdbc.NextvalDriver;
 import io.nextval.numbering.AccountCalls;
 import io.nextval.numbering.ClusterLedger;
 import io.nextval.numbering.Connector;
+import io.nextval.numbering.KeySource;
 import io.nextval.numbering.KeyedDraws;
 import io.nextval.numbering.Ledger;
 import io.nextval.numbering.Log;
+import io.nextval.numbering.Numberer;
 import io.nextval.numbering.UrlConnector;
+import io.nextval.numbering.inferred.InferredKeys;
+import io.nextval.numbering.sql.SqlTable;
 import io.nextval.server.cli.connect.SourceDatabase;
 import io.nextval.server.cli.connect.Target;
 import io.nextval.server.cli.tables.InvoiceTable;
@@ -22,6 +26,7 @@ import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /** The cluster, the databases and the log that the tables of one command share. Thread-safe. */
 public final class Resources implements AutoCloseable {
@@ -59,6 +64,10 @@ public final class Resources implements AutoCloseable {
 
     Ledger ledger() {
         return new ClusterLedger(new AccountCalls(cluster, log), draws());
+    }
+
+    Function<Numberer.Parts, KeySource> keys(SqlTable table) {
+        return InferredKeys.of(table, new AccountCalls(cluster, log));
     }
 
     KeyedDraws draws() {

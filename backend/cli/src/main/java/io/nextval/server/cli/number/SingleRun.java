@@ -2,6 +2,7 @@ package io.nextval.server.cli.number;
 
 import io.nextval.numbering.Backlog.Summary;
 import io.nextval.numbering.DocumentTable;
+import io.nextval.numbering.KeySource;
 import io.nextval.numbering.Ledger;
 import io.nextval.numbering.Log;
 import io.nextval.numbering.Numberer;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /** Runs the numbering of one table on the caller's thread, for the rows that are due now. */
 final class SingleRun {
@@ -24,16 +26,21 @@ final class SingleRun {
     private final InlineTasks tasks = new InlineTasks();
     private final Numberer numberer;
 
-    SingleRun(DocumentTable table, Ledger ledger, Numberer.@Nullable Listener listener, Log log) {
+    SingleRun(
+            DocumentTable table,
+            Function<Numberer.Parts, KeySource> keys,
+            Ledger ledger,
+            Numberer.@Nullable Listener listener,
+            Log log) {
         // Announcing goes first, because the queue of announcements has a limit.
         this.numberer =
                 new Numberer(
                         table,
+                        keys,
                         ledger,
                         listener,
                         log,
-                        tasks.scheduler(false),
-                        tasks.scheduler(true),
+                        new Numberer.Host(tasks.scheduler(false), tasks.scheduler(true), List::of),
                         INTERVAL);
     }
 

@@ -1,7 +1,8 @@
 package io.nextval.server.cli.number;
 
 import io.nextval.numbering.Document;
-import io.nextval.numbering.DocumentTable;
+import io.nextval.numbering.inferred.SqlHistory;
+import io.nextval.numbering.sql.SqlTable;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -18,11 +19,12 @@ record TakenNumbers(long count, List<String> examples) {
     private static final int EXAMPLES_MAX = 5;
 
     /** Reads every numbered row, unless the sequence would give no number. */
-    static TakenNumbers find(DocumentTable table, Forecast forecast) throws SQLException {
+    static TakenNumbers find(SqlTable table, Forecast forecast) throws SQLException {
+        SqlHistory history = new SqlHistory(table);
         long count = 0;
         List<String> examples = new ArrayList<>();
         List<Document> page =
-                forecast.draws(table.sequence()) ? table.numbered(null, PAGE_ROWS) : List.of();
+                forecast.draws(table.sequence()) ? history.numbered(null, PAGE_ROWS) : List.of();
         while (!page.isEmpty()) {
             for (Document row : page) {
                 if (forecast.repeats(table.sequence(), table.shape().storesText(), row)
@@ -30,7 +32,7 @@ record TakenNumbers(long count, List<String> examples) {
                     examples.add("id " + row.id() + " has " + row.number());
                 }
             }
-            page = table.numbered(page.get(page.size() - 1).id(), PAGE_ROWS);
+            page = history.numbered(page.get(page.size() - 1).id(), PAGE_ROWS);
         }
         return new TakenNumbers(count, examples);
     }

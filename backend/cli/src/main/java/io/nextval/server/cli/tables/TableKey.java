@@ -11,10 +11,14 @@ public enum TableKey {
     SEQUENCE,
     TABLE,
     ID_COLUMN,
+    KEY_COLUMN,
     NUMBER_COLUMN,
+    PLACEHOLDER,
     SERIES_COLUMN,
     DATE_COLUMN,
     DEFAULT_TODAY,
+    TIMESTAMP_ZONE,
+    WHERE,
     WHEN,
     ORDER_BY;
 

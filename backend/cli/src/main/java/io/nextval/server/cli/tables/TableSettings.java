@@ -2,9 +2,9 @@ package io.nextval.server.cli.tables;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.nextval.numbering.inferred.TableOrigin;
 import io.nextval.numbering.sql.JdbcColumns;
 import io.nextval.numbering.sql.TableDescription;
-import io.nextval.numbering.sql.TableOrigin;
 import io.nextval.server.cli.connect.SourceDatabase;
 import io.nextval.server.config.StartupException;
 import io.nextval.sql.Parser;
@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.ZoneId;
 import java.util.Map;
 
 /**
@@ -77,18 +79,39 @@ public record TableSettings(Map<TableKey, String> values, @Nullable Path file) {
                 new JdbcColumns(
                         required(TableKey.TABLE),
                         id,
+                        optional(TableKey.KEY_COLUMN),
                         required(TableKey.NUMBER_COLUMN),
+                        placeholder(),
                         optional(TableKey.SERIES_COLUMN),
                         optional(TableKey.DATE_COLUMN),
                         defaultsToToday(),
+                        timestampZone(),
+                        requireNonNullElse(optional(TableKey.WHERE), TableDescription.ALL),
                         requireNonNullElse(optional(TableKey.WHEN), TableDescription.ALL),
-                        requireNonNullElse(optional(TableKey.ORDER_BY), id));
+                        optional(TableKey.ORDER_BY));
         QualifiedName sequence = sequence(schema);
         return new InvoiceTable(
                 login.at(url, optional(TableKey.DATABASE_USER), passwordFile()),
                 sequence,
                 columns,
                 databaseName);
+    }
+
+    /** It is written as in SQL, so that an empty text is visible. The quotes are optional. */
+    private @Nullable String placeholder() {
+        String value = optional(TableKey.PLACEHOLDER);
+        return value != null && value.matches("(?s)'.*'|\".*\"")
+                ? value.substring(1, value.length() - 1).replace("''", "'")
+                : value;
+    }
+
+    private @Nullable ZoneId timestampZone() {
+        String value = optional(TableKey.TIMESTAMP_ZONE);
+        try {
+            return value == null ? null : ZoneId.of(value);
+        } catch (DateTimeException e) {
+            throw bad(TableKey.TIMESTAMP_ZONE, "write a time zone, such as UTC or Europe/Berlin");
+        }
     }
 
     private boolean defaultsToToday() {

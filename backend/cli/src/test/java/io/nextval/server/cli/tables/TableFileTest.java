@@ -65,10 +65,14 @@ final class TableFileTest {
                                 new JdbcColumns(
                                         "invoice",
                                         "uid",
+                                        null,
                                         "code",
+                                        null,
                                         "tenant",
                                         "issued_on",
                                         true,
+                                        null,
+                                        "1 = 1",
                                         "status <> 'draft' AND kind = '#1'",
                                         "created_at, uid"),
                                 "shop-2"));
@@ -78,7 +82,9 @@ final class TableFileTest {
     void hasTheDefaultsOfTheDriver() {
         assertThat(table(SHORTEST).columns())
                 .isEqualTo(
-                        new JdbcColumns("invoice", "id", "code", null, null, false, "1 = 1", "id"));
+                        new JdbcColumns(
+                                "invoice", "id", null, "code", null, null, null, false, null,
+                                "1 = 1", "1 = 1", null));
     }
 
     @ParameterizedTest

@@ -1,0 +1,12 @@
+package io.nextval.numbering;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Says why a row gets no number until an operator has decided.
+ *
+ * @param reason names the remedies too
+ * @param earlier the row with the number that it may have had; null if it must not get that
+ * @param release the key that gives the row a new number; null if no key would
+ */
+public record Hold(String reason, @Nullable Document earlier, @Nullable RowKey release) {}

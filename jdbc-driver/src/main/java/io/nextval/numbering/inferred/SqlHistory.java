@@ -1,0 +1,137 @@
+package io.nextval.numbering.inferred;
+
+import static java.util.Objects.requireNonNull;
+
+import io.nextval.numbering.Document;
+import io.nextval.numbering.sql.Database;
+import io.nextval.numbering.sql.RowQueries;
+import io.nextval.numbering.sql.SqlTable;
+import io.nextval.numbering.sql.TableDescription;
+import io.nextval.numbering.sql.Triggers;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** The {@link TableHistory} of a table that is reached through JDBC. Thread-safe. */
+public final class SqlHistory implements TableHistory {
+    private static final int LOCK_WAIT_SECONDS = 2;
+    private static final long TRIGGERS_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private final SqlTable rows;
+    private final TableDescription table;
+    private final Database database;
+    private final RowQueries queries;
+    private final TableOrigin origin;
+    private volatile @Nullable KnownTriggers triggers;
+
+    private record KnownTriggers(Triggers.Found found, long readNanos) {}
+
+    public SqlHistory(SqlTable rows) {
+        this.rows = rows;
+        this.table = rows.description();
+        this.database = rows.database();
+        this.queries = rows.queries();
+        this.origin = new TableOrigin(rows);
+    }
+
+    @Override
+    public Origin origin() throws SQLException {
+        return origin.origin();
+    }
+
+    @Override
+    public boolean isGuarded() throws SQLException {
+        return triggers().guard() != null;
+    }
+
+    @Override
+    public boolean hasOwnTriggers() throws SQLException {
+        return triggers().hasOthers();
+    }
+
+    private Triggers.Found triggers() throws SQLException {
+        KnownTriggers known = triggers;
+        if (known == null || System.nanoTime() - known.readNanos > TRIGGERS_NANOS) {
+            known = new KnownTriggers(new Triggers(database, table).read(), System.nanoTime());
+            triggers = known;
+        }
+        return known.found;
+    }
+
+    @Override
+    public List<Document> numbered(@Nullable Object below, int limit) throws SQLException {
+        return numbered("", List.of(), null, below, limit).stream()
+                .filter(row -> row.problem() == null && row.number() != null)
+                .toList();
+    }
+
+    @Override
+    public List<Document> numberedLike(
+            Document row, @Nullable Days days, @Nullable Object below, int limit)
+            throws SQLException {
+        StringBuilder condition = new StringBuilder();
+        table.laneColumns().forEach(column -> condition.append(rows.comparedWithRow(column, "=")));
+        return numbered(
+                condition.toString(),
+                Collections.nCopies(table.laneColumns().size(), row.id()),
+                days,
+                below,
+                limit);
+    }
+
+    private List<Document> numbered(
+            String condition,
+            List<Object> ofCondition,
+            @Nullable Days days,
+            @Nullable Object below,
+            int limit)
+            throws SQLException {
+        String sql =
+                "SELECT %s FROM %s WHERE %s AND (%s)%s%s%s ORDER BY %s DESC%s"
+                        .formatted(
+                                queries.columns(false),
+                                table.table(),
+                                table.hasNumber(),
+                                table.scope(),
+                                condition,
+                                below == null ? "" : " AND " + table.id().sql() + " < ?",
+                                days == null
+                                        ? ""
+                                        : " AND "
+                                                + requireNonNull(table.date()).sql()
+                                                + " BETWEEN ? AND ?",
+                                table.id().sql(),
+                                String.format(Locale.ROOT, database.clauses().limit(), limit));
+        List<Object> ids = Stream.concat(ofCondition.stream(), Stream.ofNullable(below)).toList();
+        List<LocalDate> dates = days == null ? List.of() : List.of(days.first(), days.last());
+        return database.onPrimary(connection -> queries.select(connection, sql, ids, dates, limit));
+    }
+
+    @Override
+    public boolean isDeleted(Object id) throws SQLException {
+        if (rows.mayHideRows()) {
+            return false;
+        }
+        String sql = database.locking("1", database.clauses().waiting(), queries.idIn(1));
+        return database.transaction(
+                false,
+                connection -> {
+                    try (PreparedStatement query = connection.prepareStatement(sql)) {
+                        query.setQueryTimeout(LOCK_WAIT_SECONDS);
+                        table.id().type().bind(query, 1, id);
+                        try (ResultSet row = query.executeQuery()) {
+                            return !row.next();
+                        }
+                    }
+                });
+    }
+}

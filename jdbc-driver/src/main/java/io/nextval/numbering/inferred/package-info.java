@@ -1,0 +1,12 @@
+/**
+ * Infers the idempotency keys of rows that have no key column. Internal. "Tables without a key" in
+ * {@code docs/internals/numbering.md} has the argument.
+ *
+ * <p>{@link InferredKeys} is the only entrance. It joins the table's name, which {@link TableNames}
+ * derives from the numbers, with the row's id. Neither {@code io.nextval.numbering} nor its package
+ * {@code sql} depends on this one.
+ */
+@NullMarked
+package io.nextval.numbering.inferred;
+
+import org.jspecify.annotations.NullMarked;
