@@ -202,28 +202,6 @@ final class NumberServiceIT {
     }
 
     @Test
-    @Tag("nightly")
-    void thePythonExampleGoesFromAnEmptyDatabaseToAnAudit() throws Exception {
-        assumeThat(shell("psql --version && python3 -c 'import psycopg'").code())
-                .as("psql and psycopg are installed")
-                .isZero();
-        Path copy =
-                Files.createDirectories(servers.directory().resolve("examples/python-invoices"));
-        for (String name : List.of("schema.sql", "invoice.table", "invoices.py", "latency.py")) {
-            Files.writeString(
-                    copy.resolve(name),
-                    Files.readString(Shop.EXAMPLE.resolve(name))
-                            .replace("localhost:5432", "127.0.0.1:" + servers.postgresPort()));
-        }
-        assertThat(copy.resolve("invoice.table")).content().contains("127.0.0.1");
-        String readme = Files.readString(Shop.EXAMPLE.resolve("README.md"));
-        Shop.Outcome outcome = shell(block(readme, "sh"));
-        assertThat(outcome.code()).as(outcome.text()).isZero();
-        assertThat(outcome.text().lines())
-                .containsSubsequence(block(readme, "text").lines().toList());
-    }
-
-    @Test
     void systemdUnderstandsTheUnit() throws Exception {
         assumeThat(Path.of("/usr/bin/systemd-analyze")).isExecutable();
         Files.writeString(
@@ -235,11 +213,6 @@ final class NumberServiceIT {
         Shop.Outcome outcome = shell("systemd-analyze --man=no verify ./nextval-number.service");
         assertThat(outcome.code()).as(outcome.text()).isZero();
         assertThat(outcome.text()).doesNotContain("nextval-number");
-    }
-
-    private static String block(String page, String language) {
-        int start = page.indexOf("```" + language + "\n") + language.length() + 4;
-        return page.substring(start, page.indexOf("```", start));
     }
 
     private static Shop.Outcome shell(String script) throws IOException, InterruptedException {

@@ -15,13 +15,11 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * A database with the table of the Python example, a sequence with the database's name, and their
- * table file.
- */
+/** A database with a table of invoices, a sequence with the database's name, and a table file. */
 record Shop(Servers servers, String name, Path file) {
     static final Path ROOT = Path.of(System.getProperty("basedir", ""), "../..").normalize();
-    static final Path EXAMPLE = ROOT.resolve("examples/python-invoices");
+    static final Path FILES =
+            ROOT.resolve("backend/interop-tests/src/test/resources/io/nextval/server/cli/number");
 
     /** What a command has printed. */
     record Outcome(int code, String text) {}
@@ -35,10 +33,10 @@ record Shop(Servers servers, String name, Path file) {
         Sql.execute(servers.database("postgres"), "CREATE DATABASE " + name);
         Sql.execute(servers.cluster(), "CREATE SEQUENCE " + name + " WITH ACCOUNTS " + options);
         Shop shop = new Shop(servers, name, servers.directory().resolve(name + ".table"));
-        shop.execute(Files.readString(EXAMPLE.resolve("schema.sql")));
+        shop.execute(Files.readString(FILES.resolve("schema.sql")));
         Files.writeString(
                 shop.file,
-                Files.readString(EXAMPLE.resolve("invoice.table"))
+                Files.readString(FILES.resolve("invoice.table"))
                         .replace(
                                 "localhost:5432/shop",
                                 "127.0.0.1:" + servers.relay().port() + "/" + name)
