@@ -1,0 +1,30 @@
+package io.nextval.server.cli.documents;
+
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Tells from its reason what a skipped range of numbers stands for. */
+public final class Takeover {
+    /** The reason with which {@code nextval attach} skips the numbers that a table already has. */
+    public static final String REASON = "taken over by nextval attach";
+
+    /** What the cluster records if the user gives no reason. */
+    private static final Set<String> DEFAULT_REASONS =
+            Set.of("advance", "ADVANCE COUNTERS", "setval", "RESTART");
+
+    private Takeover() {}
+
+    /** Whether a user has moved the counter without saying why. */
+    public static boolean isUnexplained(String reason) {
+        return DEFAULT_REASONS.contains(reason);
+    }
+
+    /**
+     * Whether the range stands for numbers that a restore or a recovery has lost. Any other has the
+     * numbers of another system, whose documents no listener must get.
+     */
+    public static boolean coversLostNumbers(String reason) {
+        return Stream.of("margin of a restore", "margin of nextval recover", "on no document at ")
+                .anyMatch(reason::startsWith);
+    }
+}
