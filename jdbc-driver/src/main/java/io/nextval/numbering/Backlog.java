@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -87,7 +88,11 @@ public final class Backlog {
         CompletableFuture<Document> number = new CompletableFuture<>();
         long offeredAt;
         boolean wasCommitted;
-        boolean wasFinal;
+
+        /** The stamp at which it was first seen as final; 0 if it was not. */
+        long finalAt;
+
+        @Nullable UUID key;
         boolean wasListed;
 
         Entry(long sinceNanos) {
@@ -162,20 +167,27 @@ public final class Backlog {
     synchronized List<Object> searched(List<Document> due, Function<Document, Lane> laneOf) {
         Map<Lane, List<Object>> lanes = new LinkedHashMap<>();
         Set<Object> listed = new HashSet<>();
+        List<Lane> arrivals = new ArrayList<>();
         for (Document row : due) {
+            boolean isNew = !entry(row.id()).wasListed;
             entry(row.id()).wasListed = true;
-            entry(row.id()).wasFinal |= row.problem() == null;
+            due(row);
             if (!listed.add(row.id()) || turns.isUnderWay(row.id())) {
                 continue;
             }
             if (causes.containsKey(row.id()) && !turns.isOffered(row.id())) {
                 turns.retry(row.id());
             } else {
-                lanes.computeIfAbsent(laneOf.apply(row), first -> new ArrayList<>()).add(row.id());
+                Lane lane = laneOf.apply(row);
+                lanes.computeIfAbsent(lane, first -> new ArrayList<>()).add(row.id());
+                if (isNew) {
+                    arrivals.add(lane);
+                }
             }
         }
         turns.resumeAll();
         lanes.forEach(turns::putFirst);
+        arrivals.forEach(turns::arrived);
         return entries.keySet().stream()
                 .filter(id -> !listed.contains(id) && !turns.isUnderWay(id) && !turns.isOffered(id))
                 .toList();
@@ -184,7 +196,7 @@ public final class Backlog {
     /** The rows that were offered some time ago, and that nothing has read as final yet. */
     synchronized List<Object> unread(long sinceNanos) {
         return entries.entrySet().stream()
-                .filter(each -> !each.getValue().wasFinal && !causes.containsKey(each.getKey()))
+                .filter(each -> each.getValue().finalAt == 0 && !causes.containsKey(each.getKey()))
                 .filter(each -> sinceNanos - each.getValue().sinceNanos >= 0)
                 .map(Map.Entry::getKey)
                 .toList();
@@ -257,8 +269,16 @@ public final class Backlog {
         return causes.containsKey(id);
     }
 
-    synchronized boolean wasFinal(Object id) {
-        return entries.containsKey(id) && entry(id).wasFinal;
+    /** Whether the row was seen as final before the stamp. */
+    synchronized boolean wasFinal(Object id, long stamp) {
+        Entry entry = entries.get(id);
+        return entry != null && entry.finalAt > 0 && entry.finalAt <= stamp;
+    }
+
+    /** As the other, but false if that was another document with this id. */
+    synchronized boolean wasFinal(Document row, long stamp) {
+        UUID key = entries.containsKey(row.id()) ? entry(row.id()).key : null;
+        return wasFinal(row.id(), stamp) && (key == null || key.equals(row.key()));
     }
 
     synchronized boolean wasCommitted(Object id) {
@@ -282,7 +302,11 @@ public final class Backlog {
 
     /** Notes that the row was read as final and without a number. */
     synchronized void due(Document row) {
-        entry(row.id()).wasFinal |= row.problem() == null;
+        Entry entry = entry(row.id());
+        if (row.problem() == null) {
+            entry.finalAt = entry.finalAt == 0 ? ++offers : entry.finalAt;
+            entry.key = row.key();
+        }
     }
 
     public synchronized void numbered(Document row, long stamp) {
@@ -296,7 +320,9 @@ public final class Backlog {
     /** The row does not exist, or is a draft. */
     synchronized void notDue(Object id, SQLException reason, long stamp) {
         Entry entry = entries.get(id);
-        if (entry != null && entry.offeredAt <= stamp) {
+        if (entry != null && entry.finalAt > stamp) {
+            postpone(id); // a later read has found it due
+        } else if (entry != null && entry.offeredAt <= stamp) {
             remove(id);
             entry.number.completeExceptionally(reason);
         }

@@ -128,7 +128,7 @@ public final class DueRows {
             } else if (row.number() != null) {
                 backlog.numbered(row, stamp);
             } else if (!row.isFinal()) {
-                draft(id, stamp);
+                draft(row, stamp);
             } else {
                 backlog.due(row);
                 String problem = problem(row);
@@ -167,12 +167,13 @@ public final class DueRows {
                             .formatted(row.number());
             refuse(row.id(), new SQLException(problem, "22000"), stamp);
         } else {
-            draft(row.id(), stamp);
+            draft(row, stamp);
         }
     }
 
-    private void draft(Object id, long stamp) {
-        if (backlog.wasFinal(id)) {
+    private void draft(Document row, long stamp) {
+        Object id = row.id();
+        if (backlog.wasFinal(row, stamp)) {
             hold(
                     id,
                     "it was final, but no longer fulfils the condition of when. A final document must stay final: write the condition so that it holds in all later states, as in finalized_at IS NOT NULL",
@@ -194,14 +195,14 @@ public final class DueRows {
         String hidden =
                 "a view or row-level security may hide it. Give the numbering a connection that sees every row";
         if (mayHideRows
-                && (backlog.wasCommitted(id) || backlog.wasFinal(id))
+                && (backlog.wasCommitted(id) || backlog.wasFinal(id, stamp))
                 && backlog.waitedNanos(id) < INVISIBLE_NANOS_MAX) {
             refuse(
                     id,
                     new SQLException("it has committed but cannot be read; " + hidden, "02000"),
                     stamp);
             return;
-        } else if (backlog.wasFinal(id)) {
+        } else if (backlog.wasFinal(id, stamp)) {
             warn(id, "was final, but has disappeared from the table before it got a number");
         } else if (backlog.wasCommitted(id)) {
             log.failed(

@@ -236,7 +236,7 @@ public final class KeyColumn implements KeySource {
 
     private static Hold cloned(Answer answer, String other) {
         return new Hold(
-                "its key %s has the number %s, but another row has that key too, in the table %s. Give this row a new key. %s"
+                "its key %s has the number %s, but another row has that key too, in the table %s. Give a new key to the row that was not issued with that number. %s"
                         .formatted(answer.row.key(), answer.drawn.value(), other, RUNBOOK),
                 null,
                 null);

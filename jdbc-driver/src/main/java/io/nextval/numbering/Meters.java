@@ -27,6 +27,16 @@ final class Meters {
                 "oldest.seconds",
                 "How long the oldest document has been waiting",
                 Summary::oldestSeconds);
+        CallMetrics metrics = CallMetrics.OF_JVM;
+        if (metrics != null) {
+            metrics.gauge(
+                    "nextval.numbering.up",
+                    "1 while the numbering of all tables works, otherwise 0",
+                    () ->
+                            OF_JVM.isEmpty() || OF_JVM.stream().anyMatch(Numberer::isFailing)
+                                    ? 0
+                                    : 1);
+        }
     }
 
     static void remove(Numberer numberer) {

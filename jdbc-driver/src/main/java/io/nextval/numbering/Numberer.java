@@ -36,6 +36,9 @@ public final class Numberer {
     /** A slow search delays new documents no longer than this. */
     private static final long SEARCH_WAIT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    /** Beyond this many reported rows, a search sorts them into their lanes. */
+    private static final int UNSORTED_MAX = 2 * Batches.ROWS_MAX;
+
     final Parts parts;
     private final KeySource keys;
     private final OpenNumbers openNumbers;
@@ -248,6 +251,9 @@ public final class Numberer {
         }
         if (search.isPending() && now - searchEndNanos < 0) {
             return searchEndNanos - now;
+        }
+        if (!search.isPending() && parts.backlog.turns(Turns::offeredCount) > UNSORTED_MAX) {
+            search.request();
         }
         boolean searched = hasSearched.getAndSet(false);
         if (searched) {

@@ -12,18 +12,24 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
  * The order in which the waiting rows of one table get their turn. Guarded by its {@link Backlog}.
  *
- * <p>Rows that a search has listed wait in lanes, one for each series, oldest first. The lanes take
- * turns, so an import delays only its own series. A row that was just committed goes first, unless
- * its lane has older rows. A lane whose draws fail is parked with its order intact.
+ * <p>Rows that a search has listed wait in lanes, one for each series, oldest first. Half of a pass
+ * goes to the lanes in turn, so that none starves. The other half goes to the lanes that have last
+ * got a new row, so that a live invoice does not wait for a billing run of all tenants. A row that
+ * was just committed goes first, unless its lane has older rows. A lane whose draws fail is parked
+ * with its order intact.
  */
 final class Turns {
     private static final long PROBE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** How many rows a pass takes from each lane that has last got a new row. */
+    private static final int RECENT_ROWS = 16;
 
     /** The rows of one series of one sequence. */
     record Lane(SequenceName sequence, String series) {}
@@ -47,6 +53,9 @@ final class Turns {
     private final Set<Object> retried = new LinkedHashSet<>();
     private final Map<Object, Long> postponedUntil = new LinkedHashMap<>();
     private final Set<Object> taken = new HashSet<>();
+    private final TreeMap<Long, Lane> byLastArrival = new TreeMap<>();
+    private final Map<Lane, Long> lastArrivals = new HashMap<>();
+    private long arrivals;
     private long probeNanos;
 
     void offer(Object id) {
@@ -54,6 +63,22 @@ final class Turns {
             retried.remove(id);
             postponedUntil.remove(id);
             offered.add(id);
+        } else {
+            arrived(requireNonNull(lanes.get(id)));
+        }
+    }
+
+    /** Notes that a lane has a new row, or one that a caller waits for. */
+    void arrived(Lane lane) {
+        forgetArrival(lane);
+        lastArrivals.put(lane, ++arrivals);
+        byLastArrival.put(arrivals, lane);
+    }
+
+    private void forgetArrival(Lane lane) {
+        Long last = lastArrivals.remove(lane);
+        if (last != null) {
+            byLastArrival.remove(last);
         }
     }
 
@@ -92,14 +117,19 @@ final class Turns {
             remove(id);
             lanes.put(id, lane);
             queue.add(id);
+            arrived(lane);
         }
         return true;
     }
 
-    /** Puts rows before the others of their lane, which is then ready. */
+    /** Puts rows before the others of their lane, which is then ready, and keeps its turn. */
     void putFirst(Lane lane, Collection<Object> ids) {
-        ids.forEach(this::remove);
-        ids.forEach(id -> lanes.put(id, lane));
+        for (Object id : ids) {
+            if (!lane.equals(lanes.get(id))) {
+                remove(id);
+                lanes.put(id, lane);
+            }
+        }
         Set<Object> queue = new LinkedHashSet<>(ids);
         queue.addAll(ready.getOrDefault(lane, Set.of()));
         queue.addAll(requireNonNullElse(parked.remove(lane), Set.of()));
@@ -128,6 +158,7 @@ final class Turns {
             queue.remove(id);
             if (queue.isEmpty()) {
                 home.remove(lane);
+                forgetArrival(lane);
             }
         }
     }
@@ -144,7 +175,7 @@ final class Turns {
             probeNanos = now + PROBE_NANOS;
         }
         List<Object> others = take(offered, ready.isEmpty() ? limit : limit / 2);
-        List<Object> listed = new ArrayList<>();
+        List<Object> listed = fromRecentLanes((limit - others.size()) / 2);
         while (!ready.isEmpty() && listed.size() + others.size() < limit) {
             Lane lane = ready.keySet().iterator().next();
             Set<Object> queue = requireNonNull(ready.remove(lane));
@@ -153,6 +184,21 @@ final class Turns {
         }
         listed.addAll(take(retried, limit - listed.size() - others.size()));
         return new Batch(listed, others);
+    }
+
+    private List<Object> fromRecentLanes(int limit) {
+        List<Object> ids = new ArrayList<>();
+        for (Lane lane :
+                byLastArrival.descendingMap().values().stream()
+                        .filter(ready::containsKey)
+                        .limit(limit)
+                        .toList()) {
+            ids.addAll(
+                    take(
+                            requireNonNull(ready.get(lane)),
+                            Math.min(RECENT_ROWS, limit - ids.size())));
+        }
+        return ids;
     }
 
     private List<Object> take(Set<Object> queue, int count) {

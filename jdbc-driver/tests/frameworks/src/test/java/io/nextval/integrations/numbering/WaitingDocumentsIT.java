@@ -30,6 +30,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 
 /** On PostgreSQL: no document waits unseen or out of turn, and none holds up the others. */
@@ -217,5 +218,60 @@ final class WaitingDocumentsIT {
         System.out.println(
                 "fastest await beside 12,000 open numbers: " + fastest / 1_000_000 + " ms");
         assertThat(Duration.ofNanos(fastest)).isLessThan(Duration.ofSeconds(1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aTriggerSeesTheNumbersInTheirOrderAlthoughARowIsLocked(boolean hasKey)
+            throws SQLException {
+        cluster("CREATE SEQUENCE inv WITH ACCOUNTS");
+        POSTGRES.execute(
+                "ALTER TABLE invoice ADD chained bool, ADD uid uuid DEFAULT gen_random_uuid()",
+                """
+                CREATE OR REPLACE FUNCTION chain() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+                    NEW.chained := NEW.code = '1' OR EXISTS (SELECT FROM invoice WHERE code::int = NEW.code::int - 1);
+                    RETURN NEW;
+                END $$""",
+                "CREATE TRIGGER chain BEFORE UPDATE ON invoice FOR EACH ROW EXECUTE FUNCTION chain()",
+                "INSERT INTO invoice SELECT generate_series(1, 4)");
+        DocumentNumberer.Builder builder = lab.invoices(POSTGRES.url());
+        try (Connection application = DriverManager.getConnection(POSTGRES.url());
+                Statement lock = application.createStatement()) {
+            lock.execute("BEGIN; SELECT FROM invoice WHERE id = 2 FOR KEY SHARE");
+            assertThat(number(lab.start(hasKey ? builder.keyColumn("uid") : builder), 4))
+                    .isEqualTo("3");
+        }
+
+        awaitRows(
+                POSTGRES.url(),
+                "SELECT code FROM invoice WHERE chained ORDER BY id",
+                "1",
+                "4",
+                "2",
+                "3");
+    }
+
+    @Test
+    void withDatesInOrderAnEarlierRowOfASecondTableGoesFirst() throws SQLException {
+        cluster(DATED + " WITH DATES IN ORDER");
+        POSTGRES.execute(
+                "DROP TABLE IF EXISTS credit",
+                "CREATE TABLE credit (LIKE invoice INCLUDING ALL)",
+                "INSERT INTO credit (id, day) VALUES (1, '2026-03-30')");
+        DocumentNumberer credits =
+                lab.start(
+                        DocumentNumberer.of(lab.pool(POSTGRES.url()), "credit", "id", "code")
+                                .series("tenant")
+                                .date("day"));
+        awaitRows(POSTGRES.url(), "SELECT code FROM credit", "26-1");
+        DocumentNumberer invoices = lab.start(dated());
+
+        // Nothing reports this row, and the next search is a minute away.
+        POSTGRES.execute(
+                "INSERT INTO credit (id, day) VALUES (2, '2026-03-31')",
+                "INSERT INTO invoice (id, day) VALUES (1, '2026-04-01')");
+
+        assertThat(number(invoices, 1)).isEqualTo("26-3");
+        assertThat(number(credits, 2)).isEqualTo("26-2");
     }
 }

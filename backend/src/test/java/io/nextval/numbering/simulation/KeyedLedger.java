@@ -1,0 +1,85 @@
+package io.nextval.numbering.simulation;
+
+import io.nextval.numbering.Account;
+import io.nextval.numbering.AccountCalls;
+import io.nextval.numbering.KeyedDraws.Call;
+import io.nextval.numbering.KeyedDraws.Drawn;
+import io.nextval.numbering.Ledger;
+import io.nextval.numbering.NumberRef;
+import io.nextval.numbering.SequenceName;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+
+/** One process's connection to the {@link StateMachine}. It fails the run if the process voids. */
+record KeyedLedger(FaultyProcess process, StateMachine cluster, VirtualTime time)
+        implements Ledger {
+    @Override
+    public Sequence describe(SequenceName name) throws SQLException {
+        return process.callCluster(
+                "describe",
+                () ->
+                        new Sequence(
+                                name,
+                                false,
+                                true,
+                                List.of(StateMachine.FORMAT),
+                                null,
+                                null,
+                                false));
+    }
+
+    @Override
+    public Collection<SequenceName> ofTenants(SequenceName pattern) {
+        throw new UnsupportedOperationException("the sequence's name has no tenant");
+    }
+
+    @Override
+    public List<Drawn> draw(
+            SequenceName sequence, boolean asText, List<Call> calls, boolean inOrder)
+            throws SQLException {
+        return process.callCluster(
+                "draw " + calls.stream().map(Call::key).toList(),
+                () -> calls.stream().map(cluster::draw).toList());
+    }
+
+    @Override
+    public long end(List<NumberRef> numbers, @Nullable String reason) throws SQLException {
+        if (reason != null) {
+            time.fail(new AssertionError("3: the numbering voids " + numbers));
+        }
+        return process.callCluster(
+                "settle " + numbers.stream().map(NumberRef::text).toList(),
+                () -> numbers.stream().filter(number -> cluster.end(number, null)).count());
+    }
+
+    @Override
+    public void open(SequenceName sequence, AccountCalls.Pages pages) throws SQLException {
+        pages.accept(process.callCluster("open", () -> cluster.select(Account::isOpen)));
+    }
+
+    @Override
+    public List<Account> find(SequenceName sequence, String series, Object code)
+            throws SQLException {
+        return process.callCluster(
+                "find " + code, () -> cluster.select(each -> each.code().equals(code)));
+    }
+
+    @Override
+    public List<Account> ofKeys(
+            SequenceName sequence, Set<String> series, List<String> keys, boolean openOnly)
+            throws SQLException {
+        return process.callCluster(
+                "ofKeys " + keys,
+                () ->
+                        cluster.select(
+                                each ->
+                                        series.contains(each.series())
+                                                && keys.contains(each.key())
+                                                && (each.isOpen() || !openOnly)));
+    }
+}
