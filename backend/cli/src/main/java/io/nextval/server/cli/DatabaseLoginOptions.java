@@ -41,17 +41,14 @@ final class DatabaseLoginOptions {
 
     /** Returns the login. A table file's own user and password file replace these options. */
     TableSettings.Login login(Streams streams, Map<String, String> environment) {
-        return (url, ownUser, ownPasswordFile) ->
-                new SourceDatabase(
-                        url,
-                        ownUser != null ? ownUser : user,
-                        Passwords.get(
-                                false,
-                                "",
-                                ownPasswordFile != null ? ownPasswordFile : passwordFile,
-                                "NEXTVAL_FROM_PASSWORD",
-                                streams,
-                                environment),
-                        driverJars);
+        return (url, ownUser, ownPasswordFile) -> {
+            Path file = ownPasswordFile != null ? ownPasswordFile : passwordFile;
+            return new SourceDatabase(
+                    url,
+                    ownUser != null ? ownUser : user,
+                    Passwords.get(false, "", file, "NEXTVAL_FROM_PASSWORD", streams, environment),
+                    file,
+                    driverJars);
+        };
     }
 }

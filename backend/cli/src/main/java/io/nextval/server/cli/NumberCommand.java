@@ -160,7 +160,8 @@ final class NumberCommand implements Callable<Integer> {
             throw DatabaseOptions.usage("the cluster's URL must be " + UrlConnector.FORMS);
         }
         List<InvoiceTable> described = describedTables(target.schema());
-        try (Resources resources = new Resources(target, described)) {
+        try (Resources resources =
+                new Resources(isJob ? target : passwords.following(target), described)) {
             if (!isJob) {
                 serve(resources, target, pause, address);
                 return StartupException.EXIT_OK;

@@ -1,6 +1,7 @@
 package io.nextval.server.cli;
 
 import io.nextval.server.cli.connect.Passwords;
+import io.nextval.server.cli.connect.Target;
 import io.nextval.server.cli.terminal.Streams;
 
 import org.jspecify.annotations.Nullable;
@@ -30,5 +31,10 @@ final class PasswordOptions {
     @Nullable String get(String prompt, Streams streams, Map<String, String> environment) {
         return Passwords.get(
                 ask, prompt, file, ConnectionOptions.PASSWORD_VARIABLE, streams, environment);
+    }
+
+    /** For a command that runs long: lets the target follow the changes of the password file. */
+    Target following(Target target) {
+        return ask || file == null ? target : target.rereading(file);
     }
 }

@@ -7,6 +7,7 @@ import io.nextval.server.text.TextFile;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
@@ -40,6 +41,19 @@ public final class Passwords {
                             + ", and leave out the option that asks for the password");
         }
         return new String(typed);
+    }
+
+    /**
+     * Returns null if the file is empty, gone or unreadable, or is a pipe, which gives its text
+     * only once.
+     */
+    static @Nullable String reread(Path file) {
+        try {
+            String line = Files.isRegularFile(file) ? TextFile.firstLine(file) : "";
+            return line.isEmpty() ? null : line;
+        } catch (IOException e) {
+            return null;
+        }
     }
 
     private static String read(Path file) {

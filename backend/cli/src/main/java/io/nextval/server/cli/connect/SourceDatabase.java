@@ -21,13 +21,30 @@ import java.util.regex.Pattern;
  * @param url its JDBC URL
  * @param user null if the URL contains it
  * @param password null if the URL contains it; passed only to the driver
+ * @param passwordFile the file from which the password was read; null if there is none
  * @param jars the jars of its driver, if the distribution does not include one
  */
 public record SourceDatabase(
-        String url, @Nullable String user, @Nullable String password, List<Path> jars) {
+        String url,
+        @Nullable String user,
+        @Nullable String password,
+        @Nullable Path passwordFile,
+        List<Path> jars) {
     /** Matches a URL of the wrapping driver, which names two databases. */
     private static final Pattern WRAPPING =
             Pattern.compile("jdbc:nextval:(?!//|mem:|embedded:).*", Pattern.DOTALL);
+
+    /** A database whose password never changes. */
+    public SourceDatabase(
+            String url, @Nullable String user, @Nullable String password, List<Path> jars) {
+        this(url, user, password, null, jars);
+    }
+
+    /** Reads the password file again. The password stays if the file no longer has one. */
+    public SourceDatabase withCurrentPassword() {
+        String current = passwordFile == null ? null : Passwords.reread(passwordFile);
+        return current == null ? this : new SourceDatabase(url, user, current, passwordFile, jars);
+    }
 
     public Connection connect() throws IOException {
         if (!url.startsWith("jdbc:") || WRAPPING.matcher(url).matches()) {

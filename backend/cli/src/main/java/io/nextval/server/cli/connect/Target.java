@@ -1,5 +1,6 @@
 package io.nextval.server.cli.connect;
 
+import io.nextval.client.settings.Password;
 import io.nextval.jdbc.NextvalDriver;
 import io.nextval.routing.SearchPath;
 import io.nextval.server.config.StartupException;
@@ -7,6 +8,8 @@ import io.nextval.sql.SqlState;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -94,6 +97,29 @@ public record Target(String url, @Nullable String user, @Nullable String passwor
             properties.setProperty("password", password);
         }
         return properties;
+    }
+
+    /**
+     * Returns a target whose driver reads the password from this file at each login. Returns this
+     * target if the URL has a password, or if the driver would not find the same password in the
+     * file, as in a pipe.
+     */
+    public Target rereading(Path file) {
+        Map<String, String> properties = ClusterUrl.properties(url);
+        if (password == null
+                || properties.containsKey("password")
+                || properties.containsKey("passwordFile")) {
+            return this;
+        }
+        try {
+            if (!Password.inFile(file.toString()).candidates().contains(Password.of(password))) {
+                return this;
+            }
+        } catch (IOException e) {
+            return this;
+        }
+        String property = ClusterUrl.query(Map.of("passwordFile", file.toString())).substring(1);
+        return new Target(url + (url.contains("?") ? '&' : '?') + property, user, null);
     }
 
     /** Returns the schema of a new connection, without opening one. */

@@ -1,6 +1,5 @@
 package io.nextval.server.cli.number;
 
-import static java.util.Objects.requireNonNull;
 
 import io.nextval.numbering.DocumentTable;
 import io.nextval.numbering.Log;
@@ -61,9 +60,7 @@ final class CommitListener {
     /** Listens until the shutdown, on a connection outside the pool. */
     void run() {
         do {
-            try (Connection connection =
-                    requireNonNull(
-                            new Driver().connect(pool.database().url(), pool.properties()))) {
+            try (Connection connection = pool.login().connect(new Driver())) {
                 listen(connection);
             } catch (SQLException | RuntimeException e) {
                 log.failed(action, new SQLException(pool.database().words(e)));

@@ -1,7 +1,12 @@
 package io.nextval.server.cli.number;
 
+import static java.util.Objects.requireNonNull;
+
 import io.nextval.numbering.Backlog.Summary;
+import io.nextval.numbering.Ledger;
+import io.nextval.numbering.Numberer;
 import io.nextval.numbering.sql.JdbcColumns;
+import io.nextval.numbering.sql.SqlTable;
 import io.nextval.numbering.sql.TableDescription;
 import io.nextval.server.cli.backup.Definitions;
 import io.nextval.server.cli.tables.InvoiceTable;
@@ -14,6 +19,11 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -29,9 +39,52 @@ public record Jobs(Resources resources, Duration patience, Streams streams) {
         boolean run(InvoiceTable table) throws InterruptedException;
     }
 
+    /** A table in a {@link SingleRun}, and the count of its announcements. */
+    private record Running(Numberer numberer, AtomicLong completed) {}
+
     /** Numbers, announces and settles what is due now. */
     public int once() throws InterruptedException {
-        return forEachTable(this::once);
+        int exitCode = StartupException.EXIT_OK;
+        for (List<InvoiceTable> group : groups()) {
+            SingleRun run = new SingleRun(resources.ledger(), resources.log());
+            Map<InvoiceTable, Running> running = new LinkedHashMap<>();
+            Job add =
+                    table -> {
+                        requireFit(table);
+                        running.put(table, add(table, run));
+                        return true;
+                    };
+            exitCode = Math.max(exitCode, forEach(group, add));
+            run.run(patience, true);
+            exitCode =
+                    Math.max(
+                            exitCode,
+                            forEach(
+                                    running.keySet(),
+                                    table -> report(table, requireNonNull(running.get(table)))));
+        }
+        return exitCode;
+    }
+
+    /** The tables of a sequence WITH DATES IN ORDER must run together. Each other runs alone. */
+    private Collection<List<InvoiceTable>> groups() {
+        Map<Object, List<InvoiceTable>> groups = new LinkedHashMap<>();
+        for (InvoiceTable table : resources.tables()) {
+            groups.computeIfAbsent(
+                            mayHaveDatesInOrder(table) ? table.sequence() : table,
+                            first -> new ArrayList<>())
+                    .add(table);
+        }
+        return groups.values();
+    }
+
+    private boolean mayHaveDatesInOrder(InvoiceTable table) {
+        try {
+            Ledger.Sequence sequence = resources.ledger().describe(table.sequenceName());
+            return sequence != null && sequence.datesInOrder();
+        } catch (SQLException e) {
+            return true; // The numbering meets the same error, and knows whether to wait.
+        }
     }
 
     /** Shows what {@link #once} would do. */
@@ -52,10 +105,18 @@ public record Jobs(Resources resources, Duration patience, Streams streams) {
     }
 
     private int forEachTable(Job job) throws InterruptedException {
+        return forEach(
+                resources.tables(),
+                table -> {
+                    requireFit(table);
+                    return job.run(table);
+                });
+    }
+
+    private int forEach(Collection<InvoiceTable> tables, Job job) throws InterruptedException {
         int exitCode = StartupException.EXIT_OK;
-        for (InvoiceTable table : resources.tables()) {
+        for (InvoiceTable table : tables) {
             try {
-                requireFit(table);
                 exitCode = Math.max(exitCode, job.run(table) ? 0 : StartupException.EXIT_FAILURE);
             } catch (StartupException e) {
                 streams.warn("nextval: " + e.getMessage());
@@ -65,28 +126,32 @@ public record Jobs(Resources resources, Duration patience, Streams streams) {
         return exitCode;
     }
 
-    private boolean once(InvoiceTable table) throws InterruptedException {
+    private Running add(InvoiceTable table, SingleRun run) {
         CheckedTable checked = CheckedTable.orFail(table, resources.pool(table));
         AtomicLong completed = new AtomicLong();
-        SingleRun run =
-                new SingleRun(
+        Numberer numberer =
+                run.add(
                         checked.rows(),
                         resources.keys(checked.rows()),
-                        resources.ledger(),
                         document -> {
                             checked.announce(document);
                             completed.incrementAndGet();
-                        },
-                        resources.log());
-        Summary rest = run.run(patience, true);
+                        });
+        return new Running(numberer, completed);
+    }
+
+    private boolean report(InvoiceTable table, Running running) {
+        Summary rest = SingleRun.rest(running.numberer);
         boolean isComplete =
-                !run.isFailing() && rest.waiting() + rest.unannounced() + rest.missing() == 0;
+                !running.numberer.isFailing()
+                        && rest.waiting() + rest.unannounced() + rest.missing() == 0;
         streams.report(
                 table
                         + (isComplete
                                 ? ": nothing is left to do"
                                 : ": work remains; the warnings say why"));
-        streams.report("  rows that this run has announced or numbered: " + completed.get());
+        streams.report(
+                "  rows that this run has announced or numbered: " + running.completed.get());
         reportRest(rest);
         count("numbers that are not announced", rest.unannounced());
         count("open numbers without a row", rest.missing());
@@ -100,16 +165,28 @@ public record Jobs(Resources resources, Duration patience, Streams streams) {
         streams.report(table + ": " + (due == 1 ? "1 row is due" : due + " rows are due"));
         count("rows that would get a new number", rehearsal.drawn());
         count("rows that would get a number that was drawn for them before", rehearsal.resumed());
-        reportDrafts(table);
+        reportDrafts(table, rehearsal.rows().description());
         reportRest(rest);
         rest.problems()
                 .forEach(problem -> streams.report("  " + problem.replaceAll("\\R\\s*", ". ")));
         reportCut(rehearsal);
+        reportChecks(table, rehearsal.rows());
         return rest.waiting() == 0;
     }
 
+    /** Prints the warnings that a start would log. */
+    private void reportChecks(InvoiceTable table, SqlTable rows) {
+        try {
+            Ledger.Sequence sequence = resources.ledger().describe(table.sequenceName());
+            rows.useZone(sequence == null ? null : sequence.zone());
+            rows.warnings().forEach(warning -> streams.report("  WARNING: " + warning));
+        } catch (SQLException e) {
+            throw CheckedTable.failure(table, e);
+        }
+    }
+
     /** Also reports a count of 0, because that is how a mistake in the condition shows. */
-    private void reportDrafts(InvoiceTable table) {
+    private void reportDrafts(InvoiceTable table, TableDescription description) {
         JdbcColumns columns = table.columns();
         if (columns.when().equals(TableDescription.ALL)) {
             streams.report(
@@ -117,8 +194,12 @@ public record Jobs(Resources resources, Duration patience, Streams streams) {
             return;
         }
         String sql =
-                "SELECT count(*) FROM %s WHERE %s IS NULL AND CASE WHEN %s THEN 1 ELSE 0 END = 0"
-                        .formatted(columns.table(), columns.number(), columns.when());
+                "SELECT count(*) FROM %s WHERE %s AND (%s) AND CASE WHEN %s THEN 1 ELSE 0 END = 0"
+                        .formatted(
+                                description.table(),
+                                description.lacksNumber(),
+                                description.scope(),
+                                description.when());
         long drafts;
         try {
             drafts = resources.pool(table).lend(connection -> firstLong(connection, sql));
@@ -202,6 +283,14 @@ public record Jobs(Resources resources, Duration patience, Streams streams) {
                 .forEach((id, row) -> streams.report("  id " + id + ": " + row.hold().reason()));
         count("rows that could not be checked, because they are locked", rehearsal.undecided());
         reportCut(rehearsal);
+        try {
+            if (rehearsal.mayMissHolds(resources.cluster())) {
+                streams.report("  The list may be incomplete: " + Rehearsal.MISSED_HOLDS + '.');
+                return false;
+            }
+        } catch (SQLException e) {
+            throw CheckedTable.failure(table, e);
+        }
         return count == 0 && rehearsal.undecided() == 0 && !rehearsal.isCut();
     }
 

@@ -68,7 +68,14 @@ enum NumberMetric {
         return "nextval_" + name().toLowerCase(Locale.ROOT);
     }
 
-    /** Returns all metrics in the text format of Prometheus. */
+    private boolean isOfBacklog() {
+        return name().startsWith("DOCUMENTS_") && this != DOCUMENTS_ANNOUNCED_TOTAL;
+    }
+
+    /**
+     * Returns all metrics in the text format of Prometheus. While a table is down, its backlog may
+     * be unknown, so the page does not say that it is empty.
+     */
     static String page(List<TableStatus> tables) {
         StringBuilder page = new StringBuilder();
         for (NumberMetric metric : values()) {
@@ -77,10 +84,10 @@ enum NumberMetric {
             page.append("# TYPE " + name + (name.endsWith("_total") ? " counter\n" : " gauge\n"));
             Map<String, Double> samples = new LinkedHashMap<>();
             for (TableStatus table : tables) {
-                samples.merge(
-                        labels(table),
-                        metric.value.applyAsDouble(table),
-                        metric.merge::applyAsDouble);
+                double sample = metric.value.applyAsDouble(table);
+                if (table.isUp() || sample > 0 || !metric.isOfBacklog()) {
+                    samples.merge(labels(table), sample, metric.merge::applyAsDouble);
+                }
             }
             samples.forEach((labels, sample) -> page.append(name + labels + ' ' + sample + '\n'));
         }

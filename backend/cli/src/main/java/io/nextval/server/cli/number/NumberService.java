@@ -96,6 +96,12 @@ public final class NumberService {
 
     private void number(Table table, CheckedTable checked, Workers workers) {
         Channels channels = checked.channels();
+        if (channels != null && Poolers.dropNotifications(channels.pool())) {
+            Resources.LOG.info(
+                    "a connection pooler drops the notifications about {}, so only the search finds its rows",
+                    table.described);
+            channels = null;
+        }
         boolean hasTrigger = channels != null && channels.hasTrigger();
         Duration pause = interval != null ? interval : hasTrigger ? WITH_TRIGGER : POLLING;
         Numberer numberer =

@@ -1,14 +1,20 @@
 package io.nextval.server.cli.number;
 
 import io.nextval.numbering.Backlog.Summary;
-import io.nextval.numbering.DocumentTable;
+import io.nextval.numbering.Connector;
 import io.nextval.numbering.Log;
+import io.nextval.numbering.Numberer;
 import io.nextval.numbering.sql.SqlTable;
 import io.nextval.server.cli.number.RehearsedTable.HeldRow;
 import io.nextval.server.cli.tables.InvoiceTable;
 import io.nextval.server.config.StartupException;
 
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -23,12 +29,15 @@ import java.util.Map;
  * @param isCut whether the table has more due rows than a rehearsal takes
  */
 record Rehearsal(
-        DocumentTable rows,
+        SqlTable rows,
         int drawn,
         int resumed,
         Map<Object, HeldRow> held,
         Summary rest,
         boolean isCut) {
+    /** What to tell the operator if {@link #mayMissHolds}. */
+    static final String MISSED_HOLDS =
+            "only a draw shows whether a due row has had a number, because accounts were deleted from its sequence. Run --once, whose warnings name each held row and its remedy";
 
     /** A retry would count its draws twice, so any failure ends the rehearsal. */
     static Rehearsal of(
@@ -38,9 +47,11 @@ record Rehearsal(
         RehearsedTable table = new RehearsedTable(rows);
         RehearsedLedger ledger = new RehearsedLedger(resources.ledger(), forecast);
         Log quiet = new Log(message -> Resources.LOG.debug("rehearsal: {}", message));
-        SingleRun run = new SingleRun(table, resources.keys(rows), ledger, null, quiet);
-        Summary rest = run.run(patience, false);
-        if (run.isFailing()) {
+        SingleRun run = new SingleRun(ledger, quiet);
+        Numberer numberer = run.add(table, resources.keys(rows), null);
+        run.run(patience, false);
+        Summary rest = SingleRun.rest(numberer);
+        if (numberer.isFailing()) {
             throw new StartupException(StartupException.EXIT_FAILURE, rest.problems().get(0));
         }
         return new Rehearsal(
@@ -50,6 +61,37 @@ record Rehearsal(
                 table.heldRows(),
                 rest,
                 table.isCut());
+    }
+
+    /**
+     * Whether a row that seems to be new may be held. A key outlives its deleted account, and only
+     * a real draw shows such a key.
+     */
+    boolean mayMissHolds(Connector cluster) throws SQLException {
+        if (drawn == 0 || !rows.shape().hasKey()) {
+            return false;
+        }
+        try (Connection connection = cluster.open()) {
+            for (String source :
+                    List.of(
+                            "nextval.series WHERE sequence_schema = ? AND sequence_name = ?",
+                            "nextval.sequence_usage WHERE \"schema\" = ? AND name = ?")) {
+                try (PreparedStatement query =
+                        connection.prepareStatement(
+                                "SELECT 1 FROM "
+                                        + source
+                                        + " AND forgotten_up_to IS NOT NULL LIMIT 1")) {
+                    query.setString(1, rows.sequence().schema());
+                    query.setString(2, rows.sequence().name());
+                    try (ResultSet found = query.executeQuery()) {
+                        if (found.next()) {
+                            return true;
+                        }
+                    }
+                }
+            }
+            return false;
+        }
     }
 
     /** How many rows are locked, or wait for another process. */

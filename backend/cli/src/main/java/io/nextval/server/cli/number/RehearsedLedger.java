@@ -6,6 +6,7 @@ import io.nextval.numbering.KeyedDraws.Call;
 import io.nextval.numbering.KeyedDraws.Drawn;
 import io.nextval.numbering.Ledger;
 import io.nextval.numbering.NumberRef;
+import io.nextval.numbering.RowKey;
 import io.nextval.numbering.SequenceName;
 import io.nextval.numbering.SqlStates;
 
@@ -17,6 +18,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -30,6 +32,9 @@ final class RehearsedLedger implements Ledger {
 
     /** A pass looks up the accounts of its last draw, to learn their dates. */
     private final List<Account> lastDrawn = new ArrayList<>();
+
+    /** By series and key, so that a second row with the same UUID finds its key known. */
+    private final Map<List<String>, Account> keyed = new HashMap<>();
 
     private int newCount;
 
@@ -54,7 +59,8 @@ final class RehearsedLedger implements Ledger {
         lastDrawn.clear();
         List<Drawn> outcomes = new ArrayList<>();
         for (Call call : calls) {
-            Account account = known.get(List.of(call.seriesOrEmpty(), call.key()));
+            List<String> key = List.of(call.seriesOrEmpty(), call.key());
+            Account account = known.getOrDefault(key, keyed.get(key));
             outcomes.add(
                     account != null
                             ? new Drawn(account.value(asText), false, null)
@@ -66,7 +72,11 @@ final class RehearsedLedger implements Ledger {
     private Drawn drawNew(SequenceName sequence, boolean asText, Call call) throws SQLException {
         try {
             Account account = forecast.next(sequence, asText, call);
-            lastDrawn.add(account);
+            if (RowKey.uuidOf(call.key()) == null) {
+                lastDrawn.add(account);
+            } else {
+                keyed.put(List.of(call.seriesOrEmpty(), call.key()), account);
+            }
             newCount++;
             return new Drawn(account.value(asText), true, null);
         } catch (SQLException e) {
@@ -92,6 +102,12 @@ final class RehearsedLedger implements Ledger {
             throws SQLException {
         List<Account> found = new ArrayList<>(ledger.ofKeys(sequence, series, keys, openOnly));
         lastDrawn.stream().filter(account -> keys.contains(account.key())).forEach(found::add);
+        for (String each : series) {
+            keys.stream()
+                    .map(key -> keyed.get(List.of(each, key)))
+                    .filter(Objects::nonNull)
+                    .forEach(found::add);
+        }
         return found;
     }
 

@@ -5,6 +5,7 @@ import io.nextval.numbering.DocumentTable;
 import io.nextval.numbering.KeyedDraws.Call;
 import io.nextval.numbering.KeyedDraws.Drawn;
 import io.nextval.numbering.RowKey;
+import io.nextval.numbering.sql.SqlTable;
 import io.nextval.server.cli.number.RehearsedTable.HeldRow;
 import io.nextval.server.cli.tables.InvoiceTable;
 import io.nextval.server.cli.terminal.Streams;
@@ -17,11 +18,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 
 /**
- * Carries out an operator's decision about held rows of one table. It runs one of the two
- * statements that the row's message offers, and leaves announcing and settling to the numbering,
- * which may be an application with a listener.
+ * Carries out an operator's decision about held rows of one table. It applies one of the remedies
+ * that the row's message offers, and leaves announcing and settling to the numbering, which may be
+ * an application with a listener.
  */
 public record Release(Resources resources, InvoiceTable table, Streams streams) {
 
@@ -47,15 +49,28 @@ public record Release(Resources resources, InvoiceTable table, Streams streams) 
                     decision == Decision.SAME
                             ? storeEarlier(
                                     rehearsal.rows(), Objects.requireNonNull(held.hold().earlier()))
-                            : drawNew(rehearsal.rows(), held));
+                            : held.row().key() == null
+                                    ? drawNew(rehearsal.rows(), held)
+                                    : replaceKey(rehearsal.rows(), held.row()));
         }
     }
 
-    private HeldRow releasable(Rehearsal rehearsal, String id, Decision decision) {
+    private HeldRow releasable(Rehearsal rehearsal, String id, Decision decision)
+            throws SQLException {
         Object typed = rehearsal.rows().id(id);
         HeldRow held = typed == null ? null : rehearsal.held().get(typed);
         if (held == null) {
-            throw refusal(id, "it is not held; --held lists the rows that are");
+            throw refusal(
+                    id,
+                    rehearsal.mayMissHolds(resources.cluster())
+                            ? Rehearsal.MISSED_HOLDS
+                            : "it is not held; --held lists the rows that are");
+        } else if (decision == Decision.NEW && held.row().key() != null) {
+            if (new NewKeys(rehearsal.rows().description()).areIds()) {
+                throw refusal(
+                        id,
+                        "its key is its id, to which other rows may refer. Store the document under a new id with the application, and delete this row");
+            }
         } else if (held.hold().release() == null
                 && (decision == Decision.NEW || held.hold().earlier() == null)) {
             throw refusal(id, held.hold().reason());
@@ -83,13 +98,27 @@ public record Release(Resources resources, InvoiceTable table, Streams streams) 
                                     }
                                 });
         if (count == 0) {
-            throw new StartupException(
-                    StartupException.EXIT_FAILURE,
-                    "%s %s was not changed; check the row, and list the held rows again with --held"
-                            .formatted(table.name(), earlier.id()));
+            throw unchanged(earlier);
         }
         return "%s %s has its number %s again."
                 .formatted(table.name(), earlier.id(), earlier.number());
+    }
+
+    private StartupException unchanged(Document row) {
+        return new StartupException(
+                StartupException.EXIT_FAILURE,
+                "%s %s was not changed; check the row, and list the held rows again with --held"
+                        .formatted(table.name(), row.id()));
+    }
+
+    private String replaceKey(SqlTable rows, Document row) throws SQLException {
+        UUID key = UUID.randomUUID();
+        NewKeys keys = new NewKeys(rows.description());
+        if (!resources.pool(table).lend(connection -> keys.replace(connection, row, key))) {
+            throw unchanged(row);
+        }
+        return "%s %s has the new key %s in place of %s. The next search of the numbering gives it a new number; if no numbering runs, run nextval number --once."
+                .formatted(table.name(), row.id(), key, row.key());
     }
 
     private String drawNew(DocumentTable rows, HeldRow held) throws SQLException {

@@ -11,11 +11,15 @@ import io.nextval.server.config.StartupException;
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** Runs the numbering of one table on the caller's thread, for the rows that are due now. */
+/**
+ * Runs the numbering of some tables on the caller's thread, for the rows that are due now. The
+ * tables of one run keep the dates of a shared sequence in order.
+ */
 final class SingleRun {
     /** So long that only the first search runs, and those after a failure. */
     private static final Duration INTERVAL = Duration.ofDays(1);
@@ -24,67 +28,82 @@ final class SingleRun {
     private static final long QUIET_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final InlineTasks tasks = new InlineTasks();
-    private final Numberer numberer;
+    private final List<Numberer> numberers = new ArrayList<>();
+    private final Ledger ledger;
+    private final Log log;
 
-    SingleRun(
-            DocumentTable table,
-            Function<Numberer.Parts, KeySource> keys,
-            Ledger ledger,
-            Numberer.@Nullable Listener listener,
-            Log log) {
-        // Announcing goes first, because the queue of announcements has a limit.
-        this.numberer =
-                new Numberer(
-                        table,
-                        keys,
-                        ledger,
-                        listener,
-                        log,
-                        new Numberer.Host(tasks.scheduler(false), tasks.scheduler(true), List::of),
-                        INTERVAL);
+    SingleRun(Ledger ledger, Log log) {
+        this.ledger = ledger;
+        this.log = log;
     }
 
-    /** Whether the run has ended during an outage. */
-    boolean isFailing() {
-        return numberer.isFailing();
+    /** Adds a table, and returns its numberer, which has the outcome after {@link #run}. */
+    Numberer add(
+            DocumentTable table,
+            Function<Numberer.Parts, KeySource> keys,
+            Numberer.@Nullable Listener listener) {
+        // Announcing goes first, because the queue of announcements has a limit.
+        Numberer.Host host =
+                new Numberer.Host(tasks.scheduler(false), tasks.scheduler(true), () -> numberers);
+        Numberer numberer = new Numberer(table, keys, ledger, listener, log, host, INTERVAL);
+        numberers.add(numberer);
+        return numberer;
     }
 
     /**
-     * Runs until each row has its number, is refused or is held, and returns what remains.
+     * Returns what remains of a table's work.
+     *
+     * @throws StartupException if a name or a privilege is wrong
+     */
+    static Summary rest(Numberer numberer) {
+        Summary summary = numberer.summary();
+        if (summary.error() != null) {
+            throw new StartupException(StartupException.EXIT_USAGE, summary.error());
+        }
+        return summary;
+    }
+
+    /**
+     * Runs until each row has its number, is refused or is held.
      *
      * @param patience how long to continue without progress
      * @param retries whether to continue after a failure
-     * @throws StartupException if a name or a privilege is wrong
      */
-    Summary run(Duration patience, boolean retries) throws InterruptedException {
-        numberer.start();
+    void run(Duration patience, boolean retries) throws InterruptedException {
+        numberers.forEach(Numberer::start);
         List<Long> counts = List.of();
         long progressNanos = tasks.now();
         while (true) {
             long pauseNanos = tasks.runDue(QUIET_NANOS);
-            Summary summary = numberer.summary();
-            if (summary.error() != null) {
-                throw new StartupException(StartupException.EXIT_USAGE, summary.error());
-            } else if (!counts.equals(counts(summary))) {
-                counts = counts(summary);
+            if (!counts.equals(counts())) {
+                counts = counts();
                 progressNanos = tasks.now();
             }
-            boolean hasEnded =
-                    isFailing()
-                            ? !retries
-                            : pauseNanos > QUIET_NANOS
-                                    && summary.waiting() == summary.refused() + summary.held();
             boolean isStuck =
                     tasks.now() - progressNanos > patience.toNanos()
-                            && (isFailing() || pauseNanos > 0);
-            if (hasEnded || isStuck) {
-                return summary;
+                            && (pauseNanos > 0 || numberers.stream().anyMatch(Numberer::isFailing));
+            if (isStuck
+                    || numberers.stream().allMatch(each -> hasEnded(each, pauseNanos, retries))) {
+                return;
             }
             TimeUnit.NANOSECONDS.sleep(Math.min(pauseNanos, QUIET_NANOS));
         }
     }
 
-    private static List<Long> counts(Summary summary) {
-        return List.of(summary.waiting(), summary.refused(), summary.held(), summary.unannounced());
+    private static boolean hasEnded(Numberer numberer, long pauseNanos, boolean retries) {
+        Summary summary = numberer.summary();
+        return numberer.isFailing()
+                ? !retries || summary.error() != null
+                : pauseNanos > QUIET_NANOS
+                        && summary.waiting() == summary.refused() + summary.held();
+    }
+
+    private List<Long> counts() {
+        List<Long> counts = new ArrayList<>();
+        for (Numberer numberer : numberers) {
+            Summary now = numberer.summary();
+            counts.addAll(List.of(now.waiting(), now.refused(), now.held(), now.unannounced()));
+        }
+        return counts;
     }
 }

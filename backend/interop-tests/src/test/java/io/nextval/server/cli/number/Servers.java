@@ -2,6 +2,7 @@ package io.nextval.server.cli.number;
 
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;
+import io.nextval.server.config.SecurityConfig;
 import io.nextval.server.node.Node;
 import io.nextval.testkit.FreePorts;
 import io.nextval.testkit.PortForwarder;
@@ -23,10 +24,21 @@ final class Servers implements AutoCloseable {
     private Node node;
 
     Servers(Path directory) throws IOException, InterruptedException {
+        this(directory, SecurityConfig.TRUST);
+    }
+
+    Servers(Path directory, SecurityConfig security) throws IOException, InterruptedException {
         this.directory = directory;
         this.config =
                 new NodeConfig(
-                        "n1", directory.resolve("n1"), free(), null, free(), free(), Map.of());
+                                "n1",
+                                directory.resolve("n1"),
+                                free(),
+                                null,
+                                free(),
+                                free(),
+                                Map.of())
+                        .with(security);
         this.postgres = EmbeddedPostgres.builder().setPGStartupWait(Duration.ofSeconds(60)).start();
         this.relay = new PortForwarder(postgres.getPort());
         this.node = started(config);
@@ -49,8 +61,13 @@ final class Servers implements AutoCloseable {
         return directory;
     }
 
+    /** Returns the cluster's URL, with the superuser's login if the node requires one. */
     String cluster() {
-        return "jdbc:nextval://" + node.clientAddress() + "/public";
+        Path password = config.security().superuserPasswordFile();
+        return "jdbc:nextval://"
+                + node.clientAddress()
+                + "/public"
+                + (password == null ? "" : "?user=nextval&passwordFile=" + password);
     }
 
     int postgresPort() {

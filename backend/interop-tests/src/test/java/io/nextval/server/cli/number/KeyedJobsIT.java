@@ -1,0 +1,191 @@
+package io.nextval.server.cli.number;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nextval.server.cli.number.Shop.Outcome;
+import io.nextval.testkit.Sql;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.IntStream;
+
+/** The modes of {@code nextval number} that end by themselves, on tables with a key column. */
+@Timeout(120)
+@SuppressWarnings("NullAway.Init")
+final class KeyedJobsIT {
+    private static Servers servers;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) throws Exception {
+        servers = new Servers(directory);
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        servers.close();
+    }
+
+    @Test
+    void aDryRunPrintsTheWarningsOfAStartAndStillSucceeds() throws Exception {
+        Shop shop = KeyedShops.create(servers, "warned", "");
+        assertThat(run(shop, 0, "--dry-run")).contains("WARNING: ", "guard", "nextval attach");
+    }
+
+    @Test
+    void aDryRunCountsOnlyTheDraftsOfItsOwnKind() throws Exception {
+        Shop shop = KeyedShops.create(servers, "drafts", "");
+        shop.edit(
+                "table = invoice",
+                "table = invoice\nplaceholder = /\nwhere = customer = 'c'\nwhen = issued_on IS NOT NULL");
+        shop.execute(
+                """
+                INSERT INTO invoice (tenant, customer, issued_on, code) VALUES
+                    ('a', 'c', NULL, '/'), ('b', 'c', NULL, '/'), ('c', 'c', NULL, NULL),
+                    ('d', 'other', NULL, NULL), ('e', 'c', '2026-03-02', '/')
+                """);
+        assertThat(run(shop, 0, "--dry-run")).contains("1 row is due", "leaves out: 3\n");
+    }
+
+    @Test
+    void aDryRunForetellsThatTheSecondRowWithAKeyIsHeld() throws Exception {
+        Shop shop = KeyedShops.create(servers, "twins", "");
+        shop.insert("acme", "2026-03-02", 2);
+        shop.execute("UPDATE invoice SET uid = (SELECT uid FROM invoice WHERE id = 1)");
+        assertThat(run(shop, 1, "--dry-run")).contains("held: 1", "1 number, INV-2026-1\n");
+        assertThat(run(shop, 1, "--once")).contains("held: 1");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    native | uuid     | uid                                  | [-0-9a-f]{36}
+                    digits | char(32) | upper(replace(uid::text, '-', ''))   | [0-9A-F]{32}
+                    bytes  | bytea    | uuid_send(uid)                       | .x[0-9a-f]{32}
+                    """)
+    void releasesACopiedRowWithANewKeyOfTheSameForm(
+            String name, String type, String conversion, String form) throws Exception {
+        Shop shop = KeyedShops.create(servers, "copied_" + name, "");
+        shop.insert("acme", "2026-03-02", 1);
+        shop.execute(
+                "ALTER TABLE invoice ALTER uid DROP DEFAULT, ALTER uid TYPE %s USING %s"
+                        .formatted(type, conversion));
+        run(shop, 0, "--once");
+        shop.execute(
+                "INSERT INTO invoice (uid, tenant, issued_on) SELECT uid, tenant, issued_on FROM invoice");
+
+        assertThat(run(shop, 1, "--held")).contains("id 2: its key", "another row has that key");
+        assertThat(run(shop, 1, "--release=2", "--as=same")).contains("nothing was released");
+        assertThat(run(shop, 0, "--release=2", "--as=new")).contains("invoice 2 has the new key");
+        run(shop, 0, "--once");
+        assertThat(shop.codes()).containsExactly("INV-2026-1", "INV-2026-2");
+        assertThat(Sql.rows(servers.database(shop.name()), "SELECT uid::text FROM invoice"))
+                .doesNotHaveDuplicates()
+                .allMatch(key -> key.matches(form));
+    }
+
+    @Test
+    void releasesRedatedRowsAsTheSameOrAsANewDocument() throws Exception {
+        Shop shop = KeyedShops.create(servers, "redated", "");
+        shop.insert("acme", "2026-03-02", 2);
+        run(shop, 0, "--once");
+        shop.execute("UPDATE invoice SET code = NULL, issued_on = '2027-01-05'");
+
+        assertThat(run(shop, 1, "--held")).contains("2 rows are held", "its date is 2027-01-05");
+        assertThat(run(shop, 0, "--release=1", "--as=same")).contains("INV-2026-1 again");
+        run(shop, 0, "--release=2", "--as=new");
+        run(shop, 0, "--once");
+        assertThat(
+                        Sql.rows(
+                                servers.database("redated"),
+                                "SELECT code, issued_on FROM invoice ORDER BY id"))
+                .containsExactly("INV-2026-1|2026-03-02", "INV-2027-1|2027-01-05");
+    }
+
+    @Test
+    void doesNotVouchForARowWhoseAccountMayHaveBeenDeleted() throws Exception {
+        Shop shop = KeyedShops.create(servers, "forgotten", "");
+        shop.insert("acme", "2026-03-02", 1);
+        run(shop, 0, "--once");
+        Sql.execute(
+                servers.cluster(),
+                "SELECT forget('forgotten', 1, series => 'acme', on_date => '2026-03-02')");
+        shop.execute("UPDATE invoice SET code = NULL");
+
+        assertThat(run(shop, 1, "--once")).contains("held: 1");
+        assertThat(run(shop, 1, "--held")).contains("because accounts were deleted", "--once");
+        assertThat(run(shop, 1, "--release=1", "--as=new")).contains("accounts were deleted");
+        shop.execute("UPDATE invoice SET code = 'INV-2026-1'");
+        run(shop, 0, "--held");
+    }
+
+    @Test
+    void doesNotChangeAKeyThatIsTheId() throws Exception {
+        Shop shop = KeyedShops.create(servers, "key_is_id", "");
+        shop.edit("key-column", "id-column = uid\nkey-column");
+        shop.insert("acme", "2026-03-02", 1);
+        run(shop, 0, "--once");
+        shop.execute("UPDATE invoice SET code = NULL, issued_on = '2027-01-05'");
+        String id = Sql.rows(servers.database("key_is_id"), "SELECT uid FROM invoice").get(0);
+
+        assertThat(run(shop, 1, "--release=" + id, "--as=new")).contains("its key is its id");
+        run(shop, 0, "--release=" + id, "--as=same");
+    }
+
+    @Test
+    void tablesThatShareDatesInOrderAreNumberedByDate() throws Exception {
+        assertNumberedByDate("two_tables", 4);
+    }
+
+    @Test
+    @Tag("nightly")
+    void theOrderHoldsWhenTheTablesTakeManyTurns() throws Exception {
+        assertNumberedByDate("many_turns", 60);
+    }
+
+    /** The second table has the first day, and every other day after it. */
+    private static void assertNumberedByDate(String name, int days) throws Exception {
+        Shop shop = KeyedShops.create(servers, name, "WITH DATES IN ORDER");
+        shop.execute("CREATE TABLE refund (LIKE invoice INCLUDING ALL)");
+        String insert =
+                "INSERT INTO %s (tenant, issued_on) SELECT 'acme', DATE '2026-01-01' + n FROM generate_series(%d, %d, 2) n";
+        shop.execute(insert.formatted("invoice", 2, days));
+        shop.execute(insert.formatted("refund", 1, days));
+        Path refund = servers.directory().resolve(name + "-refund.table");
+        Files.writeString(refund, Files.readString(shop.file()).replace("= invoice", "= refund"));
+
+        run(shop, 0, "--table-file=" + refund, "--once");
+        assertThat(
+                        Sql.rows(
+                                servers.database(name),
+                                "SELECT code FROM (TABLE invoice UNION TABLE refund) r ORDER BY issued_on"))
+                .isEqualTo(IntStream.rangeClosed(1, days).mapToObj(n -> "INV-2026-" + n).toList());
+    }
+
+    @Test
+    void aWrongTableDoesNotStopAnotherOfItsSequence() throws Exception {
+        Shop shop = KeyedShops.create(servers, "one_wrong", "WITH DATES IN ORDER");
+        shop.insert("acme", "2026-03-02", 1);
+        Path absent = servers.directory().resolve("absent.table");
+        Files.writeString(absent, Files.readString(shop.file()).replace("= invoice", "= absent"));
+        assertThat(run(shop, 2, "--table-file=" + absent, "--once")).contains("table absent");
+        assertThat(shop.codes()).containsExactly("INV-2026-1");
+    }
+
+    /** Checks the exit code, and returns the output. */
+    private static String run(Shop shop, int code, String... options) {
+        Outcome outcome = shop.run(options);
+        assertThat(outcome.code()).as(outcome.text()).isEqualTo(code);
+        return outcome.text();
+    }
+}
