@@ -28,15 +28,19 @@ import java.util.Properties;
 import javax.sql.DataSource;
 
 /**
- * Gives the committed rows of a table gap-free numbers. The application inserts a row with NULL for
- * its number, through JDBC, jOOQ, MyBatis or anything else, and commits:
+ * Gives the committed rows of a table gap-free numbers. The application inserts a row without a
+ * number, through JDBC, jOOQ, MyBatis or anything else, and commits:
  *
  * <pre>{@code
  * DocumentNumberer invoices = DocumentNumberer.of(dataSource, "invoice", "id", "code")
- *         .series("tenant").date("issued_on").start(clusterUrl, "invoices");
+ *         .keyColumn("nextval_key").series("tenant").date("issued_on")
+ *         .when("finalized_at IS NOT NULL").start(clusterUrl, "invoices");
  * // after each commit:
  * Optional<Numbered> invoice = invoices.await(id, Duration.ofSeconds(2));
  * }</pre>
+ *
+ * <p>The {@linkplain Builder#keyColumn key column} has a UUID that says which document a row is.
+ * {@code nextval attach} adds it to a table, together with the trigger that guards the numbers.
  *
  * <p>A rollback draws nothing. After a crash or an outage, any instance of the application
  * completes the work. The sequence must be WITH ACCOUNTS, and a final document must not be deleted
@@ -97,8 +101,8 @@ public final class DocumentNumberer implements AutoCloseable {
      * @param database must send locking reads to the primary, and give connections outside the
      *     application's transactions
      * @param id a unique column: an integer, a text or a UUID
-     * @param number a column that allows NULL; a text gets the formatted number, and an integer the
-     *     bare one
+     * @param number a column that allows NULL or has a {@linkplain Builder#placeholder
+     *     placeholder}; a text gets the formatted number, and an integer the bare one
      */
     public static Builder of(DataSource database, String table, String id, String number) {
         return new Builder(database, table, id, number);
@@ -117,12 +121,19 @@ public final class DocumentNumberer implements AutoCloseable {
      * numbering needs one.
      *
      * @return empty after the timeout or an interrupt; the row still gets its number later
-     * @throws SQLException 02000 if there is no such committed row, 55000 if it is a draft or is
-     *     held, or the error with which the cluster or the database refuses its number
+     * @throws SQLException 02000 if there is no such committed row, 55000 if it is a draft, is held
+     *     or does not belong to the sequence, or the error with which the cluster or the database
+     *     refuses its number
      */
     public Optional<Numbered> await(Object id, Duration timeout) throws SQLException {
-        return Optional.ofNullable(numberer.await(checked(id), timeout))
-                .map(DocumentNumberer::numbered);
+        Document row = numberer.await(checked(id), timeout);
+        if (row != null && !row.isFinal()) {
+            throw new SQLException(
+                    "%s %s does not fulfil the condition of where, so its number is not from the sequence %s"
+                            .formatted(rows.name(), id, rows.sequence()),
+                    "55000");
+        }
+        return Optional.ofNullable(row).map(DocumentNumberer::numbered);
     }
 
     private Object checked(Object id) {
@@ -174,8 +185,8 @@ public final class DocumentNumberer implements AutoCloseable {
 
         /**
          * The column with the UUID that each row gets when it is inserted, and that says which
-         * document it is. It may be the id. {@code nextval attach} adds such a column, with the
-         * trigger that guards it.
+         * document it is. It may be the id. Without it, the numbering infers that from the table
+         * and the id, and must hold a row whenever that is in doubt.
          */
         public Builder keyColumn(String column) {
             key = requireNonNull(column, "column");
@@ -215,7 +226,11 @@ public final class DocumentNumberer implements AutoCloseable {
             return this;
         }
 
-        /** The DATE column that selects the period, and fills the format. */
+        /**
+         * The column whose day selects the period, and fills the format: a date, a timestamp or an
+         * ISO text. A timestamp becomes a day in the TIME ZONE of the sequence, which must then
+         * have one.
+         */
         public Builder date(String column) {
             date = requireNonNull(column, "column");
             setsDate = false;
@@ -224,7 +239,7 @@ public final class DocumentNumberer implements AutoCloseable {
 
         /**
          * As {@link #date}, but a row in which it is NULL gets today's date in the sequence's time
-         * zone.
+         * zone. The column must not be a timestamp.
          */
         public Builder dateOrToday(String column) {
             date = requireNonNull(column, "column");
@@ -233,8 +248,8 @@ public final class DocumentNumberer implements AutoCloseable {
         }
 
         /**
-         * The SQL condition for a row that needs a number, such as {@code status <> 'draft'}. It
-         * must hold in all later states of the row. By default, all rows need a number.
+         * The SQL condition for a row that needs a number, such as {@code finalized_at IS NOT
+         * NULL}. It must hold in all later states of the row. By default, all rows need a number.
          */
         public Builder when(String condition) {
             when = requireNonNull(condition, "condition");
@@ -242,7 +257,8 @@ public final class DocumentNumberer implements AutoCloseable {
         }
 
         /**
-         * The columns that order the waiting rows of one date, oldest first. By default, the id.
+         * The columns that order the waiting rows of one date, oldest first. By default, an integer
+         * id. Any other id comes after a column such as {@code created_at}, if the table has one.
          */
         public Builder orderBy(String columns) {
             orderBy = requireNonNull(columns, "columns");

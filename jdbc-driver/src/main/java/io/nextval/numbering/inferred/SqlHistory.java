@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.nextval.numbering.Document;
 import io.nextval.numbering.sql.Database;
+import io.nextval.numbering.sql.DateColumn;
 import io.nextval.numbering.sql.RowQueries;
 import io.nextval.numbering.sql.SqlTable;
 import io.nextval.numbering.sql.TableDescription;
@@ -15,6 +16,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -80,18 +82,35 @@ public final class SqlHistory implements TableHistory {
             throws SQLException {
         StringBuilder condition = new StringBuilder();
         table.laneColumns().forEach(column -> condition.append(rows.comparedWithRow(column, "=")));
-        return numbered(
-                condition.toString(),
-                Collections.nCopies(table.laneColumns().size(), row.id()),
-                days,
-                below,
-                limit);
+        List<Object> ids = Collections.nCopies(table.laneColumns().size(), row.id());
+        if (days == null) {
+            return numbered(condition.toString(), ids, null, below, limit);
+        }
+        DateColumn.Condition around =
+                requireNonNull(queries.dates()).around(days.first(), days.last());
+        // A short page must mean the end, so it reads on past the rows of the days around.
+        List<Document> found = new ArrayList<>();
+        for (Object from = below; ; ) {
+            List<Document> page = numbered(condition.toString(), ids, around, from, limit);
+            for (Document each : page) {
+                LocalDate day = each.date();
+                if (day == null || !(day.isBefore(days.first()) || day.isAfter(days.last()))) {
+                    found.add(each);
+                }
+                from = each.id();
+            }
+            if (page.size() < limit
+                    || found.size() >= limit
+                    || from instanceof RowQueries.InvalidId) {
+                return found.stream().limit(limit).toList();
+            }
+        }
     }
 
     private List<Document> numbered(
             String condition,
             List<Object> ofCondition,
-            @Nullable Days days,
+            DateColumn.@Nullable Condition days,
             @Nullable Object below,
             int limit)
             throws SQLException {
@@ -104,15 +123,11 @@ public final class SqlHistory implements TableHistory {
                                 table.scope(),
                                 condition,
                                 below == null ? "" : " AND " + table.id().sql() + " < ?",
-                                days == null
-                                        ? ""
-                                        : " AND "
-                                                + requireNonNull(table.date()).sql()
-                                                + " BETWEEN ? AND ?",
+                                days == null ? "" : " AND " + days.sql(),
                                 table.id().sql(),
                                 String.format(Locale.ROOT, database.clauses().limit(), limit));
         List<Object> ids = Stream.concat(ofCondition.stream(), Stream.ofNullable(below)).toList();
-        List<LocalDate> dates = days == null ? List.of() : List.of(days.first(), days.last());
+        List<LocalDate> dates = days == null ? List.of() : days.dates();
         return database.onPrimary(connection -> queries.select(connection, sql, ids, dates, limit));
     }
 

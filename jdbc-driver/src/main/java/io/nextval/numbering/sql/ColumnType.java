@@ -9,11 +9,20 @@ import java.sql.SQLException;
 /** Converts the values of a column. Thread-safe. */
 public interface ColumnType {
     /**
-     * Returns an id or a tenant as the application has it, a date as a LocalDate, and for any other
-     * column a value whose text is the number or the series.
+     * Returns an id or a tenant as the application has it, and for a number or a series a value
+     * with that text. A date is a LocalDate, an Instant, or a ZonedDateTime whose own day applies
+     * if the sequence has no time zone.
      */
     @Nullable Object read(ResultSet row, int index) throws SQLException;
 
-    /** Takes an id, a date or the text of a number. */
+    /**
+     * Takes an id, the text of a number, or a LocalDate. A column of timestamps may take the start
+     * of that day in any zone.
+     */
     void bind(PreparedStatement statement, int index, Object value) throws SQLException;
+
+    /** Whether a date can be an instant, whose day depends on the sequence's time zone. */
+    default boolean hasInstants() {
+        return false;
+    }
 }

@@ -14,6 +14,7 @@ import java.sql.SQLRecoverableException;
 import java.sql.SQLTransientConnectionException;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 
 /**
  * The transactions on one table, and the SQL that differs between databases. It tries a clause
@@ -21,6 +22,7 @@ import java.util.Locale;
  */
 public final class Database {
     private static final int MYSQL_LOCK_TIMEOUT = 1205;
+    private static final String READ_ONLY = "25006";
     private static final int SQLITE_BUSY = 5;
     private static final int SQLITE_LOCKED = 6;
 
@@ -28,6 +30,9 @@ public final class Database {
     private final TableDescription table;
     private volatile @Nullable Traits traits;
     private volatile @Nullable Clauses clauses;
+
+    /** Whether a locking subquery brings a statement to the primary; null until that is known. */
+    private volatile @Nullable Boolean pinsInline;
 
     /**
      * @param endsOldTransactions whether a borrowed connection's transaction is rolled back first
@@ -63,10 +68,14 @@ public final class Database {
         return (known != null ? known : connections.lend(this::traits)).product;
     }
 
-    /** As far as is known without a connection. */
-    boolean escapesBackslashes() {
+    /** Empty if no connection has told it yet. */
+    String knownProduct() {
         Traits known = traits;
-        return known != null && known.product.matches("MySQL|MariaDB");
+        return known == null ? "" : known.product;
+    }
+
+    Probes probes() {
+        return new Probes(connections, table.table());
     }
 
     private Traits traits(Connection connection) throws SQLException {
@@ -115,6 +124,34 @@ public final class Database {
                     execute(connection, pin);
                     return work.with(connection);
                 });
+    }
+
+    /**
+     * As {@link #onPrimary}, for one query. In PostgreSQL it needs no transaction, because a
+     * subquery is the locking read. A proxy that overlooks the subquery gets the refusal of a
+     * standby, and from then on the transaction.
+     *
+     * @param query takes a text to append to its WHERE clause
+     */
+    <T> T selectOnPrimary(Function<String, Work<T>> query) throws SQLException {
+        String pin = " AND NOT EXISTS (" + locking("1", clauses().waiting, "1 = 0") + ")";
+        Boolean inline = pinsInline;
+        if (inline == null) {
+            inline = isPostgres() && accepts("SELECT 1 WHERE 1 = 1" + pin);
+            pinsInline = inline;
+        }
+        if (inline) {
+            try {
+                return statement(false, query.apply(pin));
+            } catch (SQLException e) {
+                if (!SqlStates.of(e).equals(READ_ONLY)) {
+                    throw e;
+                }
+            }
+        }
+        T result = onPrimary(query.apply(""));
+        pinsInline = false;
+        return result;
     }
 
     /** A pool may lend a connection with an old snapshot, which lacks later commits. */

@@ -10,19 +10,17 @@ import io.nextval.numbering.sql.TableDescription.Naming;
 
 import org.jspecify.annotations.Nullable;
 
-import java.math.BigDecimal;
-import java.nio.ByteBuffer;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.sql.Types;
-import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /**
  * The table and the columns that a user has named, as SQL. Their types come from the database.
@@ -49,61 +47,13 @@ public record JdbcColumns(
         String when,
         @Nullable String orderBy) {
 
-    private enum Kind implements ColumnType {
-        INTEGER,
-        TEXT,
-        PADDED_TEXT,
-        UUID_TYPE,
-        BINARY_UUID,
-        DATE,
-        OTHER;
+    /** What frameworks call the time at which a row was inserted. */
+    private static final Pattern CREATION_TIME =
+            Pattern.compile(
+                    "(?i)(created?|creation|inserted)_?(at|on|date|time)?|date_?(created|creation)|datec");
 
-        private static final int UUID_BYTES = 16;
-
-        /** Null if the column cannot have this text as its value. */
-        @Nullable Object parse(String text) {
-            try {
-                return switch (this) {
-                    case INTEGER -> new BigDecimal(text).longValueExact();
-                    case UUID_TYPE, BINARY_UUID -> UUID.fromString(text);
-                    case PADDED_TEXT -> text.stripTrailing();
-                    default -> text;
-                };
-            } catch (IllegalArgumentException | ArithmeticException e) {
-                return null;
-            }
-        }
-
-        @Override
-        public @Nullable Object read(ResultSet row, int index) throws SQLException {
-            if (this == DATE) {
-                return row.getObject(index) == null ? null : row.getObject(index, LocalDate.class);
-            } else if (this == BINARY_UUID) {
-                byte[] bytes = row.getBytes(index);
-                ByteBuffer halves =
-                        bytes == null || bytes.length != UUID_BYTES ? null : ByteBuffer.wrap(bytes);
-                return halves == null ? null : new UUID(halves.getLong(), halves.getLong());
-            } else if (this == OTHER) {
-                return row.getObject(index);
-            }
-            String text = row.getString(index);
-            return text == null ? null : parse(text);
-        }
-
-        @Override
-        public void bind(PreparedStatement statement, int index, Object value) throws SQLException {
-            if (this == BINARY_UUID && value instanceof UUID id) {
-                statement.setBytes(
-                        index,
-                        ByteBuffer.allocate(UUID_BYTES)
-                                .putLong(id.getMostSignificantBits())
-                                .putLong(id.getLeastSignificantBits())
-                                .array());
-            } else {
-                statement.setObject(index, value);
-            }
-        }
-    }
+    /** The types that the database reports. */
+    private record Types(ValueType id, ValueType number, boolean allowsNull, ValueType series) {}
 
     /** The column of the number takes any value that it has, and stores digits as an integer. */
     private record NumberType(boolean isText) implements ColumnType {
@@ -137,123 +87,170 @@ public record JdbcColumns(
     public TableDescription describe(
             Connections connections, SequenceName sequence, @Nullable String database)
             throws SQLException {
-        List<Kind> kinds =
-                connections.lend(
+        Probes probes = new Probes(connections, table);
+        String product =
+                probes.lend(
                         connection -> {
-                            try {
-                                return kinds(connection);
-                            } finally {
-                                if (!connection.isClosed() && !connection.getAutoCommit()) {
-                                    connection.rollback();
-                                }
-                            }
+                            int unused = requireCommittedReads(connection);
+                            return connection.getMetaData().getDatabaseProductName();
                         });
-        boolean storesText = kinds.get(1) != Kind.INTEGER;
+        UnaryOperator<String> escaped =
+                sql -> product.equals("PostgreSQL") ? QuestionMarks.escaped(sql) : sql;
+        Types types = types(probes, escaped);
+        boolean storesText = types.number != ValueType.INTEGER;
+        List<String> warnings = new ArrayList<>();
+        Column dates = date == null ? null : dates(date, new DateTypes(probes, product), warnings);
+        String order = orderBy != null ? orderBy : defaultOrder(probes, types.id, dates, warnings);
         String inKeys = table + '.' + number;
         return new TableDescription(
                 table,
                 sequence,
                 table,
-                new Column(id, kinds.get(0)),
-                kinds.get(0)::parse,
+                new Column(id, types.id),
+                types.id::parse,
                 key,
                 new Column(number, new NumberType(storesText)),
-                placeholder == null ? null : TableDescription.placeholder(placeholder, storesText),
-                series == null
-                        ? null
-                        : new Column(
-                                series,
-                                kinds.get(2) == Kind.BINARY_UUID ? Kind.BINARY_UUID : Kind.OTHER),
-                date == null ? null : new Column(date, Kind.DATE),
+                placeholder(probes, types, product),
+                series == null ? null : new Column(series, seriesType(types.series)),
+                dates,
                 null,
                 new Shape(
                         key != null,
                         storesText,
                         series != null,
                         date == null ? Dates.NONE : setsDate ? Dates.SET_IF_NULL : Dates.GIVEN),
-                where,
-                when,
+                escaped.apply(where),
+                escaped.apply(when),
                 TableDescription.ALL,
-                requireNonNullElse(orderBy, id),
-                new Naming(inKeys, inKeys, database, null));
+                escaped.apply(order),
+                new Naming(inKeys, inKeys, database, null),
+                warnings);
     }
 
-    /** Returns the kinds of the id, the number and the series. */
-    private List<Kind> kinds(Connection connection) throws SQLException {
-        int unused = requireCommittedReads(connection);
-        String sql =
-                "SELECT %s, %s, %s, %s, CASE WHEN (%s) AND (%s) THEN 1 ELSE 0 END FROM %s WHERE 1 = 0 ORDER BY %s"
+    /** A numeric series need not be an integer of 64 bits. */
+    private static ValueType seriesType(ValueType type) {
+        return type.isText()
+                ? ValueType.TEXT
+                : type == ValueType.BINARY_UUID ? type : ValueType.OTHER;
+    }
+
+    /** Its query also checks the names and the syntax of the other parts. */
+    private Types types(Probes probes, UnaryOperator<String> escaped) throws SQLException {
+        String columns =
+                "%s AS nextval_1, %s AS nextval_2, %s AS nextval_3, %s AS nextval_4, CASE WHEN (%s) AND (%s) THEN 1 ELSE 0 END AS nextval_5"
                         .formatted(
                                 id,
                                 number,
                                 requireNonNullElse(series, "NULL"),
                                 requireNonNullElse(date, "NULL"),
-                                where,
-                                when,
-                                table,
-                                requireNonNullElse(orderBy, id));
-        try (Statement statement = connection.createStatement();
-                ResultSet none = statement.executeQuery(sql)) {
-            ResultSetMetaData types = none.getMetaData();
-            List<Kind> kinds =
-                    List.of(
-                            kind(types, 1),
-                            kind(types, 2),
-                            series == null ? Kind.TEXT : kind(types, 3));
-            require(kinds.get(0) != Kind.OTHER, id, "must be an integer, a text or a UUID");
+                                escaped.apply(where),
+                                escaped.apply(when));
+        Types types =
+                probes.query(
+                        probes.select(columns)
+                                + " ORDER BY "
+                                + escaped.apply(requireNonNullElse(orderBy, id)),
+                        none -> {
+                            ResultSetMetaData found = none.getMetaData();
+                            return new Types(
+                                    ValueType.of(found, 1),
+                                    ValueType.of(found, 2),
+                                    found.isNullable(2) != ResultSetMetaData.columnNoNulls,
+                                    series == null ? ValueType.TEXT : ValueType.of(found, 3));
+                        });
+        require(types.id != ValueType.OTHER, id, "must be an integer, a text or a UUID");
+        require(
+                types.number == ValueType.INTEGER || types.number.isText(),
+                number,
+                "must be an integer or a text");
+        require(types.series != ValueType.OTHER, series, "must be an integer, a text or a UUID");
+        require(
+                key == null
+                        || probes.lend(connection -> KeyType.of(connection, table, key) != null),
+                key,
+                "must hold a UUID, as that type, as a text or as 16 bytes");
+        return types;
+    }
+
+    /** Returns the literal; null if only NULL stands for no number. */
+    private @Nullable String placeholder(Probes probes, Types types, String product)
+            throws SQLException {
+        if (placeholder == null) {
             require(
-                    List.of(Kind.INTEGER, Kind.TEXT, Kind.PADDED_TEXT).contains(kinds.get(1)),
-                    number,
-                    "must be an integer or a text");
-            require(
-                    placeholder != null || types.isNullable(2) != ResultSetMetaData.columnNoNulls,
+                    types.allowsNull,
                     number,
                     "must allow NULL, because a document commits without its number. Otherwise name the placeholder that it has until then");
-            require(kinds.get(2) != Kind.OTHER, series, "must be an integer, a text or a UUID");
-            require(
-                    date == null || types.getColumnTypeName(4).equalsIgnoreCase("date"),
-                    date,
-                    "must be a DATE, which is one day in every time zone");
-            require(
-                    placeholder == null
-                            || kinds.get(1) != Kind.INTEGER
-                            || placeholder.matches("-?[0-9]{1,18}"),
-                    number,
-                    "is an integer, so its placeholder must be one too");
-            require(
-                    key == null || KeyType.of(connection, table, key) != null,
-                    key,
-                    "must hold a UUID, as that type, as a text or as 16 bytes");
-            return kinds;
+            return null;
         }
+        require(
+                types.number.isText() || placeholder.matches("-?[0-9]{1,18}"),
+                number,
+                "is an integer, so its placeholder must be one too");
+        String value =
+                types.number == ValueType.PADDED_TEXT ? placeholder.stripTrailing() : placeholder;
+        // Oracle takes an empty text for NULL, so that no comparison with it is true.
+        boolean isNull =
+                value.isEmpty()
+                        && probes.holds(
+                                probes.select("CASE WHEN '' IS NULL THEN 1 ELSE 0 END, count(*)"));
+        return isNull ? null : TableDescription.placeholder(value, types.number.isText(), product);
+    }
+
+    private Column dates(String column, DateTypes types, List<String> warnings)
+            throws SQLException {
+        DateType type = types.of(column, timestampZone);
+        if (type == null) {
+            throw unsuitable(column, "must be a date, a timestamp, or a text such as 2026-03-02");
+        }
+        require(
+                !setsDate || types.takesDays(type),
+                column,
+                "cannot be set to today's date, because it is no DATE column. Leave out default-today (dateOrToday in Java), and let the application or a column default set the time when the row becomes final");
+        if (types.followsSession(type)) {
+            warnings.add(
+                    "the date %s of %s follows the time zone of the database session, which can differ between machines. Name the timestamp's column itself as the date, and give the sequence a TIME ZONE"
+                            .formatted(column, table));
+        }
+        return new Column(column, type);
+    }
+
+    /** Ids other than integers are often random, and tell nothing about a row's age. */
+    private String defaultOrder(
+            Probes probes, ValueType idType, @Nullable Column dates, List<String> warnings)
+            throws SQLException {
+        if (idType == ValueType.INTEGER) {
+            return id;
+        }
+        for (Map.Entry<String, String> column : probes.columns().entrySet()) {
+            String name = column.getKey();
+            if (CREATION_TIME.matcher(name).matches()
+                    && column.getValue().matches(".*(date|time|text|int).*")
+                    && !name.equalsIgnoreCase(date)) {
+                String quote =
+                        probes.lend(
+                                connection -> connection.getMetaData().getIdentifierQuoteString());
+                return quote + name + quote + ", " + id;
+            }
+        }
+        if (dates == null
+                || !(dates.type() instanceof DateType type)
+                || type.isCast()
+                || !(type.form().isZoned() || type.form().isLocal())) {
+            warnings.add(
+                    "the waiting rows of %s are numbered in the order of %s, which may be random. Set order-by to a column that tells their age, or to %s if that does"
+                            .formatted(table, id, id));
+        }
+        return id;
     }
 
     private void require(boolean condition, @Nullable String column, String rule)
             throws SQLException {
         if (!condition) {
-            throw new SQLException("the column " + column + " of " + table + " " + rule, "42804");
+            throw unsuitable(column, rule);
         }
     }
 
-    private static Kind kind(ResultSetMetaData types, int column) throws SQLException {
-        String name = types.getColumnTypeName(column);
-        if (name.equalsIgnoreCase("uuid")) {
-            return Kind.UUID_TYPE;
-        } else if (name.matches("(?i)(var)?binary( varying)?|raw")
-                && types.getPrecision(column) == Kind.UUID_BYTES) {
-            return Kind.BINARY_UUID;
-        }
-        return switch (types.getColumnType(column)) {
-            case Types.TINYINT,
-                    Types.SMALLINT,
-                    Types.INTEGER,
-                    Types.BIGINT,
-                    Types.NUMERIC,
-                    Types.DECIMAL ->
-                    Kind.INTEGER;
-            case Types.VARCHAR, Types.NVARCHAR, Types.LONGVARCHAR, Types.LONGNVARCHAR -> Kind.TEXT;
-            case Types.CHAR, Types.NCHAR -> Kind.PADDED_TEXT;
-            default -> Kind.OTHER;
-        };
+    private SQLException unsuitable(@Nullable String column, String rule) {
+        return new SQLException("the column " + column + " of " + table + " " + rule, "42804");
     }
 }

@@ -11,6 +11,7 @@ import java.sql.Types;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -27,7 +28,11 @@ public enum KeyType {
     ANY;
 
     private static final int BYTES = 16;
-    private static final Pattern DIGITS = Pattern.compile("\\p{XDigit}{32}");
+
+    /** Only what {@link #spellings} finds again. */
+    private static final Pattern SPELLING =
+            Pattern.compile(
+                    "(?=[^a-f]*$|[^A-F]*$)\\p{XDigit}{8}(-?)(?:\\p{XDigit}{4}\\1){3}\\p{XDigit}{12}");
 
     /** Returns null for a column that cannot hold a UUID. */
     public static @Nullable KeyType of(Connection connection, String table, String column)
@@ -50,7 +55,7 @@ public enum KeyType {
                         Types.LONGVARCHAR,
                         Types.LONGNVARCHAR ->
                         TEXT;
-                case Types.BINARY, Types.VARBINARY -> BINARY;
+                case Types.BINARY, Types.VARBINARY, Types.LONGVARBINARY -> BINARY;
                 default -> null;
             };
         }
@@ -64,16 +69,17 @@ public enum KeyType {
      */
     public static @Nullable UUID read(ResultSet row, int index) throws SQLException {
         Object value = row.getObject(index);
-        if (value == null || value.toString().isBlank()) {
-            return null;
-        }
-        String digits =
+        String text =
                 value instanceof byte[] bytes
                         ? HexFormat.of().formatHex(bytes)
-                        : value.toString().strip().replace("-", "");
-        if (!DIGITS.matcher(digits).matches()) {
-            throw new SQLException("its key is not a UUID", "22P02");
+                        : Objects.toString(value, "").stripTrailing();
+        if (text.isEmpty()) {
+            return null;
+        } else if (!SPELLING.matcher(text).matches()) {
+            throw new SQLException(
+                    "its key is not a UUID of 16 bytes, or of 32 digits in one case", "22P02");
         }
+        String digits = text.replace("-", "");
         UUID key =
                 new UUID(
                         HexFormat.fromHexDigitsToLong(digits, 0, BYTES),

@@ -63,7 +63,19 @@ final class NumberUpdates {
     }
 
     Map<Object, String> store(List<Change> changes, BooleanSupplier isInTime) throws SQLException {
-        boolean single = hasSingleStatement();
+        for (Change change : changes) {
+            String number = requireNonNull(change.after().number());
+            String literal =
+                    table.shape().storesText() ? Literals.text(number, database.product()) : number;
+            if (literal.equals(table.placeholder())) {
+                throw new DocumentTable.RowRefusal(
+                        new SQLException("it is the placeholder for no number", "22023"));
+            }
+        }
+        boolean single =
+                hasSingleStatement()
+                        && changes.stream().map(Change::before).noneMatch(Spellings::isRespelled);
+        boolean hasVersions = hasSingleStatement();
         Database.Lock skipping = database.clauses().skipping();
         Connections.Work<Map<Object, String>> work =
                 connection ->
@@ -71,7 +83,7 @@ final class NumberUpdates {
                                 ? Map.of()
                                 : single
                                         ? inOneStatement(connection, Batches.padded(changes))
-                                        : lockAndUpdate(connection, skipping, changes);
+                                        : lockAndUpdate(connection, skipping, hasVersions, changes);
         try {
             return single ? database.statement(true, work) : database.transaction(true, work);
         } catch (SQLException e) {
@@ -153,17 +165,27 @@ final class NumberUpdates {
     }
 
     private Map<Object, String> lockAndUpdate(
-            Connection connection, Database.Lock skipping, List<Change> changes)
+            Connection connection,
+            Database.Lock skipping,
+            boolean hasVersions,
+            List<Change> changes)
             throws SQLException {
         List<Object> ids =
                 Batches.padded(changes.stream().map(change -> change.before().id()).toList());
-        String lock = database.locking(queries.columns(false), skipping, queries.idIn(ids.size()));
+        String lock =
+                database.locking(
+                        queries.columns(hasVersions) + (hasVersions ? ", " + DURABLE : ""),
+                        skipping,
+                        queries.idIn(ids.size()));
         Set<Document> locked = Set.copyOf(queries.select(connection, lock, ids, 0));
         List<Change> made =
-                changes.stream().filter(change -> locked.contains(change.before())).toList();
+                changes.stream()
+                        .filter(change -> locked.contains(Spellings.asStored(change.before())))
+                        .toList();
         if (made.isEmpty()) {
             return Map.of();
         }
+        respell(connection, made);
         update(connection, made);
         // A trigger, or MySQL without strict mode, may have changed or cut a number.
         Map<Object, String> now = new HashMap<>();
@@ -183,6 +205,24 @@ final class NumberUpdates {
             stored.put(change.after().id(), wanted);
         }
         return stored;
+    }
+
+    private void respell(Connection connection, List<Change> changes) throws SQLException {
+        for (Change change : changes) {
+            if (Spellings.isRespelled(change.before())) {
+                String sql =
+                        "UPDATE %s SET %s = ? WHERE %s = ?"
+                                .formatted(
+                                        table.table(),
+                                        requireNonNull(table.series()).sql(),
+                                        table.id().sql());
+                try (PreparedStatement update = connection.prepareStatement(sql)) {
+                    update.setString(1, change.before().series());
+                    table.id().type().bind(update, 2, change.before().id());
+                    update.executeUpdate();
+                }
+            }
+        }
     }
 
     private void update(Connection connection, List<Change> changes) throws SQLException {

@@ -16,8 +16,8 @@ import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Selects rows as {@link Document}s. Thread-safe. */
@@ -26,11 +26,11 @@ public final class RowQueries {
     private static final int HIDDEN = 2;
 
     private final TableDescription table;
-    private final String columns;
-    private final String columnsWithVersion;
+    private final @Nullable DateColumn dates;
+    private final String state;
 
     /** Stands for an id that is NULL, or that the application's type cannot hold. */
-    record InvalidId(@Nullable String text) {
+    public record InvalidId(@Nullable String text) {
         @Override
         public String toString() {
             return String.valueOf(text);
@@ -39,18 +39,33 @@ public final class RowQueries {
 
     public RowQueries(TableDescription table) {
         this.table = table;
-        this.columns =
-                columnsBeforeVersion(table) + "NULL, " + requireNonNullElse(table.key(), "NULL");
-        this.columnsWithVersion =
-                columnsBeforeVersion(table)
-                        + version(table)
-                        + ", "
-                        + requireNonNullElse(table.key(), "NULL");
+        this.dates = table.date() == null ? null : new DateColumn(table, table.date());
+        this.state = state(table);
     }
 
-    /** The select list. */
+    /** Null if the table has no date. */
+    public @Nullable DateColumn dates() {
+        return dates;
+    }
+
+    /**
+     * The select list, which can change with {@link SqlTable#useZone}. Oracle cannot limit a query
+     * unless its columns have distinct names.
+     */
     public String columns(boolean withVersion) {
-        return withVersion ? columnsWithVersion : columns;
+        List<String> columns =
+                List.of(
+                        table.id().sql(),
+                        number(table),
+                        table.series() == null ? "NULL" : table.series().sql(),
+                        dates == null ? "NULL" : dates.selected(),
+                        table.tenant() == null ? "NULL" : table.tenant().sql(),
+                        state,
+                        withVersion ? version() : "NULL",
+                        requireNonNullElse(table.key(), "NULL"));
+        return IntStream.range(0, columns.size())
+                .mapToObj(i -> columns.get(i) + " AS nextval_" + (i + 1))
+                .collect(Collectors.joining(", "));
     }
 
     /** The number, with NULL for the placeholder. */
@@ -60,35 +75,29 @@ public final class RowQueries {
                 : "NULLIF(" + table.number().sql() + ", " + table.placeholder() + ")";
     }
 
-    /** A row with a number is final, unless it is another entity's. */
-    private static String columnsBeforeVersion(TableDescription table) {
-        return Stream.concat(
-                                Stream.of(table.id().sql(), number(table)),
-                                Stream.of(table.series(), table.date(), table.tenant())
-                                        .map(column -> column == null ? "NULL" : column.sql()))
-                        .collect(Collectors.joining(", "))
-                + ", CASE WHEN %s AND (%s) THEN 1 WHEN %s AND %s THEN %s ELSE 0 END, "
-                        .formatted(
-                                table.hasNumber(),
-                                table.scope(),
-                                table.lacksNumber(),
-                                table.isFinal(),
-                                table.visible().equals(TableDescription.ALL)
-                                        ? "1"
-                                        : "CASE WHEN " + table.visible() + " THEN 1 ELSE 2 END");
+    /** A row of the sequence with a number is final, unless that number looks like none. */
+    private static String state(TableDescription table) {
+        return "CASE WHEN %s AND (%s) THEN CASE WHEN %s THEN CASE WHEN (%s) THEN 1 ELSE 0 END ELSE 1 END WHEN %s AND %s THEN %s ELSE 0 END"
+                .formatted(
+                        table.hasNumber(),
+                        table.scope(),
+                        table.looksBlank(),
+                        table.when(),
+                        table.lacksNumber(),
+                        table.isFinal(),
+                        table.visible().equals(TableDescription.ALL)
+                                ? "1"
+                                : "CASE WHEN " + table.visible() + " THEN 1 ELSE 2 END");
     }
 
     /** In PostgreSQL, one text for all that a draw depends on, whatever the columns' types. */
     String version() {
-        return version(table);
-    }
-
-    private static String version(TableDescription table) {
-        return Stream.concat(
-                        Stream.of(table.series(), table.date(), table.tenant())
-                                .filter(Objects::nonNull)
-                                .map(Column::sql),
+        return Stream.of(
+                        Stream.ofNullable(table.series()).map(Column::sql),
+                        Stream.ofNullable(dates).map(DateColumn::version),
+                        Stream.ofNullable(table.tenant()).map(Column::sql),
                         Stream.ofNullable(table.key()))
+                .flatMap(part -> part)
                 .collect(Collectors.joining(", ", "CAST(ROW(", ") AS text)"));
     }
 
@@ -107,15 +116,15 @@ public final class RowQueries {
 
     /** As the other, for a statement whose last parameters are dates. */
     public List<Document> select(
-            Connection connection, String sql, List<Object> ids, List<LocalDate> dates, int limit)
+            Connection connection, String sql, List<Object> ids, List<LocalDate> days, int limit)
             throws SQLException {
         try (PreparedStatement query = connection.prepareStatement(sql)) {
             query.setMaxRows(limit);
             for (int i = 0; i < ids.size(); i++) {
                 table.id().type().bind(query, i + 1, ids.get(i));
             }
-            for (int i = 0; i < dates.size(); i++) {
-                requireNonNull(table.date()).type().bind(query, ids.size() + i + 1, dates.get(i));
+            for (int i = 0; i < days.size(); i++) {
+                requireNonNull(table.date()).type().bind(query, ids.size() + i + 1, days.get(i));
             }
             List<Document> rows = new ArrayList<>();
             try (ResultSet row = query.executeQuery()) {
@@ -132,10 +141,20 @@ public final class RowQueries {
         Object id = table.id().type().read(row, 1);
         String number = Document.text(table.number().type().read(row, 2));
         int state = row.getInt(6);
+        String problem =
+                state == HIDDEN
+                        ? "it is final, but a restriction or a soft delete hides it from the application. Make it visible, or exclude such rows with when"
+                        : null;
+        LocalDate date = null;
+        try {
+            date = dates == null ? null : dates.read(row, 4);
+        } catch (SQLException | RuntimeException e) {
+            problem = state == DRAFT ? null : "its date cannot be read: " + e.getMessage();
+        }
         if (id == null) {
-            return Document.of(new InvalidId(row.getString(1)), number)
-                    .withProblem(
-                            "an id must not be NULL, a numeric one must be an integer of 64 bits, and a binary one a UUID");
+            id = new InvalidId(row.getString(1));
+            problem =
+                    "an id must not be NULL, a numeric one must be an integer of 64 bits, and a binary one a UUID";
         }
         try {
             return new Document(
@@ -145,17 +164,15 @@ public final class RowQueries {
                             ? table.naming().tenant()
                             : value(table.tenant(), row, 5),
                     Document.text(value(table.series(), row, 3)),
-                    (LocalDate) value(table.date(), row, 4),
+                    date,
                     number,
                     state != DRAFT,
                     requireNonNullElse(row.getString(7), ""),
-                    state == HIDDEN
-                            ? "it is final, but a restriction or a soft delete hides it from the application. Make it visible, or exclude such rows with when"
-                            : null);
+                    problem);
         } catch (SQLException | RuntimeException e) {
             Document unreadable =
                     Document.of(id, number)
-                            .withProblem("its key, series, date or tenant cannot be read: " + e);
+                            .withProblem("its key, series or tenant cannot be read: " + e);
             return state == DRAFT ? unreadable.asDraft() : unreadable;
         }
     }

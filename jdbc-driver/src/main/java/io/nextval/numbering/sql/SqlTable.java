@@ -15,6 +15,9 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -39,6 +42,8 @@ public final class SqlTable implements DocumentTable {
     private final RowQueries queries;
     private final NumberUpdates updates;
     private final KeyLookups lookups;
+    private final DueSearch search;
+    private final Spellings spellings;
 
     /** The rows of the last search that no id can select. */
     private volatile Map<Object, Document> invalid = Map.of();
@@ -51,6 +56,8 @@ public final class SqlTable implements DocumentTable {
         this.queries = new RowQueries(table);
         this.updates = new NumberUpdates(database, table, queries);
         this.lookups = new KeyLookups(database, table, queries, new Triggers(database, table));
+        this.search = new DueSearch(database, table, queries);
+        this.spellings = new Spellings(database, table);
     }
 
     /** Locks a row in the caller's transaction, and returns its number; null if it has none. */
@@ -106,13 +113,35 @@ public final class SqlTable implements DocumentTable {
     }
 
     @Override
+    public boolean needsZone() {
+        DateColumn dates = queries.dates();
+        return dates != null && dates.hasInstants() && !table.sequence().hasTenant();
+    }
+
+    @Override
+    public void useZone(@Nullable ZoneId zone) {
+        DateColumn dates = queries.dates();
+        if (dates != null) {
+            dates.useZone(zone);
+        }
+    }
+
+    /** Call {@link #useZone} first. */
+    @Override
     public List<String> warnings() throws SQLException {
-        return new TableChecks(this).warnings();
+        List<String> warnings = new ArrayList<>(new TableChecks(this).warnings());
+        warnings.addAll(table.warnings());
+        DateColumn dates = queries.dates();
+        if (dates != null) {
+            warnings.addAll(DateWarnings.of(database, table, dates));
+        }
+        return warnings;
     }
 
     @Override
     public List<Document> withKeys(List<UUID> keys) throws SQLException {
-        return lookups.rows(keys, queries.columns(updates.hasSingleStatement()));
+        return spellings.unified(
+                lookups.rows(keys, queries.columns(updates.hasSingleStatement())), true);
     }
 
     @Override
@@ -179,7 +208,12 @@ public final class SqlTable implements DocumentTable {
             found =
                     switch (freshness) {
                         case ANY -> database.statement(false, query);
-                        case PRIMARY -> database.onPrimary(query);
+                        case PRIMARY ->
+                                database.selectOnPrimary(
+                                        pin ->
+                                                connection ->
+                                                        queries.select(
+                                                                connection, sql + pin, padded, 0));
                         case LOCKED ->
                                 locksAlone
                                         ? database.statement(false, query)
@@ -191,7 +225,7 @@ public final class SqlTable implements DocumentTable {
                     : database.classified(
                             e, database.locking(columns, database.clauses().waiting(), "1 = 0"));
         }
-        for (Document row : reviewed(found)) {
+        for (Document row : spellings.unified(reviewed(found), true)) {
             rows.merge(
                     row.id(),
                     row,
@@ -204,7 +238,11 @@ public final class SqlTable implements DocumentTable {
     }
 
     private List<Document> reviewed(List<Document> rows) {
-        Predicate<Document> needsReview = row -> row.isDue() && row.problem() == null;
+        Predicate<Document> needsReview =
+                row ->
+                        row.isFinal()
+                                && row.problem() == null
+                                && (row.number() == null || Document.BLANKS.contains(row.number()));
         Iterator<Document> reviewed =
                 owner.review(rows.stream().filter(needsReview).toList()).iterator();
         return rows.stream().map(row -> needsReview.test(row) ? reviewed.next() : row).toList();
@@ -213,7 +251,9 @@ public final class SqlTable implements DocumentTable {
     @Override
     public List<Document> due(int limit) throws SQLException {
         List<Document> due = due("", List.of(), oldestFirst(), limit);
-        if (due.size() >= limit && !table.laneColumns().isEmpty()) {
+        if (due.size() < limit) {
+            search.sweepIfDue(oldestFirst(), limit);
+        } else if (!table.laneColumns().isEmpty()) {
             String byTurns =
                     "ROW_NUMBER() OVER (PARTITION BY %s ORDER BY %s)"
                             .formatted(String.join(", ", table.laneColumns()), oldestFirst());
@@ -233,14 +273,35 @@ public final class SqlTable implements DocumentTable {
 
     @Override
     public List<Document> dueBefore(Document row, int limit) throws SQLException {
-        StringBuilder condition =
-                new StringBuilder(comparedWithRow(requireNonNull(table.date()).sql(), "<"));
-        table.laneColumns().forEach(column -> condition.append(comparedWithRow(column, "=")));
-        return due(
-                condition.toString(),
-                Collections.nCopies(1 + table.laneColumns().size(), row.id()),
-                oldestFirst(),
-                limit);
+        List<String> conditions = new ArrayList<>();
+        if (!requireNonNull(queries.dates()).hasInstants()) {
+            conditions.add(comparedWithRow(requireNonNull(table.date()).sql(), "<"));
+        }
+        table.laneColumns().forEach(column -> conditions.add(comparedWithRow(column, "=")));
+        List<Object> ids = Collections.nCopies(conditions.size(), row.id());
+        LocalDate day = requireNonNull(row.date());
+        return due(String.join("", conditions), ids, oldestFirst(), limit).stream()
+                .filter(each -> each.date() != null && each.date().isBefore(day))
+                .toList();
+    }
+
+    @Override
+    public List<Document> blank(int limit) throws SQLException {
+        String sql =
+                "SELECT %s FROM %s WHERE %s AND %s AND %s"
+                        .formatted(
+                                queries.columns(false),
+                                table.table(),
+                                table.looksBlank(),
+                                table.hasNumber(),
+                                table.isFinal());
+        return reviewed(
+                        database.statement(
+                                false,
+                                connection -> queries.select(connection, sql, List.of(), limit)))
+                .stream()
+                .filter(Document::isFinal)
+                .toList();
     }
 
     /** A condition whose parameter is the id of the other row. */
@@ -256,23 +317,12 @@ public final class SqlTable implements DocumentTable {
     /** If the owner decides what is final, the drafts must not use up the limit. */
     private List<Document> due(String condition, List<Object> ids, String order, int limit)
             throws SQLException {
-        String sql =
-                "SELECT %s FROM %s WHERE %s AND %s%s ORDER BY %s"
-                        .formatted(
-                                queries.columns(false),
-                                table.table(),
-                                table.lacksNumber(),
-                                table.isFinal(),
-                                condition,
-                                order);
-        for (int rowsMax = limit; ; rowsMax = 0) {
-            int max = rowsMax;
-            List<Document> rows =
-                    database.onPrimary(connection -> queries.select(connection, sql, ids, max));
+        for (int max = limit; ; max = 0) {
+            List<Document> rows = search.select(condition, ids, order, max);
             List<Document> due =
                     reviewed(rows).stream().filter(Document::isFinal).limit(limit).toList();
             if (due.size() == limit || rows.size() < limit || max == 0) {
-                return due;
+                return spellings.unified(due, false);
             }
         }
     }
@@ -281,7 +331,9 @@ public final class SqlTable implements DocumentTable {
     public Map<Object, String> store(List<Change> changes, BooleanSupplier isInTime)
             throws SQLException {
         try {
-            return updates.store(changes, isInTime);
+            Map<Object, String> stored = updates.store(changes, isInTime);
+            search.stored(stored.size());
+            return stored;
         } finally {
             owner.changed(changes.stream().map(Change::after).toList());
         }
@@ -290,30 +342,36 @@ public final class SqlTable implements DocumentTable {
     @Override
     public String updateStatement(Document row) {
         String number = requireNonNull(row.number());
-        boolean setsDate =
-                row.date() != null && table.date() != null && !table.date().sql().startsWith("(");
+        String product = database.knownProduct();
+        String date = dateAssignment(row);
         return "UPDATE %s SET %s = %s%s WHERE %s = %s AND %s"
                 .formatted(
                         table.table(),
                         table.number().sql(),
-                        shape().storesText() ? literal(number) : number,
-                        setsDate
-                                ? ", "
-                                        + requireNonNull(table.date()).sql()
-                                        + " = '"
-                                        + row.date()
-                                        + "'"
-                                : "",
+                        shape().storesText() ? Literals.text(number, product) : number,
+                        date == null ? "" : ", " + date,
                         table.id().sql(),
-                        row.id() instanceof Number ? row.id() : literal(row.id().toString()),
+                        Literals.id(row.id(), table.id().type(), product),
                         table.lacksNumber());
     }
 
-    private String literal(String text) {
-        return '\''
-                + (database.escapesBackslashes() ? text.replace("\\", "\\\\") : text)
-                        .replace("'", "''")
-                + '\'';
+    /** A timestamp keeps its time of day, unless the row is known to have another day. */
+    private @Nullable String dateAssignment(Document row) {
+        DateColumn dates = queries.dates();
+        if (dates == null || row.date() == null) {
+            return null;
+        }
+        try {
+            Document now =
+                    dates.hasInstants()
+                            ? read(List.of(row.id()), Freshness.PRIMARY).get(row.id())
+                            : null;
+            return now != null && row.date().equals(now.date())
+                    ? null
+                    : dates.assignment(row.date());
+        } catch (SQLException e) {
+            return null; // the next read reports the error
+        }
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.nextval.numbering.sql;
 
+import io.nextval.numbering.Document;
 import io.nextval.numbering.DocumentTable.Dates;
 import io.nextval.numbering.DocumentTable.Shape;
 import io.nextval.numbering.SequenceName;
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -24,6 +26,7 @@ import java.util.stream.Stream;
  * @param when the condition for a final document
  * @param visible the condition for a final document that the application can see
  * @param orderBy what tells the age of the documents of one date
+ * @param warnings about weaknesses of the description, each with its remedy
  */
 public record TableDescription(
         String name,
@@ -42,9 +45,50 @@ public record TableDescription(
         String when,
         String visible,
         String orderBy,
-        Naming naming) {
+        Naming naming,
+        List<String> warnings) {
     /** A condition that all rows fulfil. */
     public static final String ALL = "1 = 1";
+
+    /** A description without warnings. */
+    public TableDescription(
+            String name,
+            SequenceName sequence,
+            String table,
+            Column id,
+            Function<String, @Nullable Object> ids,
+            @Nullable String key,
+            Column number,
+            @Nullable String placeholder,
+            @Nullable Column series,
+            @Nullable Column date,
+            @Nullable Column tenant,
+            Shape shape,
+            String scope,
+            String when,
+            String visible,
+            String orderBy,
+            Naming naming) {
+        this(
+                name,
+                sequence,
+                table,
+                id,
+                ids,
+                key,
+                number,
+                placeholder,
+                series,
+                date,
+                tenant,
+                shape,
+                scope,
+                when,
+                visible,
+                orderBy,
+                naming,
+                List.of());
+    }
 
     /** A column, or an expression with one value for each row. */
     public record Column(String sql, ColumnType type) {}
@@ -60,9 +104,18 @@ public record TableDescription(
     public record Naming(
             String table, String legacyTable, @Nullable String database, @Nullable Object tenant) {}
 
-    /** Returns a placeholder as a literal. It must be an integer unless the column is a text. */
+    /** Returns a placeholder as a literal of standard SQL. */
     public static String placeholder(String value, boolean isText) {
-        return isText ? "'" + value.replace("'", "''") + "'" : Long.toString(Long.parseLong(value));
+        return placeholder(value, isText, "");
+    }
+
+    /**
+     * Returns a placeholder as a literal. It must be an integer unless the column is a text.
+     *
+     * @param product the database, as its JDBC driver names it
+     */
+    public static String placeholder(String value, boolean isText, String product) {
+        return isText ? Literals.text(value, product) : Long.toString(Long.parseLong(value));
     }
 
     /** The table that a tenant's connections lead to. */
@@ -84,7 +137,8 @@ public record TableDescription(
                 when,
                 visible,
                 orderBy,
-                new Naming(naming.table, naming.legacyTable, naming.database, of));
+                new Naming(naming.table, naming.legacyTable, naming.database, of),
+                warnings);
     }
 
     /** The condition for a row without a number. */
@@ -99,6 +153,14 @@ public record TableDescription(
         return placeholder == null
                 ? number.sql + " IS NOT NULL"
                 : number.sql + " <> " + placeholder;
+    }
+
+    /** The condition for a number that is one of {@link Document#BLANKS}, or a space. */
+    String looksBlank() {
+        return shape.storesText()
+                ? Stream.concat(Document.BLANKS.stream(), Stream.of(" "))
+                        .collect(Collectors.joining("', '", number.sql + " IN ('", "')"))
+                : number.sql + " = 0";
     }
 
     /** The condition for a row of the sequence that is no draft. */

@@ -90,7 +90,7 @@ final class TableOptions {
             names = "--when",
             paramLabel = "SQL",
             description =
-                    "Condition for a row of --table that needs a number, such as status <> 'draft'."
+                    "Condition for a row of --table that needs a number, such as finalized_at IS NOT NULL."
                             + " It must hold in all later states of the row. Default: every row.")
     private @Nullable String when;
 
@@ -98,7 +98,7 @@ final class TableOptions {
             names = "--order-by",
             paramLabel = "SQL",
             description =
-                    "Columns that order the waiting rows of one date, oldest first. Default: the id.")
+                    "Columns that order the waiting rows of one date, oldest first. Default: the id, after a column such as created_at if the id is no integer.")
     private @Nullable String orderBy;
 
     @Option(
@@ -218,7 +218,6 @@ final class TableOptions {
         put(values, TableKey.DATABASE_NAME, databaseName);
         put(values, TableKey.ID_COLUMN, id);
         put(values, TableKey.DEFAULT_TODAY, defaultToday ? "true" : null);
-
         put(values, TableKey.PLACEHOLDER, "".equals(placeholder) ? "''" : placeholder);
         put(values, TableKey.TIMESTAMP_ZONE, timestampZone);
         put(values, TableKey.WHERE, where);

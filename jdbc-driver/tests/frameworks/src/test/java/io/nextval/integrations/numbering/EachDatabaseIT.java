@@ -17,27 +17,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import static java.util.Objects.requireNonNull;
-
 import io.nextval.integrations.Interruptions;
 import io.nextval.integrations.Postgres;
+import io.nextval.integrations.numbering.Engines.Engine;
 import io.nextval.jdbc.DocumentNumberer;
 import io.nextval.mariadb.MariaDb;
 import io.nextval.numbering.Backlog;
 
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.EnumSource.Mode;
 
 import java.io.IOException;
 import java.lang.reflect.Proxy;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -60,50 +54,13 @@ import javax.sql.DataSource;
 final class EachDatabaseIT {
     @RegisterExtension static final Postgres POSTGRES = new Postgres("each_database");
     @RegisterExtension static final MariaDb MARIADB = new MariaDb("shop");
-    @TempDir static Path directory;
-
-    private static @Nullable MySql mySql;
-
+    @RegisterExtension static final Engines ENGINES = new Engines(POSTGRES, MARIADB);
     @RegisterExtension final Lab lab = new Lab();
-
-    enum Engine {
-        POSTGRESQL,
-        MYSQL,
-        MARIADB,
-        /** That driver reports the version 5.5. */
-        MARIADB_WITH_MYSQL_DRIVER,
-        H2,
-        SQLITE
-    }
-
-    @AfterAll
-    static void stopMySql() {
-        if (mySql != null) {
-            mySql.close();
-        }
-    }
 
     /** Creates the table and the sequence, and returns the database's URL. */
     private static String create(Engine engine, String columns) throws Exception {
-        if (engine == Engine.MYSQL && mySql == null) {
-            mySql = new MySql(Files.createDirectories(directory.resolve("mysql")));
-        }
-        String url =
-                switch (engine) {
-                    case POSTGRESQL -> POSTGRES.url();
-                    case MYSQL -> requireNonNull(mySql).url("shop");
-                    case MARIADB -> MARIADB.url();
-                    case MARIADB_WITH_MYSQL_DRIVER -> MARIADB.mySqlUrl();
-                    case H2 -> "jdbc:h2:mem:each;DB_CLOSE_DELAY=-1";
-                    case SQLITE -> "jdbc:sqlite:" + directory.resolve("shop.db");
-                };
-        execute(
-                url,
-                "DROP VIEW IF EXISTS shown",
-                "DROP TABLE IF EXISTS invoice",
-                "CREATE TABLE invoice (" + columns + ")");
         cluster(SEQUENCE);
-        return url;
+        return ENGINES.create(engine, columns);
     }
 
     private static String create(Engine engine) throws Exception {

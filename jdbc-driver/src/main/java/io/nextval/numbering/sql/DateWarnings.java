@@ -1,0 +1,79 @@
+package io.nextval.numbering.sql;
+
+import io.nextval.numbering.sql.DateType.Form;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.List;
+
+/** Tells where the days of a table depend on a time zone that the user has not named. Stateless. */
+final class DateWarnings {
+    private DateWarnings() {}
+
+    static List<String> of(Database database, TableDescription table, DateColumn dates)
+            throws SQLException {
+        if (table.date() == null
+                || !(table.date().type() instanceof DateType type)
+                || !type.hasInstants()) {
+            return List.of();
+        }
+        String date = "the date " + table.date().sql() + " of " + table.name();
+        ZoneId zone = dates.zone();
+        if (zone == null && type.isCast()) {
+            return List.of(
+                    date
+                            + " follows the time zone of the database session, which can differ between machines, because "
+                            + dates.lackOfZone());
+        } else if (zone == null && (type.form().isZoned() || type.form().isLocal())) {
+            return List.of(
+                    "no row can be numbered: "
+                            + date
+                            + " is a timestamp, and "
+                            + dates.lackOfZone());
+        } else if (type.timestampZone() != null || type.form().isZoned()) {
+            return List.of();
+        } else if (type.form() == Form.SQLITE_DAY) {
+            return sample(database, table, type) instanceof Number
+                    ? List.of(
+                            "%s is stored as a number, whose day is read in the time zone of this JVM, %s. Set timestamp-zone to the zone of the application that writes it"
+                                    .formatted(date, ZoneId.systemDefault()))
+                    : List.of();
+        }
+        return zone != null
+                        && !zone.normalized().equals(ZoneOffset.UTC)
+                        && (type.form().isLocal() || mayLackOffset(sample(database, table, type)))
+                ? List.of(
+                        "%s has timestamps without an offset, which are taken for UTC and converted to %s. Set timestamp-zone to the zone in which the application stores them, even if that is UTC"
+                                .formatted(date, zone))
+                : List.of();
+    }
+
+    private static boolean mayLackOffset(@Nullable Object sample) {
+        return sample == null || sample.toString().matches("[\\d-]{10}[T ][\\d:.,]+ *");
+    }
+
+    /** Any date of the table; null if there is none. */
+    private static @Nullable Object sample(Database database, TableDescription table, DateType type)
+            throws SQLException {
+        String sql =
+                "SELECT %1$s FROM %2$s WHERE %1$s IS NOT NULL"
+                        .formatted(type.source(), table.table());
+        List<Object> found =
+                database.statement(
+                        false,
+                        connection -> {
+                            try (PreparedStatement query = connection.prepareStatement(sql)) {
+                                query.setMaxRows(1);
+                                try (ResultSet row = query.executeQuery()) {
+                                    return row.next() ? List.of(row.getObject(1)) : List.of();
+                                }
+                            }
+                        });
+        return found.isEmpty() ? null : found.get(0);
+    }
+}
