@@ -21,6 +21,7 @@ final class JdbcInvoices implements AutoCloseable {
         this.database = database;
         this.numberer =
                 DocumentNumberer.of(database, "invoice", "id", "code")
+                        .keyColumn("id")
                         .series("tenant")
                         .date("issued_on")
                         .start(clusterUrl, "invoices");
