@@ -21,6 +21,15 @@ public interface ColumnType {
      */
     void bind(PreparedStatement statement, int index, Object value) throws SQLException;
 
+    /**
+     * The part of a SET clause that stores a value. Both arguments are SQL.
+     *
+     * @param column what a query selects
+     */
+    default String assignment(String column, String value) {
+        return column + " = " + value;
+    }
+
     /** Whether a date can be an instant, whose day depends on the sequence's time zone. */
     default boolean hasInstants() {
         return false;

@@ -132,11 +132,13 @@ public final class DateColumn {
     @Nullable String assignment(LocalDate day) {
         String target = type == null ? column.sql() : type.source();
         ZoneId in = zone;
-        if (TableName.parse(target) == null) {
+        if (table.setsDate()) {
+            return column.assignment("'" + day + "'");
+        } else if (TableName.parse(target) == null) {
             return null;
         } else if (!hasInstants()
                 || (type != null && (type.form() == Form.TEXT || type.form() == Form.SQLITE_DAY))) {
-            return target + " = '" + day + "'";
+            return column.assignment("'" + day + "'");
         } else if (type == null || in == null) {
             return null;
         }

@@ -90,10 +90,9 @@ final class NumberUpdates {
             if (database.isConflict(e)) {
                 return Map.of();
             }
-            String number = table.number().sql();
+            String unchanged = table.number().assignment(table.number().sql());
             throw database.classified(
-                    e,
-                    "UPDATE " + table.table() + " SET " + number + " = " + number + " WHERE 1 = 0");
+                    e, "UPDATE " + table.table() + " SET " + unchanged + " WHERE 1 = 0");
         }
     }
 
@@ -105,16 +104,16 @@ final class NumberUpdates {
     private String singleStatement(int rows) {
         String id = table.id().sql();
         return """
-                UPDATE %s SET %s = nextval_number%s \
+                UPDATE %s SET %s%s \
                 FROM (VALUES %s) AS nextval_change (nextval_id, nextval_number, nextval_version%s) \
                 WHERE %s = nextval_id \
                 AND CASE WHEN %s = ANY (ARRAY(SELECT %s FROM %s WHERE %s FOR UPDATE SKIP LOCKED)) \
                 AND %s AND %s THEN %s END = nextval_version RETURNING %s, %s, %s"""
                 .formatted(
                         table.table(),
-                        table.number().sql(),
+                        table.number().assignment("nextval_number"),
                         table.setsDate()
-                                ? ", " + date().sql() + " = CAST(nextval_date AS date)"
+                                ? ", " + date().assignment("CAST(nextval_date AS date)")
                                 : "",
                         String.join(
                                 ", ",
@@ -227,11 +226,11 @@ final class NumberUpdates {
 
     private void update(Connection connection, List<Change> changes) throws SQLException {
         String sql =
-                "UPDATE %s SET %s = ?%s WHERE %s = ? AND %s"
+                "UPDATE %s SET %s%s WHERE %s = ? AND %s"
                         .formatted(
                                 table.table(),
-                                table.number().sql(),
-                                table.setsDate() ? ", " + date().sql() + " = ?" : "",
+                                table.number().assignment("?"),
+                                table.setsDate() ? ", " + date().assignment("?") : "",
                                 table.id().sql(),
                                 table.lacksNumber());
         try (PreparedStatement update = connection.prepareStatement(sql)) {

@@ -344,11 +344,14 @@ public final class SqlTable implements DocumentTable {
         String number = requireNonNull(row.number());
         String product = database.knownProduct();
         String date = dateAssignment(row);
-        return "UPDATE %s SET %s = %s%s WHERE %s = %s AND %s"
+        return "UPDATE %s SET %s%s WHERE %s = %s AND %s"
                 .formatted(
                         table.table(),
-                        table.number().sql(),
-                        shape().storesText() ? Literals.text(number, product) : number,
+                        table.number()
+                                .assignment(
+                                        shape().storesText()
+                                                ? Literals.text(number, product)
+                                                : number),
                         date == null ? "" : ", " + date,
                         table.id().sql(),
                         Literals.id(row.id(), table.id().type(), product),

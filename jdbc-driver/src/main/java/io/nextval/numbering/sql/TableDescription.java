@@ -91,7 +91,11 @@ public record TableDescription(
     }
 
     /** A column, or an expression with one value for each row. */
-    public record Column(String sql, ColumnType type) {}
+    public record Column(String sql, ColumnType type) {
+        String assignment(String value) {
+            return type.assignment(sql, value);
+        }
+    }
 
     /**
      * The parts of the table's name in keys, for as long as no numbered row shows that name.
