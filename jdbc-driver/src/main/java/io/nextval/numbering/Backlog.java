@@ -229,6 +229,17 @@ public final class Backlog {
         turns.park(lane, rows.stream().map(Document::id).toList(), clock.nanoTime());
     }
 
+    /** Puts rows back into their lane, which rests the longer the longer it has been stuck. */
+    synchronized void pause(Lane lane, List<Document> rows, long stuckNanos) {
+        rows.forEach(this::due);
+        turns.pause(lane, rows.stream().map(Document::id).toList(), retryTime(stuckNanos));
+    }
+
+    private long retryTime(long waitedNanos) {
+        return clock.nanoTime()
+                + Math.max(RETRY_NANOS_MIN, Math.min(RETRY_NANOS_MAX, waitedNanos / 4));
+    }
+
     synchronized void resumeLanes() {
         turns.resumeAll();
     }
@@ -236,8 +247,7 @@ public final class Backlog {
     /** Gives the row another turn, the later the longer it has waited. */
     public synchronized void postpone(Object id) {
         if (entries.containsKey(id)) {
-            long delay = Math.max(RETRY_NANOS_MIN, Math.min(RETRY_NANOS_MAX, waitedNanos(id) / 4));
-            turns.postpone(id, clock.nanoTime() + delay);
+            turns.postpone(id, retryTime(waitedNanos(id)));
         }
     }
 

@@ -39,8 +39,16 @@ final class DateOrder {
     /** For each lane, the date before which no row of this table is due. */
     private final Map<Lane, LocalDate> completeBefore = new HashMap<>();
 
-    /** The same for the other tables. */
-    private final Map<Lane, LocalDate> othersCompleteBefore = new HashMap<>();
+    private final Map<Lane, Others> others = new HashMap<>();
+
+    /**
+     * What the other tables had due in a lane.
+     *
+     * @param earliest the date before which they had no due row
+     * @param count of their rows that this table has yielded to
+     * @param sinceNanos when the date or the count last changed
+     */
+    private record Others(LocalDate earliest, int count, long sinceNanos) {}
 
     /**
      * @param all the numberers that may share the sequence, perhaps with this table's
@@ -55,7 +63,7 @@ final class DateOrder {
             throws SQLException {
         if (completeBefore.size() >= LANES_MAX) {
             completeBefore.clear();
-            othersCompleteBefore.clear();
+            others.clear();
         }
         Set<Document> deferred = new HashSet<>();
         Set<Object> ids = documents.stream().map(Document::id).collect(Collectors.toSet());
@@ -92,14 +100,18 @@ final class DateOrder {
         return true;
     }
 
-    /** A row yields for a limited time, because the other table's numbering may be stuck. */
+    /**
+     * A row yields only while the other tables make progress, because their numbering may be stuck.
+     */
     private List<Document> yieldingToOtherTables(
             Sequence sequence, Lane lane, List<Document> rows, Map<Numberer, List<Document>> due) {
         Document last = rows.get(rows.size() - 1);
-        if (!movesForward(last, othersCompleteBefore.get(lane))) {
+        Others before = others.get(lane);
+        if (!movesForward(last, before == null ? null : before.earliest)) {
             return List.of();
         }
         LocalDate earliest = requireNonNull(last.date());
+        int count = 0;
         for (Numberer other : all.get()) {
             if (other.parts != parts && other.parts.sequences().drawsFrom(sequence.name())) {
                 for (Document row : due.computeIfAbsent(other, DateOrder::dueRows)) {
@@ -108,18 +120,24 @@ final class DateOrder {
                             && row.seriesOrEmpty().equals(lane.series())
                             && !other.parts.backlog().isTroubled(row.id())) {
                         earliest = row.date().isBefore(earliest) ? row.date() : earliest;
+                        count++;
                         other.hasten(row.id());
                     }
                 }
             }
         }
-        othersCompleteBefore.put(lane, earliest);
-        LocalDate latest = earliest;
-        List<Document> later = rows.stream().filter(row -> movesForward(row, latest)).toList();
-        if (later.isEmpty() || parts.backlog().waitedNanos(later.get(0).id()) > Draw.YOUNG_NANOS) {
+        long now = parts.clock().nanoTime();
+        boolean isStuck =
+                before != null && before.earliest.equals(earliest) && before.count == count;
+        Others found =
+                new Others(earliest, count, before != null && isStuck ? before.sinceNanos : now);
+        others.put(lane, found);
+        List<Document> later =
+                rows.stream().filter(row -> movesForward(row, found.earliest)).toList();
+        if (later.isEmpty() || now - found.sinceNanos > Draw.YOUNG_NANOS) {
             return List.of();
         }
-        later.forEach(row -> parts.backlog().postpone(row.id()));
+        parts.backlog().pause(lane, later, now - found.sinceNanos);
         return later;
     }
 

@@ -52,6 +52,7 @@ final class Turns {
     private final Set<Object> offered = new LinkedHashSet<>();
     private final Set<Object> retried = new LinkedHashSet<>();
     private final Map<Object, Long> postponedUntil = new LinkedHashMap<>();
+    private final Map<Lane, Long> pausedUntil = new LinkedHashMap<>();
     private final Set<Object> taken = new HashSet<>();
     private final TreeMap<Long, Lane> byLastArrival = new TreeMap<>();
     private final Map<Lane, Long> lastArrivals = new HashMap<>();
@@ -142,6 +143,13 @@ final class Turns {
         probeNanos = now + PROBE_NANOS;
     }
 
+    /** Parks a lane for a given time. */
+    void pause(Lane lane, Collection<Object> first, long untilNanos) {
+        putFirst(lane, first);
+        parked.put(lane, ready.remove(lane));
+        pausedUntil.put(lane, untilNanos);
+    }
+
     void resumeAll() {
         ready.putAll(parked);
         parked.clear();
@@ -169,6 +177,14 @@ final class Turns {
                 .map(Map.Entry::getKey)
                 .toList()
                 .forEach(this::offer);
+        for (Lane lane : List.copyOf(pausedUntil.keySet())) {
+            if (now - requireNonNull(pausedUntil.get(lane)) >= 0) {
+                pausedUntil.remove(lane);
+                if (parked.containsKey(lane)) {
+                    ready.put(lane, parked.remove(lane));
+                }
+            }
+        }
         if (!parked.isEmpty() && now - probeNanos >= 0) {
             Lane probed = parked.keySet().iterator().next();
             ready.put(probed, parked.remove(probed));
@@ -223,8 +239,10 @@ final class Turns {
             return 0;
         }
         long delay = parked.isEmpty() ? Scheduler.NEVER : probeNanos - now;
-        for (long until : postponedUntil.values()) {
-            delay = Math.min(delay, until - now);
+        for (Map<?, Long> times : List.of(postponedUntil, pausedUntil)) {
+            for (long until : times.values()) {
+                delay = Math.min(delay, until - now);
+            }
         }
         return delay;
     }
