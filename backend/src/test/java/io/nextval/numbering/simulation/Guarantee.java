@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /**
  * Checks the five statements of the guarantee for documents. It excuses only what {@code
- * docs/concepts/guarantees.md} lists as undetectable, and counts that.
+ * docs/reference/tables-without-a-key.md} lists as undetectable, and counts that.
  */
 final class Guarantee {
     /** For reading, waiting for a young number, and a lagging replica. */
@@ -38,16 +38,12 @@ final class Guarantee {
 
     private final Map<String, Integer> announcedDocuments = new HashMap<>();
     private final Map<Integer, String> announcedNumbers = new HashMap<>();
-    private final Map<Integer, ModelDatabase> announcedIn = new HashMap<>();
 
     /** The numbers that were open while a table that had lost rows showed no sign of that. */
     private final Set<String> openWithoutSign = new HashSet<>();
 
     /** The names of which a table has lost, or hidden, all numbers. */
     private final Set<String> lostNames = new HashSet<>();
-
-    /** The tables with a series of whose numbers none led to a key for a time. */
-    private final Set<ModelDatabase> mayMissName = new HashSet<>();
 
     /** The summarized numbers whose loss has left no evidence for a time. */
     private final Set<String> lostWithoutSign = new HashSet<>();
@@ -86,17 +82,12 @@ final class Guarantee {
         }
         twoDocuments(number, document, announcedDocuments.putIfAbsent(number, document));
         String earlier = announcedNumbers.putIfAbsent(document, number);
-        ModelDatabase first = announcedIn.computeIfAbsent(document, key -> database);
         if (earlier != null && !earlier.equals(number)) {
             if (lostNames.contains(nameOf(earlier)) || lostNames.contains(nameOf(number))) {
                 excuse("all numbers of a name were lost", number);
             } else if (world.drawnWithoutAName.contains(number)
                     && !nameOf(earlier).equals(nameOf(number))) {
                 excuse("a number was lost while instances disagreed on a new table's name", number);
-            } else if (first != database
-                    && (mayMissName.contains(first) || mayMissName.contains(database))
-                    && !nameOf(earlier).equals(nameOf(number))) {
-                excuse("a copy or its original took a new name", number);
             } else if (lostWithoutSign.contains(earlier)) {
                 excuse("a summarized number was lost without a sign", number);
             } else {
@@ -152,11 +143,6 @@ final class Guarantee {
                         .collect(Collectors.toSet());
         Set<String> names = namesOf(database.rows().values().stream());
         List<Row> kept = visible(database).filter(row -> shown.contains(row.number())).toList();
-        Set<String> keptSeries = kept.stream().map(Row::series).collect(Collectors.toSet());
-        if (database.rows().values().stream()
-                .anyMatch(row -> row.number() != null && !keptSeries.contains(row.series()))) {
-            mayMissName.add(database);
-        }
         names.removeAll(namesOf(kept.stream()));
         lostNames.addAll(names);
     }

@@ -12,6 +12,7 @@ import io.nextval.numbering.simulation.VirtualTime.Killed;
 
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +62,10 @@ final class Instance implements Scheduler {
                         new Log(logger),
                         new Numberer.Host(this, this, List::of),
                         Duration.ofNanos(World.INTERVAL));
+    }
+
+    LocalDate recentAfter() {
+        return world.recentAfter;
     }
 
     private boolean logged(String message) {

@@ -44,11 +44,17 @@ final class ModelDatabase {
 
     long lagNanos;
     boolean isFiltered;
+    boolean isGuarded;
     final Set<Object> hidden = new HashSet<>();
     final Set<Object> locked = new HashSet<>();
 
     /** The documents whose updates a constraint refuses. */
     final Set<Integer> refused = new HashSet<>();
+
+    /** The ids of the rows for which a scan of summarized numbers fails. */
+    final Set<Object> unscannable = new HashSet<>();
+
+    int scannedPages;
 
     /** When each row last became due, or lost an obstacle. */
     final Map<Object, Long> dueSince = new HashMap<>();

@@ -62,10 +62,17 @@ final class ModelTable implements DocumentTable, TableHistory {
                 () ->
                         new Origin(
                                 database.incarnation,
+                                database.incarnation,
+                                "",
                                 mapping + '@' + database.incarnation,
                                 legacyName(mapping, database),
                                 null,
                                 database.isFiltered));
+    }
+
+    @Override
+    public @Nullable OtherColumn otherColumn(String name, Object id) {
+        return null;
     }
 
     @Override
@@ -75,7 +82,7 @@ final class ModelTable implements DocumentTable, TableHistory {
 
     @Override
     public boolean isGuarded() {
-        return false;
+        return database.isGuarded;
     }
 
     @Override
@@ -162,6 +169,10 @@ final class ModelTable implements DocumentTable, TableHistory {
     public List<Document> numberedLike(
             Document like, @Nullable Days days, @Nullable Object below, int limit)
             throws SQLException {
+        database.scannedPages++;
+        if (database.unscannable.contains(like.id())) {
+            throw new SQLException("division by zero", "22012");
+        }
         return numbered(
                 "numberedLike " + like.id(),
                 row ->

@@ -36,7 +36,7 @@ final class StateMachineLedger implements Ledger, AccountHistory {
 
     @Override
     public Sequence describe(SequenceName name) throws SQLException {
-        Summaries summaries = cluster.summarizes() ? new Summaries(LocalDate.MAX) : null;
+        Summaries summaries = cluster.summarizes() ? new Summaries(instance.recentAfter()) : null;
         return instance.callCluster(
                 "describe",
                 () ->
@@ -152,6 +152,37 @@ final class StateMachineLedger implements Ledger, AccountHistory {
                 .sorted(Comparator.comparing(Account::key).reversed())
                 .limit(count)
                 .toList();
+    }
+
+    @Override
+    public List<Account> ofOtherNames(
+            SequenceName sequence, Set<String> names, boolean open, int count) throws SQLException {
+        return select(
+                        "ofOtherNames " + names,
+                        account ->
+                                account.state().equals(open ? "open" : "settled")
+                                        && hasOtherName(account.key(), names))
+                .stream()
+                .sorted(Comparator.comparing(Account::drawnMillis).reversed())
+                .limit(count)
+                .toList();
+    }
+
+    @Override
+    public List<Range> rangesOfOtherNames(SequenceName sequence, Set<String> names, int count)
+            throws SQLException {
+        return instance.callCluster(
+                "rangesOfOtherNames " + names,
+                () ->
+                        cluster.ranges().stream()
+                                .filter(range -> hasOtherName(range.lastKey(), names))
+                                .sorted(Comparator.comparing(Range::drawnMillis).reversed())
+                                .limit(count)
+                                .toList());
+    }
+
+    private static boolean hasOtherName(String key, Set<String> names) {
+        return !key.isEmpty() && names.stream().noneMatch(name -> key.startsWith(name + ':'));
     }
 
     @Override

@@ -62,6 +62,9 @@ final class World {
     /** The time that each call to the cluster takes, beside the random delays. */
     long clusterCallNanos;
 
+    /** A document of a later date is too young for a summary. A run has no such document. */
+    LocalDate recentAfter = LocalDate.MAX;
+
     private final Map<String, Long> counts;
     private final Deque<String> trace = new ArrayDeque<>();
     private final Set<String> drawn = new HashSet<>();

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The questions about past accounts that only the inference asks. Thread-safe. A sequence's name
@@ -33,6 +34,13 @@ public interface AccountHistory {
             throws SQLException;
 
     /**
+     * The open or settled accounts that were drawn last with the key of a row, and under none of
+     * these names. In a large sequence, it may miss settled ones.
+     */
+    List<Account> ofOtherNames(SequenceName sequence, Set<String> names, boolean open, int count)
+            throws SQLException;
+
+    /**
      * The summarized ranges of a series, in the order of their periods and draws.
      *
      * @param from leaves out the ranges with only earlier dates; null for none
@@ -45,6 +53,10 @@ public interface AccountHistory {
 
     /** As {@link #ofName}, for the ranges that show a last key. */
     List<Range> rangesOfName(SequenceName sequence, String name, int count) throws SQLException;
+
+    /** As {@link #ofOtherNames}, for the ranges that show a last key. */
+    List<Range> rangesOfOtherNames(SequenceName sequence, Set<String> names, int count)
+            throws SQLException;
 
     /** The number of a text; null if it has none. It requires SELECT on the sequence. */
     @Nullable Long numberOf(SequenceName sequence, String series, String text) throws SQLException;

@@ -12,6 +12,7 @@ import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** The {@link AccountHistory} of a cluster, through SQL. Thread-safe. */
 final class ClusterHistory implements AccountHistory {
@@ -68,6 +69,36 @@ final class ClusterHistory implements AccountHistory {
                 open ? "open" : "settled",
                 literal + ":%",
                 literal + "~%");
+    }
+
+    @Override
+    public List<Account> ofOtherNames(
+            SequenceName sequence, Set<String> names, boolean open, int count) throws SQLException {
+        List<Object> values = new ArrayList<>(List.of(open ? "open" : "settled"));
+        values.addAll(patterns(names));
+        return accounts.selectAmong(
+                sequence,
+                (open ? AccountCalls.OPEN : "") + " LIMIT " + SCANNED_MAX,
+                "state = ?" + latestOfOtherNames("key", names, count),
+                values.toArray());
+    }
+
+    @Override
+    public List<Range> rangesOfOtherNames(SequenceName sequence, Set<String> names, int count)
+            throws SQLException {
+        return ranges.select(
+                sequence, latestOfOtherNames("last_key", names, count), patterns(names));
+    }
+
+    /** Its parameters are the {@link #patterns}. */
+    private static String latestOfOtherNames(String column, Set<String> names, int count) {
+        return (" AND " + column + " LIKE '%@%:%'")
+                + (" AND " + column + " NOT LIKE ?").repeat(names.size())
+                + (" ORDER BY drawn_at DESC LIMIT " + count);
+    }
+
+    private static List<Object> patterns(Set<String> names) {
+        return names.stream().<Object>map(name -> likeLiteral(name) + ":%").toList();
     }
 
     private static String likeLiteral(String name) {

@@ -283,6 +283,8 @@ final class Drawing {
                         again.put(row, next.key());
                     } else if (verdict instanceof KnownKeys.Held held) {
                         draws.held.put(row, held.hold());
+                    } else if (verdict instanceof KnownKeys.Refused refused) {
+                        draws.refused.put(row, refused.cause());
                     } else {
                         draws.waiting.add(row);
                     }

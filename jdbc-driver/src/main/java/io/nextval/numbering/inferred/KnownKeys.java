@@ -16,7 +16,6 @@ import io.nextval.numbering.NumberRef;
 import io.nextval.numbering.RowKey;
 import io.nextval.numbering.Scheduler;
 import io.nextval.numbering.SequenceName;
-import io.nextval.numbering.inferred.Evidence.Pair;
 import io.nextval.numbering.inferred.TableNames.Names;
 import io.nextval.numbering.inferred.UnstoredDraws.Unstored;
 
@@ -60,8 +59,6 @@ final class KnownKeys {
 
     private record Seen(NumberRef number, long nanos) {}
 
-    private record Neighbours(boolean lackWholeAccount, boolean haveRanges) {}
-
     /** A row with the account of one of its keys. */
     record Known(Document row, Account account) {
         RowKey key() {
@@ -77,6 +74,9 @@ final class KnownKeys {
     record Wait() implements Verdict {}
 
     record DrawAgain(RowKey key) implements Verdict {}
+
+    /** The check of this row has failed. */
+    record Refused(SQLException cause) implements Verdict {}
 
     record Held(Hold hold) implements Verdict {
         Held(String reason, @Nullable Document earlier, @Nullable RowKey release) {
@@ -170,7 +170,7 @@ final class KnownKeys {
                     : hold(
                             names,
                             known,
-                            "that is settled. Either the row has lost its number, or another document had this id, before a failover or in a copy of the database");
+                            "that is settled. Either the row has lost its number, or another document had this id");
         } else if (isReleased(known, names)) {
             return store(known, Source.OWN);
         } else if (isUuid) {
@@ -183,7 +183,7 @@ final class KnownKeys {
             return hold(
                     names,
                     known,
-                    "that is open. The table lacks other numbers of that time, so another document with this id may have had it, before a failover or in a copy of the database");
+                    "that is open. The table lacks other numbers of that time, so another document with this id may have had it");
         }
         return store(known, Source.RESUMED);
     }
@@ -266,25 +266,14 @@ final class KnownKeys {
         Neighbours neighbours = losses.get(window);
         if (neighbours == null) {
             List<Account> around = sources.accounts().around(account, NEIGHBOURS);
-            neighbours =
-                    new Neighbours(
-                            evidence.pairs(around).stream()
-                                    .anyMatch(
-                                            pair ->
-                                                    names.include(pair.key().name())
-                                                            && isLost(pair)),
-                            around.stream().anyMatch(Account::isSummarized));
+            neighbours = Neighbours.of(around, evidence.pairs(around), names, table);
             losses.put(window, neighbours);
         }
-        if (neighbours.lackWholeAccount || !neighbours.haveRanges) {
-            return neighbours.lackWholeAccount;
+        boolean lacks = neighbours.showLossTo(known.row);
+        if (lacks || !neighbours.haveRanges()) {
+            return lacks;
         }
         return summarizedKeys.lacksNeighbours(sequence, names, known.row, account, NEIGHBOURS);
-    }
-
-    private static boolean isLost(Pair pair) {
-        return !pair.isOnRow()
-                && (!pair.account().isOpen() || pair.row() == null || pair.row().number() != null);
     }
 
     private static boolean hasSameDate(Known known) {

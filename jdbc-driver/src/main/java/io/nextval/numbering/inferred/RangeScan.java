@@ -250,8 +250,10 @@ final class RangeScan {
         return null;
     }
 
+    /** The key of another table's row can equal the id of one of this table's rows. */
     private boolean isOwn(RowKey key) {
-        return own.include(key.name()) || RowKey.isUuid(key.id());
+        return own.include(key.name())
+                || (RowKey.isUuid(key.id()) && !key.name().equals(RowKey.KEYED));
     }
 
     private Lost lost(Tally tally, long number, RowKey key, Document row) {

@@ -1,6 +1,7 @@
 package io.nextval.numbering.inferred;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import io.nextval.numbering.Document;
 import io.nextval.numbering.sql.Database;
@@ -21,12 +22,17 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The {@link TableHistory} of a table that is reached through JDBC. Thread-safe. */
 public final class SqlHistory implements TableHistory {
     private static final int LOCK_WAIT_SECONDS = 2;
     private static final long TRIGGERS_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    /** A key can come from any client, so only a plain identifier goes into a statement. */
+    private static final String COLUMN = "(\\p{L}[\\w$]*+|\"[\\w$]++\"|`[\\w$]++`|\\[[\\w$]++\\])";
 
     private final SqlTable rows;
     private final TableDescription table;
@@ -51,6 +57,51 @@ public final class SqlHistory implements TableHistory {
     }
 
     @Override
+    public @Nullable OtherColumn otherColumn(String name, Object id) throws SQLException {
+        String column = columnIn(name);
+        String select = "SELECT " + column + " FROM " + table.table() + " WHERE ";
+        if (column == null || !database.accepts(select + "1 = 0")) {
+            return null;
+        }
+        String value =
+                database.onPrimary(
+                        connection -> {
+                            try (PreparedStatement query =
+                                    connection.prepareStatement(select + queries.idIn(1))) {
+                                table.id().type().bind(query, 1, id);
+                                try (ResultSet row = query.executeQuery()) {
+                                    return row.next()
+                                            ? requireNonNullElse(
+                                                    Document.text(row.getObject(1)), "")
+                                            : "";
+                                }
+                            }
+                        });
+        String copy =
+                "UPDATE %1$s SET %2$s = %3$s WHERE %4$s AND %3$s IS NOT NULL"
+                        .formatted(
+                                table.table(), table.number().sql(), column, table.lacksNumber());
+        return value.isEmpty() ? null : new OtherColumn(column, value, copy);
+    }
+
+    /**
+     * The column in a name {@code table.column[.entity]@database} of this table's other columns.
+     */
+    private @Nullable String columnIn(String name) {
+        String number = table.number().sql();
+        String own = table.naming().table();
+        int end = own.lastIndexOf('.' + number);
+        Matcher parts =
+                Pattern.compile(
+                                Pattern.quote(own.substring(0, end + 1)) + COLUMN + "[.@]",
+                                Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CHARACTER_CLASS)
+                        .matcher(name);
+        return end >= 0 && parts.lookingAt() && !parts.group(1).equalsIgnoreCase(number)
+                ? parts.group(1)
+                : null;
+    }
+
+    @Override
     public boolean isGuarded() throws SQLException {
         return triggers().guard() != null;
     }
@@ -71,9 +122,7 @@ public final class SqlHistory implements TableHistory {
 
     @Override
     public List<Document> numbered(@Nullable Object below, int limit) throws SQLException {
-        return numbered("", List.of(), null, below, limit).stream()
-                .filter(row -> row.problem() == null && row.number() != null)
-                .toList();
+        return numbered("", List.of(), null, below, limit);
     }
 
     @Override

@@ -15,11 +15,13 @@ import io.nextval.numbering.RowKey;
 import io.nextval.numbering.SqlStates;
 import io.nextval.numbering.inferred.KnownKeys.DrawAgain;
 import io.nextval.numbering.inferred.KnownKeys.Held;
+import io.nextval.numbering.inferred.KnownKeys.Refused;
 import io.nextval.numbering.inferred.KnownKeys.Store;
 import io.nextval.numbering.inferred.KnownKeys.Verdict;
 import io.nextval.numbering.inferred.KnownKeys.Wait;
 import io.nextval.numbering.inferred.RangeScan.Lost;
 import io.nextval.numbering.inferred.TableNames.Names;
+import io.nextval.numbering.sql.Database;
 
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +38,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * Decides about rows that may have had a number which is summarized. The cluster takes such a row's
  * key for a new one, so the table must show that it has not lost the number. "Summarized keys" in
- * {@code docs/internals/numbering.md} has the argument. Used by one thread at a time.
+ * {@code docs/internals/inferred-keys.md} has the argument. Used by one thread at a time.
  */
 final class SummarizedKeys {
     private static final int PREDECESSORS = 128;
@@ -67,10 +69,10 @@ final class SummarizedKeys {
     /** Returns no verdict for a row that may draw as usual. An ordinary row causes no call. */
     Map<Document, Verdict> judge(Sequence sequence, Names names, List<Document> rows)
             throws SQLException {
-        Summaries summaries = sequence.summaries();
         Map<String, List<Document>> bySeries = new LinkedHashMap<>();
         for (Document row : rows) {
-            if (summaries != null && !isOrdinary(row, summaries)) {
+            if (!(row.date() == null && backlog.wasJustReported(row.id()))
+                    && needsCheck(sequence, row)) {
                 bySeries.computeIfAbsent(row.seriesOrEmpty(), first -> new ArrayList<>()).add(row);
             }
         }
@@ -78,34 +80,61 @@ final class SummarizedKeys {
         if (bySeries.size() > 2 && !sources.accounts().hasRanges(sequence.name())) {
             return verdicts; // one call in place of one for each series
         }
-        for (Map.Entry<String, List<Document>> each : bySeries.entrySet()) {
-            LocalDate earliest =
-                    each.getValue().stream()
-                            .map(row -> row.date() == null ? LocalDate.MIN : row.date())
-                            .min(Comparator.naturalOrder())
-                            .orElseThrow();
-            List<Range> ranges =
-                    sources.accounts()
-                            .ranges(
-                                    sequence.name(),
-                                    each.getKey(),
-                                    earliest.getYear() < 2
-                                            ? null
-                                            : earliest.minusMonths(EARLIER_MONTHS));
-            Series series = new Series(sequence, names, ranges);
-            for (Document row : each.getValue()) {
-                Verdict verdict = series.judge(row);
-                if (verdict != null) {
-                    verdicts.put(row, verdict);
+        for (List<Document> ofSeries : bySeries.values()) {
+            Series series = null;
+            for (Document row : ofSeries) {
+                try {
+                    if (series == null) {
+                        series = new Series(sequence, names, ranges(sequence, ofSeries));
+                    }
+                    Verdict verdict = series.judge(row);
+                    if (verdict != null) {
+                        verdicts.put(row, verdict);
+                    }
+                } catch (SQLException e) {
+                    verdicts.put(row, failed(sequence, e));
                 }
             }
         }
         return verdicts;
     }
 
-    private boolean isOrdinary(Document row, Summaries summaries) {
-        return backlog.wasJustReported(row.id())
-                && (row.date() == null || row.date().isAfter(summaries.recentAfter()));
+    /** A recent document is too young for a summary, and a guard keeps each row's number. */
+    private boolean needsCheck(Sequence sequence, Document row) throws SQLException {
+        Summaries summaries = sequence.summaries();
+        return summaries != null
+                && (row.date() == null || !row.date().isAfter(summaries.recentAfter()))
+                && !sources.history().isGuarded();
+    }
+
+    /** The ranges that can matter to these rows of one series. */
+    private List<Range> ranges(Sequence sequence, List<Document> rows) throws SQLException {
+        LocalDate earliest =
+                rows.stream()
+                        .map(row -> row.date() == null ? LocalDate.MIN : row.date())
+                        .min(Comparator.naturalOrder())
+                        .orElseThrow();
+        return sources.accounts()
+                .ranges(
+                        sequence.name(),
+                        rows.get(0).seriesOrEmpty(),
+                        earliest.getYear() < 2 ? null : earliest.minusMonths(EARLIER_MONTHS));
+    }
+
+    /** Any error of a check is the row's, unless it is an outage or asks for a retry. */
+    private static Verdict failed(Sequence sequence, SQLException e) throws SQLException {
+        if (Database.isOfServer(e) || SqlStates.of(e).matches("(NV|40)...")) {
+            throw e;
+        }
+        String finding =
+                "it may have lost a summarized number, and the numbers cannot be compared: "
+                        + e.getMessage();
+        return SqlStates.isDenied(e)
+                ? new Held(
+                        finding + ". Grant SELECT on the sequence " + sequence.name().readable(),
+                        null,
+                        null)
+                : new Refused(new SQLException(finding, SqlStates.of(e), e));
     }
 
     /** The ranges of one series, as one call has read them. */
@@ -130,23 +159,7 @@ final class SummarizedKeys {
 
         @Nullable Verdict judge(Document row) throws SQLException {
             List<Range> possible = possible(row);
-            if (possible.isEmpty()) {
-                return null;
-            }
-            try {
-                return judge(row, possible);
-            } catch (SQLException e) {
-                if (!SqlStates.isDenied(e)) {
-                    throw e;
-                }
-                return new Held(
-                        "it may have lost a summarized number, and the numbers cannot be compared: "
-                                + e.getMessage()
-                                + ". Grant SELECT on the sequence "
-                                + sequence.name().readable(),
-                        null,
-                        null);
-            }
+            return possible.isEmpty() ? null : judge(row, possible);
         }
 
         /** The ranges of the row's date, and the one before them. */
@@ -318,6 +331,9 @@ final class SummarizedKeys {
     @Nullable Boolean lacksNeighbours(
             Sequence sequence, Names names, Document row, Account open, int steps)
             throws SQLException {
+        if (!needsCheck(sequence, row)) {
+            return false;
+        }
         List<Range> near = new ArrayList<>();
         for (Range range : sources.accounts().ranges(sequence.name(), open.series(), null)) {
             long distance =

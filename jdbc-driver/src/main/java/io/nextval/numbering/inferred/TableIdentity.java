@@ -73,7 +73,7 @@ final class TableIdentity {
 
     private void warnIfEmptied(@Nullable Names before, Names now) {
         if (!now.isProven()
-                && RowKey.generation(now.current()) > 0
+                && (RowKey.generation(now.current()) > 0 || (before != null && before.isProven()))
                 && (before == null || !before.include(now.current()))) {
             log.write(
                     Level.WARNING,

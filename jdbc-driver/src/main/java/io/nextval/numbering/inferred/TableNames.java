@@ -46,6 +46,7 @@ final class TableNames {
     private final Ledger ledger;
     private final Sequences sequences;
     private final Evidence evidence;
+    private final NameSearch search;
 
     /**
      * The names of a table.
@@ -80,12 +81,14 @@ final class TableNames {
         this.ledger = sources.ledger();
         this.sequences = sequences;
         this.evidence = new Evidence(table);
+        this.search = new NameSearch(sources);
     }
 
     /**
      * @param due rows of the sequence that need a number; may be empty
      * @param before what this instance has derived last; null at its start
      * @param witness a row that is known to have a number; null if there is none
+     * @throws SQLException 42000 if rows are due, and the table has its numbers in another column
      */
     Names derive(
             SequenceName sequence,
@@ -94,22 +97,48 @@ final class TableNames {
             @Nullable Document witness)
             throws SQLException {
         Origin origin = sources.history().origin();
-        Set<Document> sample = new LinkedHashSet<>(sources.history().numbered(null, SAMPLED_ROWS));
+        List<Document> last = sources.history().numbered(null, SAMPLED_ROWS);
+        Set<Document> sample = new LinkedHashSet<>(last);
         if (!due.isEmpty() && !sample.isEmpty()) {
             sample.addAll(sources.history().numbered(due.get(0).id(), SAMPLED_ROWS));
         }
         if (witness != null) {
             sample.add(witness);
         }
+        boolean hasNumbers =
+                last.size() == SAMPLED_ROWS || sample.stream().anyMatch(TableNames::hasNumber);
+        sample.removeIf(row -> row.problem() != null || row.number() == null);
         List<Pair> proofs = sample.isEmpty() ? List.of() : proofs(sample, due, origin);
         if (!proofs.isEmpty()) {
             return of(proofs, origin);
         } else if (before != null
                 && before.isProven()
-                && !seemsEmptied(before, origin, due, witness)) {
+                && (hasNumbers || hasUuids(due) || !mayBeEmptied(before.origin(), origin))) {
             return before;
         }
-        return withoutProof(sequence, due, before, origin);
+        proofs = searchedProofs(sequence, due, origin);
+        return proofs.isEmpty()
+                ? withoutProof(sequence, due, hasNumbers, before, origin)
+                : of(proofs, origin);
+    }
+
+    private static boolean hasNumber(Document row) {
+        return row.number() != null && !Document.BLANKS.contains(row.number());
+    }
+
+    /** A sample can miss every number of the table, so a new name needs a search of all names. */
+    private List<Pair> searchedProofs(SequenceName name, List<Document> due, Origin origin)
+            throws SQLException {
+        Sequence sequence = sequences.describe(name);
+        if (sequence == null) {
+            return List.of();
+        }
+        List<Pair> pairs = search.pairs(sequence, each -> mayBeOwn(each, origin));
+        List<Pair> proofs = pairs.stream().filter(Pair::provesName).toList();
+        if (proofs.isEmpty() && !due.isEmpty()) {
+            search.requireNoOtherColumn(sequence, pairs);
+        }
+        return proofs;
     }
 
     /**
@@ -131,7 +160,7 @@ final class TableNames {
                 }
             }
         }
-        proofs.removeIf(pair -> !isOfDatabase(pair.key().name(), origin));
+        proofs.removeIf(pair -> !mayBeOwn(pair.key().name(), origin));
         return proofs;
     }
 
@@ -184,9 +213,13 @@ final class TableNames {
         return !table.shape().hasSeries() || !row.seriesOrEmpty().isEmpty();
     }
 
-    /** A configured name sets a copy apart from its original, whose numbers it has. */
-    private static boolean isOfDatabase(String name, Origin origin) {
-        return origin.database() == null || origin.database().equals(RowKey.database(name));
+    /**
+     * A configured name sets a copy apart from its original, whose numbers it has. In a table with
+     * a key column, the rows with keys say nothing about the name of the others.
+     */
+    private boolean mayBeOwn(String name, Origin origin) {
+        return !(table.shape().hasKey() && name.equals(RowKey.KEYED))
+                && (origin.database() == null || origin.database().equals(RowKey.database(name)));
     }
 
     /** The name that was used last wins, so instances with different names converge. */
@@ -207,23 +240,26 @@ final class TableNames {
     }
 
     /**
-     * A test empties its table, and then uses the ids again. On another server, or behind a filter,
-     * missing numbers have other explanations. UUIDs need no new name.
+     * A test empties its table, and then uses the ids again. On another server, missing numbers
+     * have other explanations. So they have behind a filter, unless the table's storage was
+     * replaced.
      */
-    private static boolean seemsEmptied(
-            Names before, Origin origin, List<Document> due, @Nullable Document witness) {
-        return witness == null
-                && origin.place().equals(before.origin().place())
-                && !origin.mayHideRows()
-                && !hasUuids(due);
+    private static boolean mayBeEmptied(Origin before, Origin now) {
+        return now.server().equals(before.server())
+                && (!now.mayHideRows() || !now.storage().equals(before.storage()));
     }
 
+    /** UUIDs need no new name. */
     private static boolean hasUuids(List<Document> rows) {
         return !rows.isEmpty() && rows.stream().allMatch(row -> RowKey.isUuid(row.id()));
     }
 
     private Names withoutProof(
-            SequenceName sequence, List<Document> due, @Nullable Names before, Origin origin)
+            SequenceName sequence,
+            List<Document> due,
+            boolean hasNumbers,
+            @Nullable Names before,
+            Origin origin)
             throws SQLException {
         int generation = 0;
         String interrupted = null;
@@ -241,9 +277,12 @@ final class TableNames {
             } else if (!sameUuids.isEmpty()) {
                 return Names.only(sameUuids.get(0).key().name(), false, origin);
             } else if (name.equals(origin.fresh()) && !settled.isEmpty()) {
-                // A name whose settled numbers are not in this table belongs to another.
-                boolean mayBeOwn = origin.mayHideRows() || hasUuids(due);
-                generation = RowKey.generation(settled.get(0).key().name()) + (mayBeOwn ? 0 : 1);
+                // The numbers are lost or hidden, or else they are another table's.
+                boolean keeps =
+                        origin.mayHideRows()
+                                || hasUuids(due)
+                                || (hasNumbers && !isContradicted(settled));
+                generation = RowKey.generation(settled.get(0).key().name()) + (keeps ? 0 : 1);
             } else if (!name.equals(origin.fresh())
                     && settled.isEmpty()
                     && !open.isEmpty()
@@ -266,6 +305,16 @@ final class TableNames {
                         : RowKey.withGeneration(origin.fresh(), generation),
                 false,
                 origin);
+    }
+
+    /**
+     * Whether a row has another number than its key of the latest generation, which comes first.
+     */
+    private static boolean isContradicted(List<Pair> settled) {
+        return settled.stream()
+                .filter(pair -> pair.key().name().equals(settled.get(0).key().name()))
+                .map(Pair::row)
+                .anyMatch(row -> row != null && hasNumber(row));
     }
 
     private List<Pair> pairsOf(SequenceName sequence, String name, boolean open)

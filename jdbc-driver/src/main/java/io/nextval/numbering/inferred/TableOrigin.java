@@ -41,8 +41,9 @@ public final class TableOrigin {
      * Where a table is.
      *
      * @param text is equal for two connections exactly if they lead to one table
+     * @param server see {@link Origin}, as for the storage
      */
-    public record Place(String text, boolean mayHideRows) {}
+    public record Place(String text, String server, String storage, boolean mayHideRows) {}
 
     public TableOrigin(SqlTable rows) {
         this.rows = rows;
@@ -63,6 +64,8 @@ public final class TableOrigin {
         if (configured != null) {
             return new Origin(
                     place.text,
+                    place.server,
+                    place.storage,
                     name(naming.table(), configured + tenant),
                     name(naming.legacyTable(), configured + tenant),
                     configured,
@@ -71,6 +74,8 @@ public final class TableOrigin {
         // Behind a policy, each tenant sees a table of its own.
         return new Origin(
                 place.text,
+                place.server,
+                place.storage,
                 name(naming.table(), digest(place.text) + (place.mayHideRows ? tenant : "")),
                 name(naming.legacyTable(), legacyDigest() + tenant),
                 null,
@@ -89,26 +94,30 @@ public final class TableOrigin {
         if (database.isPostgres() && name != null) {
             List<String> row =
                     query(
-                            "SELECT current_database(), extract(epoch FROM pg_postmaster_start_time()), oid FROM pg_class WHERE oid = to_regclass(?)",
+                            "SELECT current_database(), extract(epoch FROM pg_postmaster_start_time()), oid, relfilenode FROM pg_class WHERE oid = to_regclass(?)",
                             name.sql());
             if (!row.isEmpty()) {
-                return new Place(row.toString(), mayHideRows);
+                return new Place(
+                        row.subList(0, 3).toString(),
+                        row.subList(0, 2).toString(),
+                        row.get(3),
+                        mayHideRows);
             }
         }
         List<String> server = server();
         boolean isQualified = name != null && name.schema() != null;
         boolean catalogIsSchema = database.product().matches("MySQL|MariaDB");
-        return database.onPrimary(
-                connection ->
-                        new Place(
+        String text =
+                database.onPrimary(
+                        connection ->
                                 server
                                         + (isQualified && catalogIsSchema
                                                 ? ""
                                                 : "\0" + connection.getCatalog())
                                         + (isQualified ? "" : "\0" + connection.getSchema())
                                         + '\0'
-                                        + table.table(),
-                                mayHideRows));
+                                        + table.table());
+        return new Place(text, text, "", mayHideRows);
     }
 
     private List<String> server() throws SQLException {
@@ -183,7 +192,7 @@ public final class TableOrigin {
         try {
             return database.onPrimary(connection -> firstRow(connection, sql, values));
         } catch (SQLException e) {
-            if (Database.isOfServer(e)) {
+            if (!database.isUnsupported(e)) {
                 throw e;
             }
             return List.of();

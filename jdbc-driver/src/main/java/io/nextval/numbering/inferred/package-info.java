@@ -1,6 +1,6 @@
 /**
- * Infers the idempotency keys of rows that have no key column. Internal. "Tables without a key" in
- * {@code docs/internals/numbering.md} has the argument.
+ * Infers the idempotency keys of rows that have no key column. Internal. {@code
+ * docs/internals/inferred-keys.md} has the argument.
  *
  * <p>{@link InferredKeys} is the only entrance. It joins the table's name, which {@link TableNames}
  * derives from the numbers, with the row's id. Neither {@code io.nextval.numbering} nor its package

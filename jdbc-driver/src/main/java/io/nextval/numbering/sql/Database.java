@@ -11,9 +11,11 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
 import java.sql.SQLRecoverableException;
+import java.sql.SQLSyntaxErrorException;
 import java.sql.SQLTransientConnectionException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -23,8 +25,14 @@ import java.util.function.Function;
 public final class Database {
     private static final int MYSQL_LOCK_TIMEOUT = 1205;
     private static final String READ_ONLY = "25006";
+    private static final int MYSQL_UNKNOWN_VARIABLE = 1193;
+    private static final int SQLITE_ERROR = 1;
     private static final int SQLITE_BUSY = 5;
     private static final int SQLITE_LOCKED = 6;
+
+    /** Wrong syntax, no such function or column, no privilege, and READPAST at this isolation. */
+    private static final Set<Integer> SQL_SERVER_UNSUPPORTED =
+            Set.of(102, 153, 156, 195, 207, 229, 230, 297, 300, 650);
 
     private final Connections connections;
     private final TableDescription table;
@@ -236,17 +244,41 @@ public final class Database {
         return "";
     }
 
-    /** Whether the database runs a statement that affects no row. */
+    /**
+     * Whether the database runs a statement that affects no row.
+     *
+     * @throws SQLException unless the error {@link #isUnsupported says that it never will}
+     */
     public boolean accepts(String sql) throws SQLException {
         try {
             run(sql);
             return true;
         } catch (SQLException e) {
-            if (isOfServer(e)) {
+            if (!isUnsupported(e)) {
                 throw e;
             }
             return false;
         }
+    }
+
+    /**
+     * Whether an error means that the database lacks the syntax, a function, a variable or a
+     * column, or that the user lacks a privilege. Only such an error may select a fallback, because
+     * any other may be gone at the next attempt.
+     */
+    public boolean isUnsupported(SQLException error) throws SQLException {
+        // A table can be missing for a moment, while a migration replaces it.
+        if (isOfServer(error) || SqlStates.of(error).matches("42P01|42S0[234]")) {
+            return false;
+        }
+        int code = error.getErrorCode();
+        return SqlStates.of(error).matches("(42|0A)...|HYC00")
+                || switch (product()) {
+                    case "MySQL", "MariaDB" -> code == MYSQL_UNKNOWN_VARIABLE;
+                    case "SQLite" -> code == SQLITE_ERROR;
+                    case "Microsoft SQL Server" -> SQL_SERVER_UNSUPPORTED.contains(code);
+                    default -> error instanceof SQLSyntaxErrorException;
+                };
     }
 
     private void run(String sql) throws SQLException {
@@ -277,14 +309,14 @@ public final class Database {
 
     /**
      * Whether the connection, the server or its resources have failed, or a login or a write is
-     * refused.
+     * refused. A pooler that mixes up named statements (26000, 42P05) is such a failure too.
      */
     public static boolean isOfServer(SQLException error) {
         return error instanceof SQLRecoverableException
                 || (error instanceof SQLTransientConnectionException
                         && !SqlStates.of(error).matches("HY000|45..."))
                 || error instanceof SQLNonTransientConnectionException
-                || SqlStates.of(error).matches("(08|25|28|53|57|58)...|40003|70100");
+                || SqlStates.of(error).matches("(08|25|26|28|53|57|58)...|40003|42P05|70100");
     }
 
     /** Whether another transaction was in the way, and this one has been rolled back. */

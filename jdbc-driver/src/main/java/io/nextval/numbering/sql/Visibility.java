@@ -28,7 +28,7 @@ final class Visibility {
                     : !database.product().matches("MySQL|MariaDB|H2|SQLite")
                             || !database.onPrimary(connection -> isBaseTable(connection, name));
         } catch (SQLException e) {
-            if (Database.isOfServer(e)) {
+            if (!database.isUnsupported(e)) {
                 throw e;
             }
             return true;

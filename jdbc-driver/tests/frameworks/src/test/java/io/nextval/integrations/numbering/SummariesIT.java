@@ -157,6 +157,36 @@ final class SummariesIT {
         assertThat(number(numberer, 6)).isEqualTo("a/26-008");
     }
 
+    /** Without periods, a range has no dates, so it fits the date of every row. */
+    @Test
+    void todaysRowIsNotHeldForTheNumbersOfAnotherTable() throws SQLException {
+        summarize("bigint", "n", "WITH SERIES FORMAT 'INV-{N}'", dated());
+        POSTGRES.execute(
+                "CREATE TABLE credit_note AS SELECT * FROM invoice WHERE id = 3",
+                "DELETE FROM invoice WHERE id = 3",
+                "INSERT INTO credit_note VALUES (4, NULL, 'a', current_date)");
+
+        lab.start(
+                DocumentNumberer.of(lab.pool(POSTGRES.url()), "credit_note", "id", "code")
+                        .series("tenant")
+                        .date("day"));
+
+        awaitRows(POSTGRES.url(), "SELECT code FROM credit_note WHERE id = 4", "INV-7");
+    }
+
+    @Test
+    void anImpossibleDateStopsNoOtherRow() throws SQLException {
+        summarize("bigint", "n", OF_YEAR, dated());
+        POSTGRES.execute(
+                "INSERT INTO invoice VALUES (7, NULL, 'b', '20266-03-02'), (8, NULL, 'c', '0001-01-01 BC'),"
+                        + " (9, NULL, 'a', '2026-03-02')");
+
+        lab.start(dated());
+
+        awaitRows(POSTGRES.url(), "SELECT code FROM invoice WHERE id = 9", "a/26-007");
+        assertThat(lab.awaitLogged("invoice 7 ")).contains("cannot be numbered");
+    }
+
     private DocumentNumberer.Builder undated() {
         return lab.invoices(POSTGRES.url()).searchInterval(OFTEN);
     }

@@ -136,7 +136,7 @@ final class TableIdentityIT {
 
         try (DocumentNumberer copy = lab.invoices(OTHER.url()).start(CLUSTER, "inv")) {
             assertThatThrownBy(() -> number(copy, 2))
-                    .hasMessageContainingAll("is held", "in a copy of the database");
+                    .hasMessageContainingAll("is held", "another document had this id");
         }
         assertThat(number(lab.start(lab.invoices(OTHER.url()).databaseName("copy")), 2))
                 .isEqualTo("INV-3");
