@@ -6,12 +6,12 @@ import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.jspecify.annotations.Nullable;
 
 /** Draws nothing in the transaction. It notes the session, whose commit starts the numbering. */
-record AfterCommitMode(NextvalCluster cluster) implements NumberMode {
+record AfterCommitMode(NextvalCluster cluster, MappedAttribute attribute) implements NumberMode {
     @Override
     public @Nullable Object next(
             SharedSessionContractImplementor session, @Nullable Object entity) {
         cluster.documents(session).commits().see(session, requireNonNull(entity));
-        return null;
+        return attribute.placeholder();
     }
 
     @Override

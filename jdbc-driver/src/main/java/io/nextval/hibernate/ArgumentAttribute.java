@@ -10,7 +10,9 @@ import org.hibernate.type.Type;
 import org.jspecify.annotations.Nullable;
 
 import java.lang.reflect.Member;
+import java.time.DateTimeException;
 import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -44,6 +46,7 @@ final class ArgumentAttribute {
 
     private record Mapping(KeyForm form, boolean isTenantId) {}
 
+    private final Definition definition;
     private final String where;
     private final Role role;
     private final String attribute;
@@ -51,8 +54,9 @@ final class ArgumentAttribute {
     /** By entity name: subclasses share the generator of an id. */
     private final Map<String, Mapping> mappings = new ConcurrentHashMap<>();
 
-    private ArgumentAttribute(String where, Role role, String attribute) {
-        this.where = where;
+    private ArgumentAttribute(Definition definition, Role role, String attribute) {
+        this.definition = definition;
+        this.where = definition.where();
         this.role = role;
         this.attribute = attribute;
     }
@@ -68,7 +72,7 @@ final class ArgumentAttribute {
                         case DATE -> definition.date();
                     };
             if (!attribute.isEmpty()) {
-                named.add(new ArgumentAttribute(definition.where(), role, attribute));
+                named.add(new ArgumentAttribute(definition, role, attribute));
             }
         }
         return List.copyOf(named);
@@ -190,12 +194,21 @@ final class ArgumentAttribute {
     private void checkIsDate(Type type, List<Member> members) {
         Class<?> declared =
                 members.isEmpty() ? type.getReturnedClass() : Definition.type(members.get(0));
-        if (type.getReturnedClass() != LocalDate.class && declared != java.sql.Date.class) {
+        if (definition.afterCommit() && DateValues.isTimestamp(type.getReturnedClass())) {
+            try {
+                ZoneId unused = ZoneId.of(definition.options().timeZone());
+            } catch (DateTimeException e) {
+                throw new MappingException(
+                        subject()
+                                + " is a timestamp, whose day depends on a time zone; set timeZone to the sequence's TIME ZONE, such as \"Europe/Berlin\"");
+            }
+        } else if (type.getReturnedClass() != LocalDate.class && declared != java.sql.Date.class) {
             throw new MappingException(
                     subject()
                             + " has the type "
                             + declared.getTypeName()
-                            + ", which does not identify one calendar day in every time zone; use a LocalDate or a java.sql.Date");
+                            + ", which does not identify one calendar day in every time zone; use a LocalDate or a java.sql.Date"
+                            + (definition.afterCommit() ? ", or an Instant with timeZone" : ""));
         }
     }
 

@@ -1,5 +1,7 @@
 package io.nextval.hibernate;
 
+import io.nextval.numbering.Numberer;
+
 import org.hibernate.HibernateException;
 import org.hibernate.SessionEventListener;
 import org.hibernate.cache.spi.access.EntityDataAccess;
@@ -157,7 +159,7 @@ final class CommitListeners
     private static boolean isComplete(
             MappedAttribute attribute, EntityPersister persister, Object entity) {
         String date = attribute.definition().date();
-        return persister.getPropertyValue(entity, attribute.name()) != null
+        return !attribute.definition().isUnset(persister.getPropertyValue(entity, attribute.name()))
                 && (date.isEmpty() || persister.getPropertyValue(entity, date) != null);
     }
 

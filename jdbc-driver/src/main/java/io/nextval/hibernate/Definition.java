@@ -29,6 +29,7 @@ record Definition(
         boolean settle,
         String when,
         boolean afterCommit,
+        RowOptions rows,
         Class<? extends DocumentNumberer.Listener> listener) {
     private static final int ALLOCATION_MAX = 10_000;
 
@@ -67,6 +68,7 @@ record Definition(
                 annotation.settle(),
                 annotation.when(),
                 annotation.afterCommit(),
+                RowOptions.of(annotation),
                 annotation.listener());
     }
 
@@ -87,10 +89,14 @@ record Definition(
         return age;
     }
 
-    /** Whether a value of the attribute is no number: null, a blank text, or 0 in a primitive. */
+    /**
+     * Whether a value of the attribute is no number: null, a blank text, 0 in a primitive, or the
+     * placeholder.
+     */
     boolean isUnset(@Nullable Object value) {
         return value == null
                 || (value instanceof String text && text.isBlank())
+                || rows.isPlaceholder(value)
                 || (isPrimitive && value instanceof Number number && number.longValue() == 0);
     }
 
@@ -209,6 +215,7 @@ record Definition(
                 settle || other.settle,
                 when,
                 afterCommit || other.afterCommit,
+                rows,
                 listener);
     }
 

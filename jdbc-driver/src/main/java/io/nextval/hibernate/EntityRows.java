@@ -11,7 +11,6 @@ import org.hibernate.Session;
 import org.hibernate.persister.entity.EntityPersister;
 import org.jspecify.annotations.Nullable;
 
-import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -91,12 +90,5 @@ final class EntityRows {
             found.put(row[0], Document.of(row[0], Document.text(row[1])));
         }
         return found;
-    }
-
-    /** Null for anything but a date, such as the mark of a lazy attribute. */
-    static @Nullable LocalDate day(@Nullable Object date) {
-        return date instanceof java.sql.Date sql
-                ? sql.toLocalDate()
-                : date instanceof LocalDate local ? local : null;
     }
 }

@@ -72,6 +72,24 @@ record MappedAttribute(
                 .orElse(null);
     }
 
+    /** The value that the attribute has until it gets its number; null without a placeholder. */
+    @Nullable Object placeholder() {
+        String text = definition.rows().placeholder();
+        return text == null || type == IdType.STRING
+                ? text
+                : type.id(requireNonNull(IdType.number(text)), definition.sequence());
+    }
+
+    /** Whether the date is a timestamp. Requires {@link #isTopLevel}. */
+    boolean hasTimestamp() {
+        return !definition.date().isEmpty()
+                && DateValues.isTimestamp(
+                        requireNonNull(entity)
+                                .getProperty(definition.date())
+                                .getType()
+                                .getReturnedClass());
+    }
+
     /**
      * Whether the numbering may fill the date, because no UPDATE of a stale object can clear it
      * again.
@@ -82,6 +100,7 @@ record MappedAttribute(
                         ? null
                         : requireNonNull(entity).getProperty(definition.date()).getValue();
         return date != null
+                && !hasTimestamp()
                 && !date.hasFormula()
                 && date.isNullable()
                 && !date.hasAnyUpdatableColumns()

@@ -8,12 +8,10 @@ import io.nextval.jdbc.values.Parameters;
 import io.nextval.numbering.Document;
 import io.nextval.numbering.DocumentTable.Dates;
 import io.nextval.numbering.DocumentTable.Shape;
-import io.nextval.numbering.sql.ColumnType;
 import io.nextval.numbering.sql.SqlTable;
 import io.nextval.numbering.sql.TableDescription;
 import io.nextval.numbering.sql.TableDescription.Naming;
 
-import org.hibernate.HibernateException;
 import org.hibernate.annotations.CreationTimestamp;
 import org.hibernate.boot.Metadata;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
@@ -26,8 +24,6 @@ import org.hibernate.persister.entity.EntityPersister;
 import org.jspecify.annotations.Nullable;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.List;
@@ -53,38 +49,6 @@ final class MappedTable {
     private final TableDescription description;
     private final @Nullable Finality inJava;
 
-    /** Converts the values of a column through its mapping. */
-    private record MappedType(
-            SessionFactoryImplementor factory,
-            JdbcMapping mapping,
-            UnaryOperator<Object> read,
-            UnaryOperator<Object> written)
-            implements ColumnType {
-        @Override
-        public @Nullable Object read(ResultSet row, int index) throws SQLException {
-            Object value =
-                    mapping.getJdbcValueExtractor()
-                            .extract(row, index, factory.getWrapperOptions());
-            Object converted = value == null ? null : mapping.convertToDomainValue(value);
-            return converted == null ? null : read.apply(converted);
-        }
-
-        @Override
-        @SuppressWarnings("unchecked") // Hibernate's binder has no type argument
-        public void bind(PreparedStatement statement, int index, Object value) throws SQLException {
-            try {
-                mapping.getJdbcValueBinder()
-                        .bind(
-                                statement,
-                                mapping.convertToRelationalValue(written.apply(value)),
-                                index,
-                                factory.getWrapperOptions());
-            } catch (HibernateException e) {
-                throw new SQLException(e.getMessage(), "22003", e);
-            }
-        }
-    }
-
     /**
      * @param database the name that the user has configured; null if there is none
      */
@@ -103,9 +67,11 @@ final class MappedTable {
         String when =
                 definition.when().isEmpty()
                         ? TableDescription.ALL
-                        : definition.whenIsSql() ? definition.when() : condition(definition.when());
+                        : definition.whenIsSql()
+                                ? sql.prepared(definition.when())
+                                : condition(definition.when());
         this.inJava = when == null ? new Finality(definition, persister.getMappedClass()) : null;
-        String restriction = entity.getWhere() == null ? null : sql.inRootTable(entity.getWhere());
+        String restriction = sql.restriction();
         // Then the restriction tells this entity's rows from those of the other.
         boolean sharesTable =
                 metadata.getEntityBindings().stream()
@@ -115,6 +81,9 @@ final class MappedTable {
                                                 && sql.name(other.getRootTable())
                                                         .equals(sql.name(entity.getRootTable())));
         String tenant = attribute.tenantAttribute();
+        String scope = definition.rows().scope();
+        MappedKey key = MappedKey.of(attribute);
+        Object placeholder = attribute.placeholder();
         Class<?> idClass = persister.getIdentifierType().getReturnedClass();
         this.description =
                 new TableDescription(
@@ -127,21 +96,13 @@ final class MappedTable {
                                 id -> id,
                                 id -> id),
                         text -> KeyForm.value(idClass, text),
-                        null,
-                        column(
-                                sql.of(attribute.name()),
-                                mapping(attribute.name()),
-                                number -> number,
-                                text -> number(text.toString())),
-                        null,
-                        series(),
-                        definition.date().isEmpty()
+                        key == null ? null : key.sql(table, sql.dialect()),
+                        number(),
+                        placeholder == null
                                 ? null
-                                : column(
-                                        sql.of(definition.date()),
-                                        mapping(definition.date()),
-                                        date -> requireNonNull(EntityRows.day(date)),
-                                        day -> date((LocalDate) day)),
+                                : sql.literal(mapping(attribute.name()), placeholder),
+                        series(),
+                        definition.date().isEmpty() ? null : date(),
                         tenant == null
                                 ? null
                                 : column(
@@ -150,13 +111,16 @@ final class MappedTable {
                                         value -> value,
                                         value -> value),
                         new Shape(
-                                false,
+                                key != null,
                                 attribute.type() == IdType.STRING,
                                 !definition.series().isEmpty(),
                                 definition.date().isEmpty()
                                         ? Dates.NONE
                                         : attribute.setsDate() ? Dates.SET_IF_NULL : Dates.GIVEN),
-                        all(ofSubclass(), sharesTable ? restriction : null),
+                        all(
+                                ofSubclass(),
+                                sharesTable ? restriction : null,
+                                scope == null ? null : sql.prepared(scope)),
                         requireNonNullElse(when, TableDescription.ALL),
                         all(sharesTable ? null : restriction, notSoftDeleted()),
                         age(),
@@ -213,11 +177,46 @@ final class MappedTable {
                 : attribute.type().id(Long.parseLong(text), attribute.definition().sequence());
     }
 
+    /** A transformer that only reads does not change what is stored, so it is left out. */
+    private TableDescription.Column number() {
+        String name = attribute.name();
+        String assignment = sql.assignment(name);
+        boolean isPlain = assignment == null || assignment.equals(sql.column(name) + " = ?");
+        return new TableDescription.Column(
+                isPlain ? sql.column(name) : requireNonNull(sql.of(name)),
+                new MappedType(
+                        factory,
+                        mapping(name),
+                        number -> number,
+                        text -> number(text.toString()),
+                        assignment,
+                        false));
+    }
+
+    private TableDescription.Column date() {
+        String name = attribute.definition().date();
+        String zone = attribute.definition().options().timeZone();
+        boolean isTimestamp = attribute.hasTimestamp();
+        return new TableDescription.Column(
+                requireNonNull(sql.of(name)),
+                new MappedType(
+                        factory,
+                        mapping(name),
+                        date ->
+                                isTimestamp
+                                        ? DateValues.instant(date, zone)
+                                        : requireNonNull(DateValues.day(date, zone)),
+                        day -> date((LocalDate) day),
+                        attribute.setsDate() ? sql.assignment(name) : null,
+                        isTimestamp));
+    }
+
     private Object date(LocalDate day) {
-        return mapping(attribute.definition().date()).getJavaTypeDescriptor().getJavaTypeClass()
-                        == LocalDate.class
-                ? day
-                : java.sql.Date.valueOf(day);
+        Definition definition = attribute.definition();
+        return DateValues.value(
+                day,
+                mapping(definition.date()).getJavaTypeDescriptor().getJavaTypeClass(),
+                definition.options().timeZone());
     }
 
     private TableDescription.Column column(
@@ -226,7 +225,8 @@ final class MappedTable {
             UnaryOperator<Object> read,
             UnaryOperator<Object> written) {
         return new TableDescription.Column(
-                requireNonNull(expression), new MappedType(factory, mapping, read, written));
+                requireNonNull(expression),
+                new MappedType(factory, mapping, read, written, null, false));
     }
 
     private JdbcMapping mapping(String name) {
@@ -328,13 +328,14 @@ final class MappedTable {
         boolean hasPart = entity instanceof SingleTableSubclass || entity.getWhere() != null;
         return sql.name(table)
                 + '.'
-                + sql.of(attribute.name())
+                + sql.column(attribute.name())
                 + (hasPart ? '.' + entity.getJpaEntityName() : "");
     }
 
-    private static String all(@Nullable String one, @Nullable String other) {
-        return one == null || other == null
-                ? requireNonNullElse(one == null ? other : one, TableDescription.ALL)
-                : "(" + one + ") AND (" + other + ")";
+    private static String all(@Nullable String... conditions) {
+        return Stream.of(conditions)
+                .filter(Objects::nonNull)
+                .reduce((one, other) -> "(" + one + ") AND (" + other + ")")
+                .orElse(TableDescription.ALL);
     }
 }

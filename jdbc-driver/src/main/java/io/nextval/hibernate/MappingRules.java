@@ -43,6 +43,11 @@ final class MappingRules {
                     each,
                     "listener requires afterCommit = true");
             refuseIf(
+                    !each.definition().rows().equals(RowOptions.NONE)
+                            && !each.definition().afterCommit(),
+                    each,
+                    "keyColumn, placeholder and where require afterCommit = true");
+            refuseIf(
                     each.definition().isFixed() && !each.isTopLevel(),
                     each,
                     "settle, when and afterCommit do not work in an embeddable or a composite id; move the attribute into the entity");
@@ -51,6 +56,7 @@ final class MappingRules {
             Definition definition = each.definition();
             if (definition.afterCommit()) {
                 checkAfterCommit(each, all, factory);
+                checkKeyColumn(each, factory);
             } else if (!definition.when().isEmpty()) {
                 checkDrafts(each);
             }
@@ -89,6 +95,7 @@ final class MappingRules {
         Property property = requireNonNull(attribute.property());
         EntityPersister persister = attribute.persister(factory);
         ArgumentAttribute series = ArgumentAttribute.of(definition, ArgumentAttribute.Role.SERIES);
+        String placeholder = definition.rows().placeholder();
         refuseIf(
                 attribute.isId(),
                 attribute,
@@ -96,11 +103,19 @@ final class MappingRules {
         refuseIf(
                 definition.settle() || !definition.key().isEmpty(),
                 attribute,
-                "afterCommit derives the key from the row, and always settles; remove key and settle");
+                "afterCommit takes the key from the row, and always settles; remove key and settle, and name a column with a UUID in keyColumn");
         refuseIf(
-                definition.isPrimitive() || !property.getValue().isNullable(),
+                placeholder == null
+                        && (definition.isPrimitive() || !property.getValue().isNullable()),
                 attribute,
-                "with afterCommit, a document commits without its number, so the attribute must allow NULL; use no primitive, and remove nullable = false");
+                "with afterCommit, a document commits without its number, so the attribute must allow NULL; use no primitive, and remove nullable = false, or name a placeholder");
+        refuseIf(
+                placeholder != null
+                        && attribute.type() != IdType.STRING
+                        && !(placeholder.matches("-?[0-9]{1,18}")
+                                && attribute.type().holds(Long.parseLong(placeholder))),
+                attribute,
+                "the attribute is an integer, so its placeholder must be one too, such as \"0\"");
         refuseIf(
                 !hasSimpleId(persister),
                 attribute,
@@ -130,6 +145,20 @@ final class MappingRules {
                                                         .contains(persister.getEntityName())),
                 attribute,
                 "an entity can have only one attribute with afterCommit; remove the others");
+    }
+
+    private static void checkKeyColumn(
+            MappedAttribute attribute, SessionFactoryImplementor factory) {
+        MappedKey key = MappedKey.of(attribute);
+        if (key != null) {
+            refuseIf(
+                    attribute.tables().stream().anyMatch(key::isMisplaced),
+                    attribute,
+                    "the key column "
+                            + key.name()
+                            + " is mapped in an embeddable, or in another table than the number; move that attribute into the entity that has the number");
+            key.check(attribute, factory);
+        }
     }
 
     private static void checkKey(

@@ -42,8 +42,8 @@ public final class NextvalMappings implements Integrator {
     }
 
     /**
-     * An object that was read before its row got the number must neither overwrite it, nor fail
-     * because of it.
+     * An object that was read before its row got the number or its key must neither overwrite them,
+     * nor fail because of them.
      */
     private static void protectLaterNumbers(PersistentClass entity) {
         for (Property each : entity.getProperties()) {
@@ -54,6 +54,10 @@ public final class NextvalMappings implements Integrator {
                 each.setOptimisticLocked(false);
                 if (Version.getVersionString().startsWith("6.")) {
                     each.setUpdateable(false); // as later versions do for every generated attribute
+                }
+                String key = RowOptions.of(annotation).keyColumn();
+                if (key != null) {
+                    new MappedKey(entity, key).protect();
                 }
             }
         }

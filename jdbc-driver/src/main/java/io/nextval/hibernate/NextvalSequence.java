@@ -83,21 +83,51 @@ public @interface NextvalSequence {
      * the format. It must be a {@link java.time.LocalDate} or a {@link java.sql.Date}, and be set
      * before the number is generated. Without it, the cluster takes today's date in the sequence's
      * time zone.
+     *
+     * <p>With {@link #afterCommit()} and {@link #timeZone()}, it can also be an Instant, an
+     * OffsetDateTime or a ZonedDateTime, whose day in that zone counts, or a LocalDateTime, which
+     * is a time in that zone.
      */
     String date() default "";
 
     /**
      * Whether the number is drawn after the document has committed, so that a rollback leaves no
-     * gap. The row commits with NULL, and a background thread stores and settles its number; {@link
-     * NextvalDocuments#await} waits for that. After a crash or an outage, any instance of the
-     * application completes the work.
+     * gap. The row commits with NULL or its {@link #placeholder()}, and a background thread stores
+     * and settles its number; {@link NextvalDocuments#await} waits for that. After a crash or an
+     * outage, any instance of the application completes the work.
      *
-     * <p>It requires a sequence WITH ACCOUNTS, and an id that is a String, an integer or a UUID. It
-     * excludes {@link #key()} and {@link #settle()}. A {@link #date()} that is null and has {@code
-     * updatable = false} becomes today's date in the sequence's time zone. A final document must
-     * not be deleted or redated.
+     * <p>Name a {@link #keyColumn()} too. It requires a sequence WITH ACCOUNTS, and an id that is a
+     * String, an integer or a UUID. It excludes {@link #key()} and {@link #settle()}. A {@link
+     * #date()} that is null, is no timestamp and has {@code updatable = false} becomes today's date
+     * in the sequence's time zone. A final document must not be deleted or redated.
      */
     boolean afterCommit() default false;
+
+    /**
+     * With {@link #afterCommit()}, the column with the UUID that says which document a row is. It
+     * can be the id's column, that of another attribute, or one that the entity does not map and a
+     * column default fills. {@code nextval attach} adds such a column, and a trigger that guards
+     * number and key.
+     *
+     * <p>A UUID or String attribute that is null at the insert gets a random UUID. No update of the
+     * entity writes the column. Without a key column, the driver infers a row's identity from its
+     * table and its id. To add one to a table that is being numbered, follow
+     * docs/reference/attach.md.
+     */
+    String keyColumn() default "";
+
+    /**
+     * With {@link #afterCommit()}, the value that stands for no number beside NULL, such as {@code
+     * ""}, {@code "/"} or {@code "0"}. An entity without a number is inserted with it, so the
+     * column can be NOT NULL, and the attribute a primitive. By default there is none.
+     */
+    String placeholder() default RowOptions.NO_PLACEHOLDER;
+
+    /**
+     * With {@link #afterCommit()}, the SQL condition for the rows of this sequence, such as {@code
+     * kind = 'invoice'}, if the entity has other rows too.
+     */
+    String where() default "";
 
     /**
      * With {@link #afterCommit()}, a class that learns of each numbered document at least once.
@@ -126,7 +156,7 @@ public @interface NextvalSequence {
      * a number.
      *
      * <p>With {@link #afterCommit()}, it can also be a SQL condition on the table's columns, such
-     * as {@code status <> 'draft'}. A final document must stay final.
+     * as {@code finalized_at IS NOT NULL}. A final document must stay final.
      */
     String when() default "";
 
@@ -167,8 +197,8 @@ public @interface NextvalSequence {
     boolean datesInOrder() default false;
 
     /**
-     * The time zone in which the cluster determines today's date, such as {@code Asia/Kolkata}.
-     * Used when the sequence is created or validated.
+     * The time zone in which the cluster determines today's date, and in which a timestamp becomes
+     * a day, such as {@code Asia/Kolkata}. Used when the sequence is created or validated.
      */
     String timeZone() default "";
 

@@ -11,7 +11,7 @@ sealed interface NumberMode permits PlainMode, SettleMode, AfterCommitMode {
         AttributeNumbers numbers = AttributeNumbers.of(registry, attribute);
         Definition definition = attribute.definition();
         if (definition.afterCommit()) {
-            return new AfterCommitMode(numbers.cluster());
+            return new AfterCommitMode(numbers.cluster(), attribute);
         } else if (!definition.settle()) {
             return new PlainMode(numbers);
         }
@@ -21,7 +21,8 @@ sealed interface NumberMode permits PlainMode, SettleMode, AfterCommitMode {
     }
 
     /**
-     * Returns the value for an attribute that has none; null if it gets its number later.
+     * Returns the value for an attribute that has none; null or the placeholder if it gets its
+     * number later.
      *
      * @param entity null for a row of an HQL INSERT
      */

@@ -187,7 +187,7 @@ final class NumberedEntity {
         Object before = path.inState(stored);
         Object now = path.inEntity(entity);
         return !path.areEqual(before, now)
-                && !(before == null
+                && !(number.definition().isUnset(before)
                         && number.definition().afterCommit()
                         && path.areEqual(awaited.get(entity), now))
                 && !(number.definition().isUnset(before) && number.definition().isUnset(now));

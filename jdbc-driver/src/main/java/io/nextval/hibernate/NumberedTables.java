@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -174,6 +175,10 @@ final class NumberedTables {
             this.tenant = tenant;
             this.owner = new EntityOwner(cluster, sessions, mapped, tenant);
             this.table = new SqlTable(sessions.connections(tenant), mapped.describe(tenant), owner);
+            if (mapped.attribute()
+                    .hasTimestamp()) { // the owner refuses a sequence with another zone
+                table.useZone(ZoneId.of(mapped.attribute().definition().options().timeZone()));
+            }
         }
 
         Route started() {

@@ -101,11 +101,12 @@ final class SettlementListeners
             return;
         }
         String pending = settlements.dateOf(event.getEntity(), attribute);
+        String zone = definition.options().timeZone();
         LocalDate drawn =
                 pending != null
                         ? LocalDate.parse(pending)
-                        : EntityRows.day(event.getOldState()[index]);
-        LocalDate stored = EntityRows.day(event.getState()[index]);
+                        : DateValues.day(event.getOldState()[index], zone);
+        LocalDate stored = DateValues.day(event.getState()[index], zone);
         if (drawn != null
                 && stored != null
                 && !drawn.equals(stored)
