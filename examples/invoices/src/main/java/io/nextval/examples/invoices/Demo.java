@@ -46,7 +46,7 @@ class Demo {
 
     /** Order 6 gets its number without a retry, and order 5 has left no gap. */
     void secondDay() {
-        print("found", numbered(entities.find(Invoice.class, "order 6")));
+        print("found", numbered(invoices.find("order 6").orElseThrow()));
         print("committed", issue("order 7", "globex", "2026-04-02"));
     }
 

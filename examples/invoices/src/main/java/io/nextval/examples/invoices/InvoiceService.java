@@ -6,6 +6,7 @@ import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
 import java.time.LocalDate;
+import java.util.Optional;
 
 @Service
 class InvoiceService {
@@ -21,11 +22,20 @@ class InvoiceService {
      */
     @Transactional
     Invoice issue(String orderId, String tenant, LocalDate issuedOn) {
-        Invoice invoice = entities.find(Invoice.class, orderId);
+        Invoice invoice = find(orderId).orElse(null);
         if (invoice == null) {
             invoice = new Invoice(orderId, tenant, issuedOn);
             entities.persist(invoice);
         }
         return invoice;
+    }
+
+    Optional<Invoice> find(String orderId) {
+        return entities
+                .createQuery("from Invoice where orderId = :order", Invoice.class)
+                .setParameter("order", orderId)
+                .getResultList()
+                .stream()
+                .findFirst();
     }
 }

@@ -81,7 +81,7 @@ final class InvoicesFaultIT {
             Sql.execute(database, "CREATE DATABASE second");
             Sql.execute(
                     second,
-                    "CREATE TABLE invoice (order_id text PRIMARY KEY, tenant text, issued_on date, code text)");
+                    "CREATE TABLE invoice (id uuid PRIMARY KEY, order_id text, tenant text, issued_on date, code text)");
             drill(cluster, second);
             restoreAfterTheLoss(cluster, directory.resolve("backup.sql"));
             assertExit(0, audit(QUERY));
@@ -166,7 +166,7 @@ final class InvoicesFaultIT {
                 0,
                 "restore \"$URL\" --from "
                         + dump
-                        + " --table invoices=invoice --database \"$DATABASE\" --id-column order_id"
+                        + " --table invoices=invoice --database \"$DATABASE\" --key-column id"
                         + " --number-column code --series-column tenant --date-column issued_on");
         Instance after = start(List.of(), database);
         awaitMore("numbered", BusyApplication.TENANTS, List.of(after));
