@@ -327,3 +327,99 @@ tests:
         expr: count by (alertname, sequence) (ALERTS{alertstate="firing"})
         exp_samples:
           - {labels: '{alertname="NextvalOldOpenNumbers", sequence="inv"}', value: 1}
+
+  - name: one copy of nextval number is gone, and the other restarts
+    interval: 1m
+    input_series:
+      - {series: 'up{job="nextval-number", instance="a"}', values: '1x4 0x40'}
+      - {series: 'up{job="nextval-number", instance="b"}', values: '1x9 0x2 1x32'}
+      - {series: 'nextval_numbering_up{job="nextval-number", instance="a", table="invoice"}', values: '1x4 stale'}
+      - {series: 'nextval_numbering_up{job="nextval-number", instance="b", table="invoice"}', values: '1x9 stale _x2 0 1x31'}
+      - {series: 'up{job="other", instance="c"}', values: '0x45'}
+    promql_expr_test:
+      - {eval_time: 13m, expr: 'ALERTS{alertstate="firing"}', exp_samples: []}
+      - {eval_time: 16m, expr: 'ALERTS{alertstate="firing"}', exp_samples: []}
+      - {eval_time: 40m, expr: 'ALERTS{alertstate="firing"}', exp_samples: []}
+
+  - name: one table fails in both copies, and later both copies are gone
+    interval: 1m
+    input_series:
+      - {series: 'up{job="nextval-number", instance="a"}', values: '1x19 0x20'}
+      - {series: 'up{job="nextval-number", instance="b"}', values: '1x19 0x20'}
+      - {series: 'nextval_numbering_up{job="nextval-number", instance="a", table="invoice"}', values: '1x4 0x14 stale'}
+      - {series: 'nextval_numbering_up{job="nextval-number", instance="b", table="invoice"}', values: '1x4 0x14 stale'}
+      - {series: 'nextval_numbering_up{job="nextval-number", instance="a", table="refund"}', values: '1x19 stale'}
+    promql_expr_test:
+      - {eval_time: 9m, expr: 'ALERTS{alertstate="firing"}', exp_samples: []}
+      - eval_time: 11m
+        expr: count by (alertname, job, table) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - {labels: '{alertname="NextvalNumberingDown", job="nextval-number", table="invoice"}', value: 1}
+      - eval_time: 35m
+        expr: count by (alertname, job, table) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - {labels: '{alertname="NextvalNumberingDown", job="nextval-number", table="invoice"}', value: 1}
+          - {labels: '{alertname="NextvalNumberingDown", job="nextval-number", table="refund"}', value: 1}
+
+  - name: nextval number has never started
+    interval: 1m
+    input_series:
+      - {series: 'up{job="nextval-number", instance="a"}', values: '0x20'}
+    promql_expr_test:
+      - eval_time: 15m
+        expr: count by (alertname, job, table) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - {labels: '{alertname="NextvalNumberingDown", job="nextval-number"}', value: 1}
+
+  - name: an application that has numbered leaves the list of targets
+    interval: 1m
+    input_series:
+      - {series: 'nextval_numbering_up{job="shop", instance="a"}', values: '1x4 stale'}
+    promql_expr_test:
+      - {eval_time: 9m, expr: 'ALERTS{alertstate="firing"}', exp_samples: []}
+      - eval_time: 3h
+        expr: count by (alertname, job, table) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - {labels: '{alertname="NextvalNumberingDown", job="shop"}', value: 1}
+
+  - name: a billing run ends in time, and an application falls behind
+    interval: 1m
+    input_series:
+      - {series: 'nextval_documents_oldest_seconds{job="nextval-number", instance="a", table="invoice"}', values: '0+60x4 0x15'}
+      - {series: 'nextval_documents_waiting{job="nextval-number", instance="a", table="invoice"}', values: '9000x4 0x15'}
+      - {series: 'nextval_documents_held{job="nextval-number", instance="a", table="invoice"}', values: '0x20'}
+      - {series: 'nextval_documents_refused{job="nextval-number", instance="a", table="invoice"}', values: '0x20'}
+      - {series: 'nextval_documents_missing{job="nextval-number", instance="a", table="invoice"}', values: '0x20'}
+      - {series: 'nextval_documents_oldest_seconds{job="shop", instance="a"}', values: '0+60x20'}
+      - {series: 'nextval_documents_waiting{job="shop", instance="a"}', values: '34x20'}
+      - {series: 'nextval_documents_held{job="shop", instance="a"}', values: '0x20'}
+      - {series: 'nextval_documents_refused{job="shop", instance="a"}', values: '0x20'}
+      - {series: 'nextval_documents_missing{job="shop", instance="a"}', values: '0x20'}
+    promql_expr_test:
+      - {eval_time: 6m, expr: 'ALERTS{alertstate="firing"}', exp_samples: []}
+      - eval_time: 8m
+        expr: count by (alertname, job, table) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - {labels: '{alertname="NextvalNumberingBehind", job="shop"}', value: 1}
+
+  - name: rows are held, refused and missing, which is no delay
+    interval: 1m
+    input_series:
+      - {series: 'nextval_documents_oldest_seconds{job="nextval-number", instance="a", table="invoice"}', values: '0+60x20'}
+      - {series: 'nextval_documents_waiting{job="nextval-number", instance="a", table="invoice"}', values: '3x20'}
+      - {series: 'nextval_documents_held{job="nextval-number", instance="a", table="invoice"}', values: '1x20'}
+      - {series: 'nextval_documents_refused{job="nextval-number", instance="a", table="invoice"}', values: '2x20'}
+      - {series: 'nextval_documents_missing{job="nextval-number", instance="a", table="invoice"}', values: '0x20'}
+      - {series: 'nextval_documents_oldest_seconds{job="shop", instance="a"}', values: '0x20'}
+      - {series: 'nextval_documents_waiting{job="shop", instance="a"}', values: '0x20'}
+      - {series: 'nextval_documents_held{job="shop", instance="a"}', values: '0x20'}
+      - {series: 'nextval_documents_refused{job="shop", instance="a"}', values: '0x20'}
+      - {series: 'nextval_documents_missing{job="shop", instance="a"}', values: '1x20'}
+    promql_expr_test:
+      - {eval_time: 4m, expr: 'ALERTS{alertstate="firing"}', exp_samples: []}
+      - eval_time: 15m
+        expr: count by (alertname, job, table) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - {labels: '{alertname="NextvalDocumentsHeld", job="nextval-number", table="invoice"}', value: 1}
+          - {labels: '{alertname="NextvalDocumentsRefused", job="nextval-number", table="invoice"}', value: 1}
+          - {labels: '{alertname="NextvalDocumentsMissing", job="shop"}', value: 1}

@@ -1,5 +1,6 @@
 # Alerts for Nextval clusters. Copy this file to the Prometheus server and list it under
-# rule_files. Each cluster is one job, with "nextval" in its name.
+# rule_files. Each cluster is one job, with "nextval" in its name. The job "nextval-number"
+# is for the copies of `nextval number`.
 #
 # severity: critical = numbers are unavailable, or soon will be; warning = investigate today.
 # A rolling restart, an election or an idle cluster fires no alert.
@@ -7,7 +8,7 @@ groups:
   - name: nextval
     rules:
       - alert: NextvalDown
-        expr: max by (job) (up{job=~".*nextval.*"}) == 0
+        expr: max by (job) (up{job=~".*nextval.*", job!="nextval-number"}) == 0
         for: 2m
         labels:
           severity: critical
@@ -34,7 +35,7 @@ groups:
 
       # Long enough for a reboot.
       - alert: NextvalNodeDown
-        expr: up{job=~".*nextval.*"} == 0
+        expr: up{job=~".*nextval.*", job!="nextval-number"} == 0
         for: 10m
         labels:
           severity: warning
@@ -313,3 +314,74 @@ groups:
           description: >-
             Calls to an exhausted sequence fail. Raise the limit with `ALTER SEQUENCE … MAXVALUE …`, and
             check that the column that stores the numbers can hold larger values.
+
+  # Numbering after the commit, by `nextval number` or by the driver in an application. The driver's
+  # meters add up all tables of a JVM, so they have no labels for database, table and sequence.
+  - name: nextval-numbering
+    rules:
+      # A process that is gone has no metrics, so this rule remembers the tables of the last day.
+      - alert: NextvalNumberingDown
+        expr: |
+          (
+            group by (job, database, table, sequence) (last_over_time(nextval_numbering_up[1d]))
+            unless on (job, database, table, sequence) nextval_numbering_up == 1
+          )
+          or on (job) max by (job) (up{job="nextval-number"}) == 0
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: No process of {{ $labels.job }} numbers {{ or $labels.table "its documents" }}
+          description: >-
+            New documents wait without a number. Start the process if it is gone; otherwise its log
+            has the cause. If you have stopped this numbering for good, silence the alert for a day.
+
+      # Held and refused rows grow old too, and have their own alerts.
+      - alert: NextvalNumberingBehind
+        expr: |
+          max by (job, database, table, sequence) (
+            nextval_documents_oldest_seconds > 60
+            and nextval_documents_waiting > nextval_documents_held + nextval_documents_refused
+          )
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            A row of {{ or $labels.table $labels.job }} has waited {{ $value | humanizeDuration }} for its number
+          description: >-
+            The numbering is slower than the commits, a long transaction locks the row, or the
+            sequence's quota is full. The log of the numbering says which.
+
+      - alert: NextvalDocumentsHeld
+        expr: max by (job, database, table, sequence) (nextval_documents_held) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: The numbering holds {{ $value }} of the rows of {{ or $labels.table $labels.job }}
+          description: >-
+            A held row may have had a number before, and gets none until you decide. The log names each
+            row. See docs/incidents/held-documents.md.
+
+      - alert: NextvalDocumentsRefused
+        expr: max by (job, database, table, sequence) (nextval_documents_refused) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: The numbering refuses {{ $value }} of the rows of {{ or $labels.table $labels.job }}
+          description: >-
+            A refused row gets its number once you correct it. The log names each row and the cause.
+            See docs/reference/after-commit.md#refused-rows.
+
+      - alert: NextvalDocumentsMissing
+        expr: max by (job, database, table, sequence) (nextval_documents_missing) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: No row of {{ or $labels.table $labels.job }} has {{ $value }} of its open numbers
+          description: >-
+            Each such number is a gap until you restore its row or void it. The log names each number.
+            See docs/incidents/held-documents.md#a-number-that-stays-open.

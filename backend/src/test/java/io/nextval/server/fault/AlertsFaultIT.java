@@ -112,7 +112,9 @@ class AlertsFaultIT {
         all.addAll(OF_THREE_NODES);
         all.addAll(OF_CONSISTENCY);
         all.add(OF_CLOCKS);
-        assertThat(NAME.matcher(Files.readString(RULES)).results().map(found -> found.group(1)))
+        // NumberingAlertsIT does the same for the second group, which needs a database.
+        String rules = Files.readString(RULES).split("- name: nextval-numbering", -1)[0];
+        assertThat(NAME.matcher(rules).results().map(found -> found.group(1)))
                 .allMatch(all::contains)
                 .containsAll(all);
     }

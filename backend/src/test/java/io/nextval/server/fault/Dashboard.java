@@ -17,13 +17,17 @@ final class Dashboard {
 
     private Dashboard() {}
 
-    /** The queries of all panels, for this job and the last few seconds. */
+    /**
+     * The queries that a cluster answers without any numbering, for this job and the last few
+     * seconds.
+     */
     static List<String> queries(String job) throws IOException {
         // JSON is YAML as well.
         Map<String, Object> dashboard = new Yaml().load(Files.readString(FILE));
         return all(dashboard, "panels").stream()
                 .flatMap(panel -> all(panel, "targets").stream())
                 .map(target -> Objects.requireNonNull(target.get("expr")).toString())
+                .filter(query -> !query.matches(".*nextval_(documents|numbering)_.*"))
                 .map(query -> query.replace("$job", job).replace("$__rate_interval", "20s"))
                 .toList();
     }

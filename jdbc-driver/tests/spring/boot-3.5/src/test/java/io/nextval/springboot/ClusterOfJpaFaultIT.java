@@ -25,10 +25,15 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
 /** Transactions, metrics and health of an application that has only {@code nextval.url}. */
 @Timeout(240)
@@ -119,6 +124,7 @@ final class ClusterOfJpaFaultIT {
             assertThat(meters.get("nextval.documents.held").gauge().value()).isZero();
             assertThat(meters.get("nextval.documents.waiting").gauge().value()).isOne();
             assertThat(meters.get("nextval.documents.oldest.seconds").gauge().value()).isPositive();
+            assertShippedAlertsHaveTheirMeters(meters);
             CompletableFuture<Void> waiting =
                     CompletableFuture.runAsync(
                             () ->
@@ -142,5 +148,28 @@ final class ClusterOfJpaFaultIT {
 
     private static void awaitHealth(Web web, int status) {
         await().atMost(Duration.ofSeconds(90)).until(() -> web.get(HEALTH).statusCode() == status);
+    }
+
+    /** Prometheus has a gauge without a unit under its name in snake case. */
+    private static void assertShippedAlertsHaveTheirMeters(MeterRegistry meters)
+            throws IOException {
+        Path rules =
+                Path.of(
+                        System.getProperty("basedir", ""),
+                        "../../../../backend/src/main/assembly/conf/prometheus/nextval.rules.yml");
+        assertThat(
+                        Pattern.compile("nextval_(documents|numbering)_\\w+")
+                                .matcher(Files.readString(rules))
+                                .results()
+                                .map(MatchResult::group))
+                .isNotEmpty()
+                .allSatisfy(
+                        name ->
+                                assertThat(
+                                                meters.get(name.replace('_', '.'))
+                                                        .gauge()
+                                                        .getId()
+                                                        .getBaseUnit())
+                                        .isNull());
     }
 }
