@@ -96,7 +96,7 @@ public record JdbcColumns(
                         });
         UnaryOperator<String> escaped =
                 sql -> product.equals("PostgreSQL") ? QuestionMarks.escaped(sql) : sql;
-        Types types = types(probes, escaped);
+        Types types = types(probes, product, escaped);
         boolean storesText = types.number != ValueType.INTEGER;
         List<String> warnings = new ArrayList<>();
         Column dates = date == null ? null : dates(date, new DateTypes(probes, product), warnings);
@@ -135,7 +135,8 @@ public record JdbcColumns(
     }
 
     /** Its query also checks the names and the syntax of the other parts. */
-    private Types types(Probes probes, UnaryOperator<String> escaped) throws SQLException {
+    private Types types(Probes probes, String product, UnaryOperator<String> escaped)
+            throws SQLException {
         String columns =
                 "%s AS nextval_1, %s AS nextval_2, %s AS nextval_3, %s AS nextval_4, CASE WHEN (%s) AND (%s) THEN 1 ELSE 0 END AS nextval_5"
                         .formatted(
@@ -145,6 +146,9 @@ public record JdbcColumns(
                                 requireNonNullElse(date, "NULL"),
                                 escaped.apply(where),
                                 escaped.apply(when));
+        // SQLite reports every expression as a number.
+        boolean joinsTexts =
+                product.equals("SQLite") && id.matches("(?is).*(\\|\\||\\bconcat(_ws)?\\s*\\().*");
         Types types =
                 probes.query(
                         probes.select(columns)
@@ -153,7 +157,7 @@ public record JdbcColumns(
                         none -> {
                             ResultSetMetaData found = none.getMetaData();
                             return new Types(
-                                    ValueType.of(found, 1),
+                                    joinsTexts ? ValueType.TEXT : ValueType.of(found, 1),
                                     ValueType.of(found, 2),
                                     found.isNullable(2) != ResultSetMetaData.columnNoNulls,
                                     series == null ? ValueType.TEXT : ValueType.of(found, 3));

@@ -22,7 +22,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
@@ -179,10 +178,10 @@ public final class SqlTable implements DocumentTable {
         return found;
     }
 
-    /** A text column may have a UUID in capitals. */
+    /** A text column may have a UUID in capitals, or without hyphens. */
     private static Stream<Object> otherSpellings(Object id) {
         return id instanceof String text && RowKey.isUuid(text)
-                ? Stream.<Object>of(text.toUpperCase(Locale.ROOT), text.toLowerCase(Locale.ROOT))
+                ? KeyType.TEXT.spellings(UUID.fromString(text)).stream()
                         .filter(other -> !other.equals(id))
                 : Stream.of();
     }

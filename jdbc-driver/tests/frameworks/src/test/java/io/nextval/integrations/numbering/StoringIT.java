@@ -7,6 +7,10 @@ import static io.nextval.integrations.numbering.Lab.number;
 import static io.nextval.testkit.Sql.rows;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
+import static org.awaitility.Awaitility.await;
+
+import static java.util.Objects.requireNonNull;
 
 import com.zaxxer.hikari.HikariDataSource;
 
@@ -21,6 +25,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.sql.Connection;
@@ -30,9 +37,12 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 
 import javax.net.SocketFactory;
+import javax.sql.DataSource;
 
 /** How a number is stored in PostgreSQL. */
 @Timeout(120)
@@ -110,6 +120,83 @@ final class StoringIT {
         }
         // The pool also tests a connection that has been idle.
         assertThat(Collections.min(trips)).as("%s", trips).isEqualTo(3);
+    }
+
+    /** A search, a locking read and an update. */
+    @Test
+    void aPolledInvoiceWithAKeyTakesThreeStatementsAndNoTransaction() throws Exception {
+        POSTGRES.execute("ALTER TABLE invoice ADD document uuid DEFAULT gen_random_uuid()");
+        List<String> calls = new CopyOnWriteArrayList<>();
+        lab.start(
+                DocumentNumberer.of(
+                                recording(DataSource.class, lab.pool(POSTGRES.url()), calls),
+                                "invoice",
+                                "id",
+                                "code")
+                        .keyColumn("document")
+                        .searchInterval(Lab.OFTEN));
+        Predicate<String> isSearch = sql -> sql.contains("FOR UPDATE) ORDER BY");
+        List<Integer> counts = new ArrayList<>();
+        for (int id = 1; id <= 5; id++) {
+            calls.clear();
+            POSTGRES.execute("INSERT INTO invoice VALUES (" + id + ")");
+            awaitStates("settled|" + id);
+            assertThat(calls).anyMatch(isSearch);
+            counts.add(1 + (int) calls.stream().filter(isSearch.negate()).count());
+        }
+        // The first one includes the checks of the start, and a search can meet an open number.
+        assertThat(Collections.min(counts)).as("%s; the last: %s", counts, calls).isEqualTo(3);
+    }
+
+    /** Notes the SQL of each prepared statement, and each other statement and transaction. */
+    private static <T> T recording(Class<T> type, T target, List<String> calls) {
+        InvocationHandler handler =
+                (proxy, method, arguments) -> {
+                    if (method.getName()
+                            .matches("prepareStatement|createStatement|commit|rollback")) {
+                        calls.add(arguments == null ? method.getName() : arguments[0].toString());
+                    }
+                    try {
+                        Object result = method.invoke(target, arguments);
+                        return result instanceof Connection connection
+                                ? recording(Connection.class, connection, calls)
+                                : result;
+                    } catch (InvocationTargetException e) {
+                        throw requireNonNull(e.getCause());
+                    }
+                };
+        return type.cast(
+                Proxy.newProxyInstance(
+                        StoringIT.class.getClassLoader(), new Class<?>[] {type}, handler));
+    }
+
+    /** Without the index scans of the numbering, each of these searches reads every dead entry. */
+    @Test
+    void anIdleSearchSkipsTheIndexEntriesOfNumberedRows() throws Exception {
+        POSTGRES.execute(
+                "ALTER TABLE invoice SET (autovacuum_enabled = off)",
+                "CREATE INDEX waiting ON invoice (id) WHERE code IS NULL",
+                "INSERT INTO invoice SELECT generate_series(1, 600)");
+        HikariDataSource pool = lab.pool(POSTGRES.url());
+        pool.setConnectionInitSql(
+                "SET enable_seqscan = off; SET random_page_cost = 1e6; SET cpu_operator_cost = 0");
+        lab.start(DocumentNumberer.of(pool, "invoice", "id", "code").searchInterval(Lab.OFTEN));
+        awaitStates("settled|600");
+
+        await().atMost(Lab.LONG)
+                .untilAsserted(
+                        () ->
+                                assertThat(
+                                                rows(
+                                                        POSTGRES.url()
+                                                                + "&options=-c%20enable_seqscan=off%20-c%20enable_indexscan=off",
+                                                        "EXPLAIN (ANALYZE, COSTS OFF, TIMING OFF) SELECT * FROM invoice WHERE code IS NULL"))
+                                        .filteredOn(
+                                                line ->
+                                                        line.contains(
+                                                                "Bitmap Index Scan on waiting"))
+                                        .singleElement(STRING)
+                                        .containsPattern("rows=(1?\\d?\\d|2[0-5]\\d) "));
     }
 
     @Test
