@@ -85,9 +85,10 @@ final class ReleasedAnswersIT {
     }
 
     @Test
-    void theFixedLimitOnAccountsRefusesTheSameDrawAsInTheLastRelease() throws Exception {
+    void theFixedLimitOnAccountsRefusesTheSameDrawAsInTheLastReleaseWithIt() throws Exception {
         assumeTrue(
-                Distribution.released().isPresent(), "no released version in -Dnextval.released");
+                Distribution.releaseWithoutSummaries().isPresent(),
+                "no released version in -Dnextval.released");
         List<Command> commands =
                 new ArrayList<>(
                         List.of(
@@ -107,7 +108,7 @@ final class ReleasedAnswersIT {
                     Requests.next(
                             Requests.call(call), "invoices", StateLimits.ACCOUNTS_PER_DRAW_MAX));
         }
-        try (URLClassLoader release = load(Distribution.released().orElseThrow())) {
+        try (URLClassLoader release = load(Distribution.releaseWithoutSummaries().orElseThrow())) {
             List<String> answers =
                     replay(
                             release,

@@ -6,6 +6,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -15,11 +16,17 @@ import javax.sql.DataSource;
  * A {@link DocumentNumberer} of any release for the table {@code invoice}, called by reflection
  * because each release has its own class loader. Thread-safe.
  */
-final class LoadedNumberer {
+public final class LoadedNumberer {
     private final Set<String> heard = ConcurrentHashMap.newKeySet();
     private final Object numberer;
 
-    LoadedNumberer(ClassLoader driver, DataSource database, String url)
+    /** Takes further settings by the names of the builder's methods. */
+    public LoadedNumberer(
+            ClassLoader driver,
+            DataSource database,
+            String url,
+            String sequence,
+            Map<String, String> settings)
             throws ReflectiveOperationException {
         Class<?> listener = driver.loadClass(DocumentNumberer.Listener.class.getName());
         InvocationHandler handler =
@@ -35,20 +42,23 @@ final class LoadedNumberer {
                         .invoke(null, database, "invoice", "id", "code");
         call(builder, "series", "tenant");
         call(builder, "date", "issued_on");
+        for (Map.Entry<String, String> each : settings.entrySet()) {
+            call(builder, each.getKey(), each.getValue());
+        }
         call(builder, "searchInterval", Duration.ofSeconds(1));
         call(
                 builder,
                 "listener",
                 Proxy.newProxyInstance(driver, new Class<?>[] {listener}, handler));
-        numberer = call(builder, "start", url, "invoices");
+        numberer = call(builder, "start", url, sequence);
     }
 
     /** The documents that its listener has got, each as {@code id|number}. */
-    Set<String> heard() {
+    public Set<String> heard() {
         return heard;
     }
 
-    void committed(long id) throws ReflectiveOperationException {
+    public void committed(long id) throws ReflectiveOperationException {
         call(numberer, "committed", id);
     }
 
@@ -56,7 +66,7 @@ final class LoadedNumberer {
         call(numberer, "await", id, timeout);
     }
 
-    void close() throws ReflectiveOperationException {
+    public void close() throws ReflectiveOperationException {
         call(numberer, "close");
     }
 

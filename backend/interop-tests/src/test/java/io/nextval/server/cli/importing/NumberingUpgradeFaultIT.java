@@ -176,7 +176,7 @@ final class NumberingUpgradeFaultIT {
         source.setMaximumPoolSize(4);
         source.setJdbcUrl(database + "&ApplicationName=" + driver);
         resources.push(source);
-        LoadedNumberer numberer = new LoadedNumberer(loader, source, url);
+        LoadedNumberer numberer = new LoadedNumberer(loader, source, url, "invoices", Map.of());
         resources.push(numberer::close);
         numberers.put(driver, numberer);
         for (int i = 0; i < WRITERS_PER_DRIVER; i++) {
