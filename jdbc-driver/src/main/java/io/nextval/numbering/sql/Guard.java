@@ -23,6 +23,9 @@ public record Guard(String sequence, String key, String number) {
     /** Every mark begins with this. */
     static final String PREFIX = "nextval guard:";
 
+    /** The trigger of {@code nextval attach --notify} has this before the mark of its guard. */
+    public static final String NOTIFIER = "nextval notifier of ";
+
     private static final String PART = "((?:[\\w.*+-]|%\\p{XDigit}{2})++)";
     private static final Pattern MARK =
             Pattern.compile(PREFIX + " sequence " + PART + ", key " + PART + ", number " + PART);
@@ -44,6 +47,11 @@ public record Guard(String sequence, String key, String number) {
     /** Whether it protects this column, however the name is quoted. */
     public boolean protects(String column) {
         return bare(number).equalsIgnoreCase(bare(column));
+    }
+
+    /** Whether this is its key column, however the name is quoted. */
+    public boolean hasKey(String column) {
+        return bare(key).equalsIgnoreCase(bare(column));
     }
 
     private static String bare(String name) {

@@ -61,7 +61,12 @@ public final class Triggers {
         List<Trigger> all = triggers();
         for (Trigger each : all) {
             hasOthers |= each.isOwn && each.guard == null;
-            if (each.isOwn && each.guard != null && each.guard.protects(table.number().sql())) {
+            // If a condition shares the table out, another sequence's guard protects other rows.
+            if (each.isOwn
+                    && each.guard != null
+                    && each.guard.protects(table.number().sql())
+                    && (namesSequence(each.guard)
+                            || (own == null && table.scope().equals(TableDescription.ALL)))) {
                 own = each.guard;
             }
         }
@@ -107,11 +112,14 @@ public final class Triggers {
                         List<Trigger> triggers = new ArrayList<>();
                         try (ResultSet row = query.executeQuery()) {
                             while (row.next()) {
-                                triggers.add(
-                                        new Trigger(
-                                                row.getString(1),
-                                                row.getInt(2) == 1,
-                                                Guard.in(String.valueOf(row.getString(3)))));
+                                String source = String.valueOf(row.getString(3));
+                                if (!source.contains(Guard.NOTIFIER)) {
+                                    triggers.add(
+                                            new Trigger(
+                                                    row.getString(1),
+                                                    row.getInt(2) == 1,
+                                                    Guard.in(source)));
+                                }
                             }
                         }
                         return triggers;

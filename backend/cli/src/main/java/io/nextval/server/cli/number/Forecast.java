@@ -2,7 +2,6 @@ package io.nextval.server.cli.number;
 
 import io.nextval.numbering.Account;
 import io.nextval.numbering.Connector;
-import io.nextval.numbering.Document;
 import io.nextval.numbering.KeyedDraws.Call;
 import io.nextval.numbering.SequenceName;
 import io.nextval.server.cli.backup.Definitions;
@@ -41,7 +40,6 @@ final class Forecast {
     private final Connector cluster;
     private final Map<SequenceName, SequenceDefinition> definitions = new HashMap<>();
     private final Set<List<String>> accepted = new HashSet<>();
-    private final Set<Value> foretold = new HashSet<>();
     private final Map<Counter, Tally> tallies =
             new TreeMap<>(
                     Comparator.comparing((Counter counter) -> counter.sequence.sql())
@@ -49,9 +47,6 @@ final class Forecast {
                             .thenComparingInt(Counter::periodStart));
 
     private record Counter(SequenceName sequence, String series, int periodStart) {}
-
-    /** A text identifies its document within a series, and a bare number only within a period. */
-    private record Value(SequenceName sequence, String series, int periodStart, String value) {}
 
     private static final class Tally {
         final Numbering numbering;
@@ -107,30 +102,7 @@ final class Forecast {
         tally.last = account.value(asText);
         tally.first = tally.count == 0 ? tally.last : tally.first;
         tally.count++;
-        foretold.add(
-                new Value(
-                        sequence,
-                        counter.series,
-                        asText ? Days.NONE : counter.periodStart,
-                        tally.last));
         return account;
-    }
-
-    /** Whether any number of this sequence would be drawn. */
-    boolean draws(SequenceName sequence) {
-        return tallies.keySet().stream().anyMatch(counter -> counter.sequence.equals(sequence));
-    }
-
-    /** Whether a row already has a number that a draw would give. */
-    boolean repeats(SequenceName sequence, boolean asText, Document row) throws SQLException {
-        LocalDate date = row.date();
-        int periodStart =
-                asText || date == null
-                        ? Days.NONE
-                        : definition(sequence).numbering().periodStart(Days.of(date));
-        return foretold.contains(
-                new Value(
-                        sequence, row.seriesOrEmpty(), periodStart, String.valueOf(row.number())));
     }
 
     /** Returns a line for each counter that would give numbers. */

@@ -8,6 +8,7 @@ import io.nextval.numbering.Numberer;
 import io.nextval.numbering.sql.JdbcColumns;
 import io.nextval.numbering.sql.SqlTable;
 import io.nextval.numbering.sql.TableDescription;
+import io.nextval.server.cli.attach.CounterComparison;
 import io.nextval.server.cli.backup.Definitions;
 import io.nextval.server.cli.tables.InvoiceTable;
 import io.nextval.server.cli.terminal.Streams;
@@ -93,7 +94,7 @@ public record Jobs(Resources resources, Duration patience, Streams streams) {
         int exitCode = forEachTable(table -> dryRun(table, forecast));
         forecast.lines().forEach(streams::report);
         if (exitCode <= StartupException.EXIT_FAILURE) {
-            exitCode = Math.max(exitCode, forEachTable(table -> repeatsNone(table, forecast)));
+            exitCode = Math.max(exitCode, forEachTable(this::countersFit));
         }
         streams.report("This was a dry run: nothing was drawn or changed.");
         return exitCode;
@@ -218,21 +219,31 @@ public record Jobs(Resources resources, Duration patience, Streams streams) {
         }
     }
 
-    private boolean repeatsNone(InvoiceTable table, Forecast forecast) {
-        TakenNumbers taken;
-        try {
-            taken =
-                    TakenNumbers.find(
-                            CheckedTable.of(table, resources.pool(table)).rows(), forecast);
+    /** Compares the counters with all tables of their sequence, when the first has its turn. */
+    private boolean countersFit(InvoiceTable table) {
+        List<InvoiceTable> sharing =
+                resources.tables().stream()
+                        .filter(each -> each.sequence().equals(table.sequence()))
+                        .toList();
+        if (!sharing.get(0).equals(table)) {
+            return true;
+        }
+        List<SqlTable> rows =
+                sharing.stream()
+                        .map(each -> CheckedTable.orFail(each, resources.pool(each)).rows())
+                        .toList();
+        try (Connection cluster = resources.cluster().open()) {
+            SequenceDefinition definition = Definitions.of(cluster, table.sequence());
+            if (definition == null) {
+                throw new SQLException("its sequence has been dropped", "42P01");
+            }
+            List<String> warnings =
+                    CounterComparison.warnings(cluster, table.sequenceName(), definition, rows);
+            warnings.forEach(warning -> streams.report("WARNING: " + warning));
+            return warnings.isEmpty();
         } catch (SQLException e) {
             throw CheckedTable.failure(table, e);
         }
-        if (taken.count() > 0) {
-            streams.report(
-                    "WARNING: move the counters forward before you start the numbering; see docs/operate/move-forward.md. Rows of %s already have numbers that would be given again: %d (%s)"
-                            .formatted(table, taken.count(), String.join(", ", taken.examples())));
-        }
-        return taken.count() == 0;
     }
 
     /**

@@ -74,10 +74,24 @@ final class NumberJobsIT {
         shop.execute("UPDATE invoice SET code = 'INV-2026-' || id WHERE id IN (1, 3)");
         shop.execute("UPDATE invoice SET code = 'INV-2026-2' WHERE tenant = 'beta'");
         assertThat(run(shop, 1, "--dry-run"))
-                .contains("move the counters forward", "given again: 1 (id 1 has INV-2026-1)");
+                .contains(
+                        "move the counters forward",
+                        "series acme, 2026: id 3 has INV-2026-3, but the next number is 1",
+                        "series beta, 2026: id 5 has INV-2026-2");
         Sql.execute(
                 servers.cluster(),
                 "SELECT advance('older', 3, series => 'acme', on_date => '2026-03-02')");
+        assertThat(run(shop, 1, "--dry-run"))
+                .contains("series beta, 2026: id 5")
+                .doesNotContain("2026: id 3");
+        Sql.execute(
+                servers.cluster(),
+                "SELECT advance('older', 3, series => 'beta', on_date => '2026-03-02')");
+        assertThat(run(shop, 1, "--dry-run"))
+                .contains("ahead of the table", "the last row has INV-2026-2, and none has 3");
+        Sql.execute(
+                servers.cluster(),
+                "SELECT void('older', 3, 'never issued', series => 'beta', on_date => '2026-03-02')");
         assertThat(run(shop, 0, "--dry-run")).contains("INV-2026-4 to INV-2026-5");
 
         shop.edit("series-column", "#");
@@ -219,7 +233,7 @@ final class NumberJobsIT {
 
     @Test
     void theManualAndTheExampleHaveTheSameTriggers() throws Exception {
-        String schema = Files.readString(Shop.EXAMPLE.resolve("schema.sql"));
+        String schema = Files.readString(Shop.FILES.resolve("schema.sql"));
         assertThat(Shop.ROOT.resolve("docs/develop/number.md"))
                 .content()
                 .contains(schema.substring(schema.indexOf("CREATE FUNCTION")));

@@ -1,0 +1,185 @@
+package io.nextval.server.cli.attach;
+
+import io.nextval.numbering.RowKey;
+import io.nextval.numbering.SequenceName;
+import io.nextval.sql.Days;
+import io.nextval.sql.SequenceDefinition;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Reads the counters of one sequence, and their accounts. A <i>rank</i> is a number times the sign
+ * of the increment, so that ranks ascend in every sequence. One thread.
+ */
+record Counters(Session cluster, SequenceName sequence, SequenceDefinition definition) {
+    private static final int COUNTERS_PAGE = 50_000;
+    private static final int ACCOUNTS_PAGE = 2_000;
+    private static final String OF_SEQUENCE = " WHERE sequence_schema = ? AND sequence_name = ?";
+
+    /**
+     * Where a counter stands.
+     *
+     * @param last the rank before that of its next number
+     * @param forgotten the rank up to which its accounts were deleted
+     */
+    record Position(String series, int period, long last, long forgotten) {}
+
+    /** The account of one number, or a range. Its ends are ranks. */
+    record Entry(long first, long last, boolean isSkipped, String reason, String key) {
+        boolean hasInferredKey() {
+            RowKey parsed = RowKey.parse(key);
+            return parsed != null && !parsed.name().equals(RowKey.KEYED);
+        }
+    }
+
+    /** Turns a number into its rank, and back. */
+    long rank(long number) {
+        return definition.increment() < 0 ? -number : number;
+    }
+
+    long step() {
+        return Math.abs(definition.increment());
+    }
+
+    /** The position of a counter that has given no number. */
+    long origin() {
+        return Math.max(rank(definition.start()), Long.MIN_VALUE + step()) - step();
+    }
+
+    /** May report a counter twice. */
+    void forEach(Consumer<Position> sink) throws SQLException {
+        if (!definition.numbering().hasCounters()) {
+            List<String> row =
+                    cluster.rows("SELECT last_value, is_called FROM " + sequence.sql()).get(0);
+            sink.accept(new Position("", Days.NONE, last(row.get(0), row.get(1)), Long.MIN_VALUE));
+            return;
+        }
+        String from = "";
+        while (true) {
+            List<List<String>> page =
+                    cluster.rows(
+                            "SELECT series, period_start, last_value, is_called, forgotten_up_to FROM nextval.series"
+                                    + OF_SEQUENCE
+                                    + (from.isEmpty() ? "" : " AND series >= ?")
+                                    + " ORDER BY series LIMIT "
+                                    + COUNTERS_PAGE,
+                            from.isEmpty()
+                                    ? names()
+                                    : List.of(sequence.schema(), sequence.name(), from));
+            for (List<String> row : page) {
+                sink.accept(
+                        new Position(
+                                row.get(0),
+                                row.get(1).isEmpty()
+                                        ? Days.NONE
+                                        : Days.of(LocalDate.parse(row.get(1))),
+                                last(row.get(2), row.get(3)),
+                                row.get(4).isEmpty()
+                                        ? Long.MIN_VALUE
+                                        : rank(Long.parseLong(row.get(4)))));
+            }
+            if (page.size() < COUNTERS_PAGE || page.get(page.size() - 1).get(0).equals(from)) {
+                return;
+            }
+            from = page.get(page.size() - 1).get(0);
+        }
+    }
+
+    private long last(String value, String isCalled) {
+        return rank(Long.parseLong(value)) - (isCalled.startsWith("t") ? 0 : step());
+    }
+
+    private List<Object> names() {
+        return List.of(sequence.schema(), sequence.name());
+    }
+
+    /** The inferred keys of the open numbers. */
+    List<RowKey> openInferredKeys() throws SQLException {
+        return inferredKeys(" AND state = 'open'");
+    }
+
+    /** The inferred keys under which any counter has given this number. */
+    List<RowKey> inferredKeysOf(long rank) throws SQLException {
+        return inferredKeys(" AND number = " + rank(rank));
+    }
+
+    private List<RowKey> inferredKeys(String condition) throws SQLException {
+        List<RowKey> keys = new ArrayList<>();
+        String sql =
+                "SELECT key FROM nextval.numbers"
+                        + OF_SEQUENCE
+                        + condition
+                        + " LIMIT "
+                        + COUNTERS_PAGE;
+        for (List<String> row : cluster.rows(sql, names())) {
+            RowKey key = RowKey.parse(row.get(0));
+            if (key != null && !key.name().equals(RowKey.KEYED)) {
+                keys.add(key);
+            }
+        }
+        return keys;
+    }
+
+    /** Reads the accounts of one counter in pages, and only where it is asked. */
+    final class Accounts {
+        private final Position counter;
+        private final Deque<Entry> page = new ArrayDeque<>();
+        private boolean isComplete;
+
+        Accounts(Position counter) {
+            this.counter = counter;
+        }
+
+        /** Returns the first entry that ends at this rank or later. The ranks must not descend. */
+        @Nullable Entry from(long rank) throws SQLException {
+            while (!page.isEmpty() && page.getFirst().last < rank) {
+                page.removeFirst();
+            }
+            if (page.isEmpty() && !isComplete && rank <= counter.last) {
+                read(rank);
+            }
+            return page.peekFirst();
+        }
+
+        private void read(long rank) throws SQLException {
+            boolean ascends = definition.increment() > 0;
+            List<Object> values = new ArrayList<>(names());
+            if (!counter.series.isEmpty()) {
+                values.add(counter.series);
+            }
+            values.add(rank(rank));
+            String sql =
+                    "SELECT number, last_number, state, reason, coalesce(key, last_key) FROM nextval.numbers"
+                            + OF_SEQUENCE
+                            + (counter.series.isEmpty() ? "" : " AND series = ?")
+                            + (counter.period == Days.NONE
+                                    ? ""
+                                    : " AND period_start = DATE '"
+                                            + Days.text(counter.period)
+                                            + "'")
+                            + (ascends
+                                    ? " AND last_number >= ? ORDER BY number"
+                                    : " AND last_number <= ? ORDER BY number DESC")
+                            + " LIMIT "
+                            + ACCOUNTS_PAGE;
+            for (List<String> row : cluster.rows(sql, values)) {
+                page.add(
+                        new Entry(
+                                rank(Long.parseLong(row.get(0))),
+                                rank(Long.parseLong(row.get(1))),
+                                row.get(2).equals("skipped"),
+                                row.get(3),
+                                row.get(4)));
+            }
+            isComplete = page.size() < ACCOUNTS_PAGE;
+        }
+    }
+}

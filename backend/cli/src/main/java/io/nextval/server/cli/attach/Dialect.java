@@ -1,0 +1,124 @@
+package io.nextval.server.cli.attach;
+
+import io.nextval.numbering.sql.TableCatalog.Field;
+import io.nextval.numbering.sql.TableCatalog.Relation;
+import io.nextval.sql.Numbering;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.SQLException;
+import java.time.ZoneId;
+import java.util.List;
+
+/** The SQL that differs between the databases. Stateless. */
+sealed interface Dialect permits PostgresDialect, MySqlDialect, SqliteDialect {
+    /** The digits of the UUID that frameworks write for a field that is not set. */
+    String NIL = "0".repeat(32);
+
+    /**
+     * A trigger of the table.
+     *
+     * @param drop the statements that remove it
+     */
+    record Trigger(String source, boolean isEnabled, List<String> drop) {}
+
+    /** Triggers that are created together, with the statements that remove them. */
+    record Creation(List<String> create, List<String> drop) {}
+
+    /**
+     * The period of a row's date.
+     *
+     * @param isExact false if it is NULL near a period's boundary, for lack of time zones
+     */
+    record Period(String sql, boolean isExact) {}
+
+    String quoted(String name);
+
+    String literal(String text);
+
+    /** Names a table or an index in the schema of a relation. */
+    default String qualified(Relation relation, String name) {
+        return (relation.schema() == null ? "" : quoted(relation.schema()) + '.') + quoted(name);
+    }
+
+    /** The type of a new key column. */
+    String keyType();
+
+    /** An expression for a new UUID that fits the column; null if none does. */
+    @Nullable String newKey(Field key);
+
+    /** A key as hexadecimal digits in lower case. */
+    String keyDigits(Field key, String value);
+
+    /** The condition for a key that is NULL, blank or the nil UUID. */
+    default String lacksKey(Field key, String value) {
+        return "coalesce(%s, '') IN ('', '%s')".formatted(keyDigits(key, value), NIL);
+    }
+
+    /** The condition for two values that differ under their collation. NULL equals NULL. */
+    String differ(String one, String other);
+
+    /** As {@link #differ}, whatever the collation. */
+    String differExactly(String one, String other);
+
+    /** The condition for two values of a date column that differ by more than their precision. */
+    String differInTime(Field date, String one, String other);
+
+    /** The statement after which a session passes the guard. */
+    String correction();
+
+    /** Limits how long the following statements wait for a lock while writers queue after them. */
+    List<String> briefLocks();
+
+    /** Lets the following statements wait for other transactions, which blocks no writer. */
+    List<String> patientLocks(long seconds);
+
+    /** Ends both limits. */
+    List<String> defaultLocks();
+
+    /** Whether a statement has given up waiting for another transaction. */
+    boolean isBusy(SQLException error);
+
+    Step.Brief addColumn(String purpose, String table, String definition);
+
+    /** Returns no statement if the guard must serve as the default. */
+    List<String> setDefault(String table, String column, @Nullable String expression);
+
+    /** The query for the names in the schema that an index or a trigger cannot have. */
+    String takenNames(Relation relation);
+
+    List<Trigger> triggers(Subject subject) throws SQLException;
+
+    /** The guard's triggers, whose names begin with this one. */
+    Creation guard(GuardRules rules, String name, String mark) throws SQLException;
+
+    /** How many triggers a guard has. */
+    int guardTriggers();
+
+    /**
+     * Returns the period of a date.
+     *
+     * @param type that of the date's column
+     * @param stored the zone of a timestamp without an offset
+     */
+    Period period(String date, String type, Numbering numbering, ZoneId stored);
+
+    /** A series as a text that is never NULL. */
+    String seriesOrEmpty(String series);
+
+    /** The expressions by which a unique index of these parts compares rows. */
+    default List<String> compared(List<String> parts) {
+        return parts;
+    }
+
+    /** Builds an index of one relation without blocking writes, as far as the database can. */
+    List<String> createIndex(
+            Subject subject, Relation relation, String name, IndexDefinition index);
+
+    List<String> dropIndex(Subject subject, Relation relation, String name, boolean hasColumn);
+
+    /** Ends a statement of a script for the database's own client. */
+    default String terminated(String statement) {
+        return statement + ';';
+    }
+}

@@ -1,0 +1,217 @@
+package io.nextval.server.cli.attach;
+
+import io.nextval.numbering.sql.IndexRules;
+import io.nextval.numbering.sql.TableCatalog;
+import io.nextval.numbering.sql.TableCatalog.Field;
+import io.nextval.numbering.sql.TableCatalog.Index;
+import io.nextval.numbering.sql.TableCatalog.Relation;
+import io.nextval.numbering.sql.TableDescription;
+import io.nextval.sql.Numbering;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Plans the three indexes of a table, and reuses those that it has. One thread. */
+final class Indexes {
+    private final Subject subject;
+    private final TableCatalog catalog;
+    private final Dialect dialect;
+    private final IndexRules rules;
+    private final Names names;
+    private final Findings findings;
+    private final List<Step> steps = new ArrayList<>();
+    private final List<String> wayBack = new ArrayList<>();
+
+    private interface Source {
+        IndexDefinition get() throws SQLException;
+    }
+
+    /**
+     * An index that is needed.
+     *
+     * @param role is in the name of every index that the command has made for this purpose
+     * @param version follows the role, and changes with the description
+     * @param serves whether an index of the application does the same
+     */
+    private record Wanted(
+            String purpose, String role, String version, Predicate<Index> serves, Source source) {}
+
+    Indexes(Subject subject, Names names, Findings findings) {
+        this.subject = subject;
+        this.catalog = subject.catalog();
+        this.dialect = subject.dialect();
+        this.rules = new IndexRules(catalog, subject.description());
+        this.names = names;
+        this.findings = findings;
+    }
+
+    List<Step> steps() {
+        return steps;
+    }
+
+    /** Drops the command's indexes, as they will be after the steps. */
+    List<String> wayBack() {
+        return wayBack;
+    }
+
+    /** Plans the index of the key, which the way back keeps if another guard uses the column. */
+    void ofKey(boolean isShared) throws SQLException {
+        String key = subject.keySql();
+        int kept = wayBack.size();
+        plan(
+                new Wanted(
+                        "Two rows cannot have the same key.",
+                        "_key_" + Names.digest(subject.key().name()),
+                        "",
+                        index -> rules.isOnKey(index, key),
+                        () -> new IndexDefinition(true, List.of(key), key + " IS NOT NULL", true)));
+        if (isShared) {
+            wayBack.subList(kept, wayBack.size()).clear();
+        }
+    }
+
+    void ofNumber(Numbering numbering) throws SQLException {
+        UniqueNumbers unique = new UniqueNumbers(subject, numbering, findings);
+        for (Index index : catalog.relation().indexes()) {
+            if (rules.isOnNumber(index) && unique.isTooStrict(index)) {
+                findings.doubts.add(
+                        "the unique index %s would refuse a number that another series or period also has. Drop it, or give the sequence a FORMAT that shows both"
+                                .formatted(index.name()));
+            }
+        }
+        IndexDefinition plain = unique.definition();
+        if (plain == null) {
+            return;
+        }
+        plan(
+                new Wanted(
+                        "Two documents cannot have the same number.",
+                        role("number"),
+                        Names.digest(plain.create("", "")),
+                        index ->
+                                rules.isOnNumber(index)
+                                        && rules.weakness(index) == null
+                                        && !unique.isTooStrict(index),
+                        () -> unique.withoutOldDuplicates(plain)));
+        if (catalog.isPartitioned()) {
+            findings.notes.add(
+                    "a unique index that the command adds covers one partition. Run the command again after you add a partition");
+        }
+    }
+
+    /** The index has the condition and the order of the numbering's search. */
+    void ofDueRows() throws SQLException {
+        TableDescription table = subject.description();
+        String date = subject.columns().date();
+        List<String> order = new ArrayList<>();
+        if (date != null) {
+            order.add(date);
+        }
+        Arrays.stream(table.orderBy().split(",", -1)).map(String::strip).forEach(order::add);
+        boolean isPartial = !(dialect instanceof MySqlDialect);
+        List<String> parts = new ArrayList<>(isPartial ? List.of() : List.of(table.number().sql()));
+        order.stream()
+                .takeWhile(
+                        part -> catalog.field(part.replaceFirst("(?i)\\s+(asc|desc)$", "")) != null)
+                .distinct()
+                .forEach(parts::add);
+        if (parts.isEmpty()) {
+            parts.add(table.number().sql());
+        }
+        StringBuilder predicate = new StringBuilder(table.lacksNumber());
+        for (String condition : List.of(subject.columns().where(), subject.columns().when())) {
+            if (!condition.equals(TableDescription.ALL) && Subject.isPlain(condition)) {
+                predicate.append(" AND (").append(condition).append(')');
+            }
+        }
+        IndexDefinition due =
+                new IndexDefinition(false, parts, isPartial ? predicate.toString() : "", true);
+        plan(
+                new Wanted(
+                        "The search finds the due rows without reading the others.",
+                        role("due"),
+                        Names.digest(due.create("", "")),
+                        index -> rules.servesSearch(index) && matches(index, due),
+                        () -> due));
+    }
+
+    /** Whether an index begins like another, and selects its rows by no further columns. */
+    private boolean matches(Index index, IndexDefinition due) {
+        int count = Math.min(due.parts().size(), due.predicate().isEmpty() ? 2 : 1);
+        for (int i = 0; i < count; i++) {
+            Field field = catalog.field(due.parts().get(i));
+            if (i >= index.parts().size()
+                    || field == null
+                    || !field.equals(catalog.field(index.parts().get(i)))) {
+                return false;
+            }
+        }
+        return catalog.mentioned(due.predicate()).equals(catalog.mentioned(index.predicate()));
+    }
+
+    private String role(String name) {
+        return '_' + name + '_' + Names.digest(subject.described().sequenceName().readable());
+    }
+
+    private void plan(Wanted wanted) throws SQLException {
+        IndexDefinition definition = null;
+        for (Relation leaf : catalog.leaves()) {
+            List<Index> own =
+                    leaf.indexes().stream().filter(index -> isOwn(index, wanted)).toList();
+            Index current =
+                    own.stream()
+                            .filter(
+                                    index ->
+                                            index.isValid()
+                                                    && index.name()
+                                                            .endsWith(wanted.role + wanted.version))
+                            .findFirst()
+                            .orElse(null);
+            List<String> create = new ArrayList<>();
+            List<String> cleanup = List.of();
+            if (current != null) {
+                wayBack.addAll(drop(leaf, current.name()));
+            } else if (leaf.indexes().stream()
+                    .filter(index -> !own.contains(index))
+                    .noneMatch(wanted.serves)) {
+                definition = definition == null ? wanted.source.get() : definition;
+                String name = names.free(leaf, wanted.role + wanted.version);
+                List<String> drop = dialect.dropIndex(subject, leaf, name, !definition.isPlain());
+                create.addAll(dialect.createIndex(subject, leaf, name, definition));
+                cleanup = drop;
+                wayBack.addAll(drop);
+            }
+            if (!create.isEmpty()) {
+                steps.add(new Step.Online(wanted.purpose, create, cleanup));
+            }
+            for (Index outdated : own) {
+                if (!outdated.equals(current)) {
+                    replace(leaf, outdated, !create.isEmpty());
+                }
+            }
+        }
+    }
+
+    /** An index goes only once its successor exists, so both belong to one step. */
+    private void replace(Relation leaf, Index outdated, boolean hasSuccessor) {
+        List<String> drop = drop(leaf, outdated.name());
+        if (!hasSuccessor) {
+            steps.add(new Step.Online("This index is invalid or outdated.", drop, List.of()));
+        } else if (steps.remove(steps.size() - 1) instanceof Step.Online last) {
+            List<String> all = new ArrayList<>(last.statements());
+            all.addAll(outdated.isValid() ? all.size() : 0, drop);
+            steps.add(new Step.Online(last.purpose(), all, last.cleanup()));
+        }
+    }
+
+    private static boolean isOwn(Index index, Wanted wanted) {
+        return index.name().startsWith("nextval_") && index.name().contains(wanted.role);
+    }
+
+    private List<String> drop(Relation leaf, String name) {
+        return dialect.dropIndex(subject, leaf, name, catalog.field(dialect.quoted(name)) != null);
+    }
+}

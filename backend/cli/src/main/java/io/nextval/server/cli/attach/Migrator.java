@@ -1,0 +1,208 @@
+package io.nextval.server.cli.attach;
+
+import io.nextval.numbering.sql.ColumnType;
+import io.nextval.numbering.sql.Database;
+import io.nextval.numbering.sql.QuestionMarks;
+import io.nextval.server.config.StartupException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * Runs the steps of a migration beside the application. While a statement waits for a lock, the
+ * application's writes queue after it. So it waits only for a moment, and is then tried again. One
+ * thread.
+ *
+ * @param patience how long one step may be blocked
+ */
+record Migrator(Subject subject, Duration patience, Findings findings) {
+    private static final int BATCH_ROWS = 500;
+    private static final long PAUSE_MILLIS = 1_000;
+
+    /** MySQL's errors for an ALGORITHM that a table does not allow, or no longer allows. */
+    private static final List<Integer> OTHER_ALGORITHM = List.of(1845, 1846, 4092);
+
+    private interface Attempt {
+        void run() throws SQLException;
+    }
+
+    /** Returns whether the step is complete. Only an index can fail without an exception. */
+    boolean run(Step step) throws SQLException, InterruptedException {
+        Dialect dialect = subject.dialect();
+        execute(
+                step instanceof Step.Online
+                        ? dialect.patientLocks(patience.toSeconds())
+                        : dialect.briefLocks());
+        try {
+            if (step instanceof Step.Online online) {
+                return run(online);
+            } else if (step instanceof Step.Brief brief) {
+                run(brief);
+            } else if (step instanceof Step.Keys keys) {
+                run(keys);
+            }
+        } catch (SQLException e) {
+            throw new StartupException(StartupException.EXIT_FAILURE, failure(step, e), e);
+        }
+        return true;
+    }
+
+    private String failure(Step step, SQLException e) {
+        String statement = step.statements().get(0).lines().findFirst().orElse("");
+        return subject.dialect().isBusy(e)
+                ? "another transaction has blocked %s for %s seconds. Run the command again when it has ended, or raise --timeout"
+                        .formatted(subject.table(), patience.toSeconds())
+                : "the step that begins with %s has failed: %s. Remove the cause, and run the command again"
+                        .formatted(statement, subject.described().database().words(e));
+    }
+
+    private void run(Step.Brief step) throws SQLException, InterruptedException {
+        if (!(subject.dialect() instanceof MySqlDialect)) {
+            retry(() -> inTransaction(step.statements()));
+            return;
+        }
+        try {
+            retryEach(step.statements());
+        } catch (SQLException e) {
+            if (step.fallback().isEmpty() || !OTHER_ALGORITHM.contains(e.getErrorCode())) {
+                throw e;
+            }
+            retryEach(step.fallback());
+        }
+    }
+
+    private void inTransaction(List<String> statements) throws SQLException {
+        boolean unused =
+                subject.rows()
+                        .database()
+                        .transaction(
+                                true,
+                                connection -> {
+                                    execute(statements);
+                                    return true;
+                                });
+    }
+
+    private boolean run(Step.Online step) throws SQLException, InterruptedException {
+        boolean isBuilt = false;
+        try {
+            for (String statement : step.statements()) {
+                retry(() -> subject.session().execute(statement));
+                isBuilt |= statement.matches("(?s).*(CREATE|ADD) (UNIQUE )?INDEX .*");
+            }
+            return true;
+        } catch (SQLException e) {
+            if (Database.isOfServer(e)) {
+                throw e;
+            }
+            findings.doubts.add(failure(step, e));
+            if (!isBuilt && !subject.dialect().isBusy(e)) {
+                cleanUp(step);
+            }
+            return false;
+        }
+    }
+
+    /** An invalid index still slows the writes, and a unique one may refuse some. */
+    private void cleanUp(Step.Online step) {
+        for (String statement : step.cleanup()) {
+            boolean unused = subject.session().accepts(statement); // else the next run removes it
+        }
+    }
+
+    /** The UPDATE repeats the condition, because a draft may have become due since it was read. */
+    private void run(Step.Keys step) throws SQLException, InterruptedException {
+        String id = subject.columns().id();
+        String condition =
+                subject.dialect() instanceof PostgresDialect
+                        ? QuestionMarks.escaped(step.condition())
+                        : step.condition();
+        for (List<Object> ids = ids(condition, null);
+                !ids.isEmpty();
+                ids = ids(condition, ids.get(ids.size() - 1))) {
+            List<Object> batch = ids;
+            String sql =
+                    "%s WHERE %s IN (%s) AND %s"
+                            .formatted(
+                                    step.update(),
+                                    id,
+                                    String.join(", ", Collections.nCopies(ids.size(), "?")),
+                                    condition);
+            retry(
+                    () -> {
+                        try (PreparedStatement update = prepare(sql, batch)) {
+                            int unused = update.executeUpdate();
+                        }
+                    });
+        }
+    }
+
+    private List<Object> ids(String condition, @Nullable Object after) throws SQLException {
+        String id = subject.columns().id();
+        String sql =
+                "SELECT %1$s FROM %2$s WHERE %3$s AND %1$s %4$s ORDER BY %1$s LIMIT %5$s"
+                        .formatted(
+                                id,
+                                subject.table(),
+                                condition,
+                                after == null ? "IS NOT NULL" : "> ?",
+                                BATCH_ROWS);
+        List<Object> ids = new ArrayList<>();
+        try (PreparedStatement query = prepare(sql, after == null ? List.of() : List.of(after));
+                ResultSet row = query.executeQuery()) {
+            while (row.next()) {
+                Object value = subject.description().id().type().read(row, 1);
+                if (value != null) {
+                    ids.add(value);
+                }
+            }
+        }
+        return ids;
+    }
+
+    private PreparedStatement prepare(String sql, List<Object> ids) throws SQLException {
+        Connection connection = subject.session().connection();
+        ColumnType type = subject.description().id().type();
+        PreparedStatement statement = connection.prepareStatement(sql);
+        for (int i = 0; i < ids.size(); i++) {
+            type.bind(statement, i + 1, ids.get(i));
+        }
+        return statement;
+    }
+
+    private void execute(List<String> statements) throws SQLException {
+        for (String statement : statements) {
+            subject.session().execute(statement);
+        }
+    }
+
+    private void retryEach(List<String> statements) throws SQLException, InterruptedException {
+        for (String statement : statements) {
+            retry(() -> subject.session().execute(statement));
+        }
+    }
+
+    private void retry(Attempt attempt) throws SQLException, InterruptedException {
+        long begin = System.nanoTime();
+        while (true) {
+            try {
+                attempt.run();
+                return;
+            } catch (SQLException e) {
+                if (!subject.dialect().isBusy(e)
+                        || System.nanoTime() - begin >= patience.toNanos()) {
+                    throw e;
+                }
+            }
+            Thread.sleep(PAUSE_MILLIS);
+        }
+    }
+}

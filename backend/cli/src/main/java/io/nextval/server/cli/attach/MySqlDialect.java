@@ -1,0 +1,291 @@
+package io.nextval.server.cli.attach;
+
+import io.nextval.numbering.sql.TableCatalog.Field;
+import io.nextval.numbering.sql.TableCatalog.Relation;
+import io.nextval.sql.Numbering;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.SQLException;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The SQL of MySQL 8.0.23 and MariaDB 10.4, and of their later versions. Stateless. */
+final class MySqlDialect implements Dialect {
+    private static final int LOCK_TIMEOUT = 1205;
+    private static final int DEADLOCK = 1213;
+    private static final String ONLINE = ", ALGORITHM=INPLACE, LOCK=NONE";
+    private static final String TRIGGER =
+            """
+            CREATE TRIGGER %s BEFORE %s ON %s FOR EACH ROW
+            BEGIN
+              DECLARE nextval_mark TEXT DEFAULT '%s';
+              IF %s THEN
+            %s  END IF;
+            END""";
+
+    @Override
+    public String quoted(String name) {
+        return '`' + name.replace("`", "``") + '`';
+    }
+
+    @Override
+    public String keyType() {
+        return "char(36)";
+    }
+
+    @Override
+    public @Nullable String newKey(Field key) {
+        int length = Subject.length(key);
+        if (key.type().contains("binary")) {
+            return length < 16 ? null : "UNHEX(REPLACE(UUID(), '-', ''))";
+        }
+        return !(key.isText() || key.type().equals("uuid")) || length < 32
+                ? null
+                : length < 36 ? "REPLACE(UUID(), '-', '')" : "UUID()";
+    }
+
+    @Override
+    public String keyDigits(Field key, String value) {
+        return key.type().contains("binary")
+                ? "LOWER(HEX(" + value + "))"
+                : "LOWER(REPLACE(TRIM(CAST(" + value + " AS CHAR)), '-', ''))";
+    }
+
+    @Override
+    public String differ(String one, String other) {
+        return "NOT (" + one + " <=> " + other + ")";
+    }
+
+    @Override
+    public String differExactly(String one, String other) {
+        return differ("CAST(" + one + " AS BINARY)", "CAST(" + other + " AS BINARY)");
+    }
+
+    /** The difference from a zero date is NULL. */
+    @Override
+    public String differInTime(Field date, String one, String other) {
+        return date.type().contains("time")
+                ? "%1$s <> %2$s AND COALESCE(TIMESTAMPDIFF(SECOND, %1$s, %2$s), 1) <> 0"
+                        .formatted(one, other)
+                : one + " <> " + other;
+    }
+
+    @Override
+    public String correction() {
+        return "SET @nextval_correction = 1";
+    }
+
+    @Override
+    public List<String> briefLocks() {
+        return List.of("SET SESSION lock_wait_timeout = 1, innodb_lock_wait_timeout = 1");
+    }
+
+    /** Even online DDL needs an exclusive lock for a moment, and writers queue after it. */
+    @Override
+    public List<String> patientLocks(long seconds) {
+        return briefLocks();
+    }
+
+    @Override
+    public List<String> defaultLocks() {
+        return List.of(
+                "SET SESSION lock_wait_timeout = DEFAULT, innodb_lock_wait_timeout = DEFAULT");
+    }
+
+    @Override
+    public boolean isBusy(SQLException error) {
+        return error.getErrorCode() == LOCK_TIMEOUT || error.getErrorCode() == DEADLOCK;
+    }
+
+    @Override
+    public Step.Brief addColumn(String purpose, String table, String definition) {
+        String add = "ALTER TABLE " + table + " ADD COLUMN " + definition;
+        return new Step.Brief(purpose, List.of(add + ", ALGORITHM=INSTANT"), List.of(add + ONLINE));
+    }
+
+    /** Without a default, an INSERT that leaves out even a nullable column would fail. */
+    @Override
+    public List<String> setDefault(String table, String column, @Nullable String expression) {
+        return List.of(
+                "ALTER TABLE %s ALTER COLUMN %s SET DEFAULT %s%s"
+                        .formatted(
+                                table,
+                                column,
+                                expression == null ? "NULL" : '(' + expression + ')',
+                                ONLINE));
+    }
+
+    @Override
+    public String takenNames(Relation relation) {
+        return "SELECT trigger_name FROM information_schema.triggers WHERE trigger_schema = "
+                + schema(relation);
+    }
+
+    private String schema(Relation relation) {
+        return relation.schema() == null ? "DATABASE()" : literal(relation.schema());
+    }
+
+    @Override
+    public String literal(String text) {
+        return '\'' + text.replace("\\", "\\\\").replace("'", "''") + '\'';
+    }
+
+    @Override
+    public List<Trigger> triggers(Subject subject) throws SQLException {
+        Relation relation = subject.catalog().relation();
+        String sql =
+                "SELECT action_statement, trigger_name FROM information_schema.triggers WHERE event_object_schema = %s AND event_object_table = %s ORDER BY trigger_name"
+                        .formatted(schema(relation), literal(relation.name()));
+        return subject.session().rows(sql).stream()
+                .map(
+                        row ->
+                                new Trigger(
+                                        row.get(0),
+                                        true,
+                                        List.of("DROP TRIGGER " + qualified(relation, row.get(1)))))
+                .toList();
+    }
+
+    /** Either trigger counts as the guard, so the one that protects the number comes first. */
+    @Override
+    public Creation guard(GuardRules rules, String name, String mark) {
+        Subject subject = rules.subject();
+        String key = subject.keySql();
+        String onUpdate = qualified(subject.catalog().relation(), name);
+        String onInsert = qualified(subject.catalog().relation(), name + "_insert");
+        String update =
+                rules.procedure(
+                        (column, value) -> "SET NEW." + column + " = " + value,
+                        message ->
+                                "SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = " + literal(message));
+        return new Creation(
+                List.of(
+                        TRIGGER.formatted(
+                                onUpdate,
+                                "UPDATE",
+                                subject.table(),
+                                mark,
+                                "NOT (@nextval_correction <=> 1)",
+                                update.indent(4)),
+                        TRIGGER.formatted(
+                                onInsert,
+                                "INSERT",
+                                subject.table(),
+                                mark,
+                                lacksKey(subject.key(), "NEW." + key),
+                                ("SET NEW." + key + " = " + subject.newKey() + ";").indent(4))),
+                List.of("DROP TRIGGER " + onUpdate, "DROP TRIGGER " + onInsert));
+    }
+
+    @Override
+    public int guardTriggers() {
+        return 2;
+    }
+
+    @Override
+    public Period period(String date, String type, Numbering numbering, ZoneId stored) {
+        if (type.equals("date")
+                || (type.startsWith("datetime") && Subject.isInZone(numbering, stored))) {
+            return new Period(period(date, numbering), true);
+        }
+        String before = period(date + " - INTERVAL 1 DAY", numbering);
+        return new Period(
+                "CASE WHEN %1$s = %2$s THEN %1$s END"
+                        .formatted(before, period(date + " + INTERVAL 1 DAY", numbering)),
+                false);
+    }
+
+    private static String period(String date, Numbering numbering) {
+        return switch (numbering.per()) {
+            case YEAR ->
+                    numbering.isFiscal()
+                            ? "YEAR(%s - INTERVAL %s DAY - INTERVAL %s MONTH)"
+                                    .formatted(
+                                            date,
+                                            numbering.startDay() - 1,
+                                            numbering.startMonth() - 1)
+                            : "YEAR(" + date + ")";
+            case MONTH -> "EXTRACT(YEAR_MONTH FROM " + date + ")";
+            case WEEK -> "YEARWEEK(" + date + ", 3)";
+            case DAY, NONE -> "TO_DAYS(" + date + ")";
+        };
+    }
+
+    @Override
+    public String seriesOrEmpty(String series) {
+        return "COALESCE(RTRIM(" + series + "), '')";
+    }
+
+    /** MariaDB indexes an expression of a CHAR column only if that is trimmed. */
+    @Override
+    public List<String> compared(List<String> parts) {
+        return List.of(
+                parts.stream()
+                        .map(part -> "CAST(RTRIM(" + part + ") AS BINARY)")
+                        .collect(Collectors.joining(", '|', ", "CONCAT(", ")")));
+    }
+
+    /**
+     * There are no partial indexes. A virtual column with the index's name stands in for one: it is
+     * NULL in the rows that are left out.
+     */
+    @Override
+    public List<String> createIndex(
+            Subject subject, Relation relation, String name, IndexDefinition index) {
+        String alter = "ALTER TABLE " + subject.table();
+        List<String> statements = new ArrayList<>();
+        List<String> parts = index.parts().stream().map(part -> withPrefix(subject, part)).toList();
+        if (!index.isPlain()) {
+            parts = List.of(quoted(name));
+            if (subject.catalog().field(quoted(name)) != null) {
+                statements.add(alter + " DROP COLUMN " + quoted(name) + ONLINE);
+            }
+            statements.add(
+                    "%s ADD COLUMN %s VARBINARY(700) AS (CASE WHEN %s THEN %s END) VIRTUAL INVISIBLE%s"
+                            .formatted(
+                                    alter,
+                                    quoted(name),
+                                    index.predicate(),
+                                    compared(index.parts()).get(0),
+                                    ONLINE));
+        }
+        statements.add(
+                "%s ADD %sINDEX %s (%s)%s"
+                        .formatted(
+                                alter,
+                                index.isUnique() ? "UNIQUE " : "",
+                                quoted(name),
+                                String.join(", ", parts),
+                                ONLINE));
+        return statements;
+    }
+
+    /** An index holds only the start of a long text. */
+    private static String withPrefix(Subject subject, String part) {
+        Field field = subject.catalog().field(part);
+        return field != null && field.isText() && Subject.length(field) > 191
+                ? part + "(191)"
+                : part;
+    }
+
+    @Override
+    public List<String> dropIndex(
+            Subject subject, Relation relation, String name, boolean hasColumn) {
+        String drop = "ALTER TABLE " + subject.table() + " DROP ";
+        String index = drop + "INDEX " + quoted(name) + ONLINE;
+        return hasColumn
+                ? List.of(index, drop + "COLUMN " + quoted(name) + ONLINE)
+                : List.of(index);
+    }
+
+    /** The client and Flyway need another delimiter around a trigger. The server ignores it. */
+    @Override
+    public String terminated(String statement) {
+        return statement.endsWith("\nEND")
+                ? "DELIMITER ;;\n\n" + statement + ";;\n\nDELIMITER ;"
+                : statement + ';';
+    }
+}

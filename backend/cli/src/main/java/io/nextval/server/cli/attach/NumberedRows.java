@@ -1,0 +1,82 @@
+package io.nextval.server.cli.attach;
+
+import io.nextval.numbering.Document;
+import io.nextval.numbering.sql.SqlTable;
+import io.nextval.numbering.sql.TableDescription;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.function.Consumer;
+
+/** Reads all numbered rows of a table in pages, so that no transaction lasts long. One thread. */
+final class NumberedRows {
+    private static final int PAGE_ROWS = 20_000;
+
+    private final SqlTable rows;
+    private @Nullable Object last;
+
+    private NumberedRows(SqlTable rows) {
+        this.rows = rows;
+    }
+
+    static void forEach(SqlTable rows, Consumer<Document> sink) throws SQLException {
+        NumberedRows pages = new NumberedRows(rows);
+        String id = rows.description().id().sql();
+        boolean hasMore = pages.read(id + " IS NOT NULL", null, PAGE_ROWS, sink);
+        while (hasMore) {
+            hasMore = pages.read(id + " > ?", pages.last, PAGE_ROWS, sink);
+        }
+        boolean unused = pages.read(id + " IS NULL", null, Integer.MAX_VALUE, sink);
+    }
+
+    /** Returns whether the page was full. */
+    private boolean read(
+            String condition, @Nullable Object after, int limit, Consumer<Document> sink)
+            throws SQLException {
+        TableDescription table = rows.description();
+        boolean hasLimit = rows.database().product().matches("PostgreSQL|MySQL|MariaDB|SQLite");
+        String sql =
+                "SELECT %s FROM %s WHERE %s AND (%s) AND %s ORDER BY %s%s"
+                        .formatted(
+                                rows.queries().columns(false),
+                                table.table(),
+                                table.hasNumber(),
+                                table.scope(),
+                                condition,
+                                table.id().sql(),
+                                hasLimit ? " LIMIT " + limit : "");
+        int count =
+                rows.database()
+                        .statement(
+                                false,
+                                connection -> {
+                                    try (PreparedStatement query =
+                                            connection.prepareStatement(sql)) {
+                                        query.setMaxRows(hasLimit ? 0 : limit);
+                                        if (after != null) {
+                                            table.id().type().bind(query, 1, after);
+                                        }
+                                        return read(query, sink);
+                                    }
+                                });
+        if (count == PAGE_ROWS && limit == PAGE_ROWS && (last == null || last.equals(after))) {
+            throw new SQLException("the ids must be integers of 64 bits, texts or UUIDs", "22003");
+        }
+        return count == limit;
+    }
+
+    private int read(PreparedStatement query, Consumer<Document> sink) throws SQLException {
+        int count = 0;
+        try (ResultSet row = query.executeQuery()) {
+            for (; row.next(); count++) {
+                sink.accept(rows.queries().document(row));
+                Object id = rows.description().id().type().read(row, 1);
+                last = id == null ? last : id;
+            }
+        }
+        return count;
+    }
+}

@@ -1,0 +1,283 @@
+package io.nextval.server.cli.attach;
+
+import io.nextval.numbering.sql.TableCatalog.Field;
+import io.nextval.numbering.sql.TableCatalog.Relation;
+import io.nextval.sql.Numbering;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.SQLException;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Locale;
+
+/** The SQL of PostgreSQL 13 and later. Stateless. */
+final class PostgresDialect implements Dialect {
+    private static final String GUARD =
+            """
+            IF TG_OP = 'INSERT' THEN
+              IF %s THEN
+                NEW.%s := %s;
+              END IF;
+            ELSIF current_setting('nextval.correction', true) IS DISTINCT FROM 'on' THEN
+            %sEND IF;
+            RETURN NEW;
+            """;
+
+    /** A row whose number was erased is not reported, because a reported row counts as new. */
+    private static final String NOTIFIER =
+            """
+            IF %s AND (TG_OP = 'INSERT' OR (%s AND NOT (%s))) THEN
+              PERFORM pg_notify('nextval_due', %s || ':' || %s);
+            END IF;
+            RETURN NULL;
+            """;
+
+    private static final String PARTITION_ROOT =
+            "(SELECT n.nspname || '.' || c.relname FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace WHERE c.oid = pg_partition_root(TG_RELID))";
+
+    @Override
+    public String quoted(String name) {
+        return '"' + name.replace("\"", "\"\"") + '"';
+    }
+
+    @Override
+    public String literal(String text) {
+        return (text.contains("\\") ? "E'" : "'")
+                + text.replace("\\", "\\\\").replace("'", "''")
+                + '\'';
+    }
+
+    @Override
+    public String keyType() {
+        return "uuid";
+    }
+
+    @Override
+    public @Nullable String newKey(Field key) {
+        String digits = "replace(CAST(gen_random_uuid() AS text), '-', '')";
+        int length = Subject.length(key);
+        return key.type().equals("uuid")
+                ? "gen_random_uuid()"
+                : key.type().equals("bytea")
+                        ? "decode(" + digits + ", 'hex')"
+                        : !key.isText() || length < 32
+                                ? null
+                                : length < 36 ? digits : "CAST(gen_random_uuid() AS text)";
+    }
+
+    @Override
+    public String keyDigits(Field key, String value) {
+        return key.type().equals("bytea")
+                ? "encode(" + value + ", 'hex')"
+                : "lower(translate(CAST(" + value + " AS text), '- ', ''))";
+    }
+
+    @Override
+    public String differ(String one, String other) {
+        return one + " IS DISTINCT FROM " + other;
+    }
+
+    @Override
+    public String differExactly(String one, String other) {
+        return "CAST(%s AS text) COLLATE \"C\" IS DISTINCT FROM CAST(%s AS text)"
+                .formatted(one, other);
+    }
+
+    @Override
+    public String differInTime(Field date, String one, String other) {
+        return date.type().startsWith("timestamp")
+                ? "(%1$s >= %2$s + interval '1 second' OR %1$s <= %2$s - interval '1 second') AND %1$s <> %2$s"
+                        .formatted(one, other)
+                : one + " <> " + other;
+    }
+
+    @Override
+    public String correction() {
+        return "SET LOCAL nextval.correction = 'on'";
+    }
+
+    @Override
+    public List<String> briefLocks() {
+        return List.of("SET lock_timeout = '250ms'");
+    }
+
+    @Override
+    public List<String> patientLocks(long seconds) {
+        return List.of("SET lock_timeout = '" + seconds + "s'");
+    }
+
+    @Override
+    public List<String> defaultLocks() {
+        return List.of("RESET lock_timeout");
+    }
+
+    @Override
+    public boolean isBusy(SQLException error) {
+        return String.valueOf(error.getSQLState()).matches("55P03|40P01|40001");
+    }
+
+    @Override
+    public Step.Brief addColumn(String purpose, String table, String definition) {
+        return new Step.Brief(
+                purpose, List.of("ALTER TABLE " + table + " ADD COLUMN " + definition));
+    }
+
+    @Override
+    public List<String> setDefault(String table, String column, @Nullable String expression) {
+        return List.of(
+                "ALTER TABLE %s ALTER COLUMN %s %s"
+                        .formatted(
+                                table,
+                                column,
+                                expression == null ? "DROP DEFAULT" : "SET DEFAULT " + expression));
+    }
+
+    @Override
+    public String takenNames(Relation relation) {
+        return "SELECT relname FROM pg_class WHERE relname LIKE 'nextval%' UNION SELECT proname FROM pg_proc WHERE proname LIKE 'nextval%'";
+    }
+
+    /** A copy of the table may use the same function, which then stays. */
+    @Override
+    public List<Trigger> triggers(Subject subject) throws SQLException {
+        String sql =
+                """
+                SELECT p.prosrc, t.tgenabled, t.tgname, n.nspname, p.proname, \
+                (SELECT count(*) FROM pg_trigger o WHERE o.tgfoid = p.oid AND o.tgparentid = 0) \
+                FROM pg_trigger t JOIN pg_proc p ON p.oid = t.tgfoid JOIN pg_namespace n ON n.oid = p.pronamespace \
+                WHERE t.tgrelid = to_regclass(%s) AND NOT t.tgisinternal ORDER BY t.tgname"""
+                        .formatted(literal(subject.table()));
+        return subject.session().rows(sql).stream()
+                .map(
+                        row ->
+                                new Trigger(
+                                        row.get(0),
+                                        row.get(1).matches("[OA]"),
+                                        drop(
+                                                        subject,
+                                                        row.get(2),
+                                                        quoted(row.get(3))
+                                                                + '.'
+                                                                + quoted(row.get(4)))
+                                                .subList(0, row.get(5).equals("1") ? 2 : 1)))
+                .toList();
+    }
+
+    private List<String> drop(Subject subject, String trigger, String function) {
+        return List.of(
+                "DROP TRIGGER " + quoted(trigger) + " ON " + subject.table(),
+                "DROP FUNCTION " + function + "()");
+    }
+
+    @Override
+    public Creation guard(GuardRules rules, String name, String mark) {
+        Subject subject = rules.subject();
+        String key = subject.keySql();
+        String update =
+                rules.procedure(
+                        (column, value) -> "NEW." + column + " := " + value,
+                        message ->
+                                "RAISE EXCEPTION USING ERRCODE = '23000', MESSAGE = "
+                                        + literal(message));
+        String body =
+                GUARD.formatted(
+                        lacksKey(subject.key(), "NEW." + key),
+                        key,
+                        subject.newKey(),
+                        update.indent(2));
+        return trigger(subject, name, mark, "BEFORE", body);
+    }
+
+    @Override
+    public int guardTriggers() {
+        return 1;
+    }
+
+    /** The trigger that tells {@code nextval number} of each row that becomes due. */
+    Creation notifier(GuardRules rules, String name, String mark) {
+        Subject subject = rules.subject();
+        String body =
+                NOTIFIER.formatted(
+                        rules.lacksNumber("NEW") + " AND " + rules.holds("NEW", subject.isFinal()),
+                        rules.lacksNumber("OLD"),
+                        rules.holds("OLD", subject.isFinal()),
+                        subject.catalog().isPartitioned()
+                                ? PARTITION_ROOT
+                                : "TG_TABLE_SCHEMA || '.' || TG_TABLE_NAME",
+                        rules.valueOf("NEW", subject.columns().id()));
+        return trigger(subject, name, mark, "AFTER", body);
+    }
+
+    /**
+     * It names no column outside its function, because that would keep ALTER COLUMN from working.
+     */
+    private Creation trigger(Subject subject, String name, String mark, String time, String body) {
+        String function = qualified(subject.catalog().relation(), name);
+        // A condition may name other tables and functions, which another session may not find.
+        String path = subject.conditionsArePlain() ? "" : " SET search_path FROM CURRENT";
+        return new Creation(
+                List.of(
+                        """
+                        CREATE FUNCTION %s() RETURNS trigger LANGUAGE plpgsql%s AS $nextval$
+                        #variable_conflict use_column
+                        DECLARE
+                          nextval_mark CONSTANT text := '%s';
+                        BEGIN
+                        %sEND $nextval$"""
+                                .formatted(function, path, mark, body.indent(2)),
+                        "CREATE TRIGGER %s %s INSERT OR UPDATE ON %s FOR EACH ROW EXECUTE FUNCTION %s()"
+                                .formatted(quoted(name), time, subject.table(), function)),
+                drop(subject, name, function));
+    }
+
+    @Override
+    public Period period(String date, String type, Numbering numbering, ZoneId stored) {
+        String local = "CAST(" + date + " AS timestamp)";
+        if (type.startsWith("timestamp")) {
+            local = type.contains("without") ? date + " AT TIME ZONE " + zone(stored) : date;
+            local =
+                    "("
+                            + local
+                            + ") AT TIME ZONE "
+                            + zone(
+                                    numbering.zone().isEmpty()
+                                            ? stored
+                                            : ZoneId.of(numbering.zone()));
+        }
+        if (numbering.per() == Numbering.Per.YEAR && numbering.isFiscal()) {
+            local =
+                    "(%s) - interval '%s days' - interval '%s months'"
+                            .formatted(local, numbering.startDay() - 1, numbering.startMonth() - 1);
+        }
+        return new Period(
+                "date_trunc('%s', %s)"
+                        .formatted(numbering.per().name().toLowerCase(Locale.ROOT), local),
+                true);
+    }
+
+    /** PostgreSQL reads the sign of an offset in a text as POSIX does, which is reversed. */
+    private String zone(ZoneId zone) {
+        ZoneId fixed = zone.normalized();
+        return zone.getRules().isFixedOffset()
+                ? fixed.getId().equals("Z") ? "'UTC'" : "INTERVAL " + literal(fixed.getId())
+                : literal(zone.getId());
+    }
+
+    @Override
+    public String seriesOrEmpty(String series) {
+        return "coalesce(CAST(" + series + " AS text), '')";
+    }
+
+    @Override
+    public List<String> createIndex(
+            Subject subject, Relation relation, String name, IndexDefinition index) {
+        return List.of(index.create("CONCURRENTLY " + quoted(name), subject.sql(relation)));
+    }
+
+    @Override
+    public List<String> dropIndex(
+            Subject subject, Relation relation, String name, boolean hasColumn) {
+        return List.of("DROP INDEX CONCURRENTLY IF EXISTS " + qualified(relation, name));
+    }
+}

@@ -1,0 +1,262 @@
+package io.nextval.server.cli.attach;
+
+import io.nextval.numbering.sql.TableCatalog.Field;
+import io.nextval.numbering.sql.TableCatalog.Relation;
+import io.nextval.sql.Numbering;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.SQLException;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The SQL of SQLite 3.35 and later. Stateless. */
+final class SqliteDialect implements Dialect {
+    /** A trigger cannot read a session's state, but only one transaction writes at a time. */
+    private static final String CORRECTIONS = "nextval_correction";
+
+    private static final int BUSY = 5;
+    private static final int LOCKED = 6;
+
+    /** A row that a correction has left behind expires. */
+    private static final String IS_GUARDED =
+            "NOT EXISTS (SELECT 1 FROM "
+                    + CORRECTIONS
+                    + " WHERE began > datetime('now', '-1 minute'))";
+
+    private static final String TRIGGER =
+            """
+            CREATE TRIGGER %s %s ON %s FOR EACH ROW
+            BEGIN
+              SELECT '%s';
+            %sEND""";
+
+    @Override
+    public String quoted(String name) {
+        return '"' + name.replace("\"", "\"\"") + '"';
+    }
+
+    @Override
+    public String keyType() {
+        return "text";
+    }
+
+    @Override
+    public @Nullable String newKey(Field key) {
+        return key.type().contains("int")
+                ? null
+                : key.type().matches(".*(blob|binary).*")
+                        ? "randomblob(16)"
+                        : "lower(hex(randomblob(16)))";
+    }
+
+    @Override
+    public String keyDigits(Field key, String value) {
+        return "lower(CASE typeof(%1$s) WHEN 'blob' THEN hex(%1$s) ELSE replace(trim(%1$s), '-', '') END)"
+                .formatted(value);
+    }
+
+    @Override
+    public String differ(String one, String other) {
+        return one + " IS NOT " + other;
+    }
+
+    @Override
+    public String differExactly(String one, String other) {
+        return differ(one, other + " COLLATE BINARY");
+    }
+
+    @Override
+    public String differInTime(Field date, String one, String other) {
+        return "%1$s <> %2$s AND coalesce(abs(julianday(%1$s) - julianday(%2$s)) * 86400, 1) > 0.9995"
+                .formatted(one, other);
+    }
+
+    @Override
+    public String correction() {
+        return "INSERT INTO " + CORRECTIONS + " DEFAULT VALUES";
+    }
+
+    @Override
+    public List<String> briefLocks() {
+        return List.of();
+    }
+
+    @Override
+    public List<String> patientLocks(long seconds) {
+        return List.of();
+    }
+
+    @Override
+    public List<String> defaultLocks() {
+        return List.of();
+    }
+
+    @Override
+    public boolean isBusy(SQLException error) {
+        return error.getErrorCode() == BUSY || error.getErrorCode() == LOCKED;
+    }
+
+    @Override
+    public Step.Brief addColumn(String purpose, String table, String definition) {
+        return new Step.Brief(
+                purpose, List.of("ALTER TABLE " + table + " ADD COLUMN " + definition));
+    }
+
+    /** A column gets a default only if the whole table is copied. */
+    @Override
+    public List<String> setDefault(String table, String column, @Nullable String expression) {
+        return List.of();
+    }
+
+    @Override
+    public String takenNames(Relation relation) {
+        return "SELECT name FROM sqlite_master";
+    }
+
+    @Override
+    public List<Trigger> triggers(Subject subject) throws SQLException {
+        String sql =
+                "SELECT sql, name FROM sqlite_master WHERE type = 'trigger' AND lower(tbl_name) = lower(%s) ORDER BY name"
+                        .formatted(literal(subject.catalog().relation().name()));
+        return subject.session().rows(sql).stream()
+                .map(
+                        row ->
+                                new Trigger(
+                                        row.get(0),
+                                        true,
+                                        List.of("DROP TRIGGER " + quoted(row.get(1)))))
+                .toList();
+    }
+
+    @Override
+    public String literal(String text) {
+        return '\'' + text.replace("'", "''") + '\'';
+    }
+
+    /** A trigger cannot change NEW, so two of them update the row after the statement has. */
+    @Override
+    public Creation guard(GuardRules rules, String name, String mark) {
+        Subject subject = rules.subject();
+        String table = quoted(subject.catalog().relation().name());
+        String id =
+                subject.session().accepts("SELECT _rowid_ FROM " + table + " WHERE 1 = 0")
+                        ? "_rowid_"
+                        : subject.columns().id();
+        String row = id + " = " + (id.equals("_rowid_") ? "NEW._rowid_" : rules.valueOf("NEW", id));
+        String refuse =
+                rules.refusals().stream()
+                        .map(
+                                each ->
+                                        "SELECT RAISE(ABORT, %s)\n  WHERE %s AND %s;\n"
+                                                .formatted(
+                                                        literal(each.message()),
+                                                        each.condition(),
+                                                        IS_GUARDED))
+                        .collect(Collectors.joining());
+        String restore =
+                "UPDATE %s SET %s\n  WHERE %s AND (%s) AND %s;"
+                        .formatted(
+                                table,
+                                rules.losses().stream()
+                                        .map(
+                                                loss ->
+                                                        "%1$s = CASE WHEN %2$s THEN OLD.%1$s ELSE %1$s END"
+                                                                .formatted(
+                                                                        loss.column(),
+                                                                        loss.condition()))
+                                        .collect(Collectors.joining(",\n    ")),
+                                row,
+                                rules.losses().stream()
+                                        .map(GuardRules.Loss::condition)
+                                        .collect(Collectors.joining(" OR ")),
+                                IS_GUARDED);
+        String fill =
+                "UPDATE %s SET %s = %s WHERE %s AND %s;"
+                        .formatted(
+                                table,
+                                subject.keySql(),
+                                subject.newKey(),
+                                row,
+                                lacksKey(subject.key(), subject.keySql()));
+        return new Creation(
+                List.of(
+                        "CREATE TABLE IF NOT EXISTS "
+                                + CORRECTIONS
+                                + " (began text NOT NULL DEFAULT CURRENT_TIMESTAMP)",
+                        TRIGGER.formatted(
+                                quoted(name), "BEFORE UPDATE", table, mark, refuse.indent(2)),
+                        TRIGGER.formatted(
+                                quoted(name + "_keep"),
+                                "AFTER UPDATE",
+                                table,
+                                mark,
+                                restore.indent(2)),
+                        TRIGGER.formatted(
+                                quoted(name + "_insert"),
+                                "AFTER INSERT",
+                                table,
+                                mark,
+                                fill.indent(2))),
+                Stream.of("", "_insert", "_keep")
+                        .map(end -> "DROP TRIGGER " + quoted(name + end))
+                        .toList());
+    }
+
+    /** Drops the table of the corrections, unless the guard of another table reads it. */
+    List<String> dropCorrections(Subject subject) throws SQLException {
+        String others =
+                "SELECT 1 FROM sqlite_master WHERE type = 'trigger' AND instr(sql, '%s') > 0 AND lower(tbl_name) <> lower(%s)"
+                        .formatted(CORRECTIONS, literal(subject.catalog().relation().name()));
+        return subject.session().rows(others).isEmpty()
+                ? List.of("DROP TABLE " + CORRECTIONS)
+                : List.of();
+    }
+
+    @Override
+    public int guardTriggers() {
+        return 3;
+    }
+
+    @Override
+    public Period period(String date, String type, Numbering numbering, ZoneId stored) {
+        if (type.equals("date") || Subject.isInZone(numbering, stored)) {
+            return new Period(period(date, numbering), true);
+        }
+        String before = period(date + ", '-1 day'", numbering);
+        return new Period(
+                "CASE WHEN %1$s = %2$s THEN %1$s END"
+                        .formatted(before, period(date + ", '+1 day'", numbering)),
+                false);
+    }
+
+    private static String period(String date, Numbering numbering) {
+        return switch (numbering.per()) {
+            case YEAR ->
+                    "date(%s, '-%s days', 'start of month', '-%s months', 'start of year')"
+                            .formatted(date, numbering.startDay() - 1, numbering.startMonth() - 1);
+            case MONTH -> "date(" + date + ", 'start of month')";
+            case WEEK -> "date(" + date + ", 'weekday 0')";
+            case DAY, NONE -> "date(" + date + ")";
+        };
+    }
+
+    @Override
+    public String seriesOrEmpty(String series) {
+        return "coalesce(" + series + ", '')";
+    }
+
+    @Override
+    public List<String> createIndex(
+            Subject subject, Relation relation, String name, IndexDefinition index) {
+        return List.of(index.create(quoted(name), quoted(relation.name())));
+    }
+
+    @Override
+    public List<String> dropIndex(
+            Subject subject, Relation relation, String name, boolean hasColumn) {
+        return List.of("DROP INDEX " + quoted(name));
+    }
+}

@@ -1,0 +1,103 @@
+package io.nextval.server.cli.attach;
+
+import io.nextval.numbering.sql.TableCatalog.Field;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Groups the rows without a number by their state, to show which of them {@code when} selects. */
+final class States {
+    private static final int VALUES_MAX = 20;
+    private static final int LINES_MAX = 50;
+    private static final Pattern USUAL = Pattern.compile("(?i)(.*_)?(status|state|statut)");
+    private static final Pattern ABANDONED =
+            Pattern.compile("(?i)cancel|void|draft|delet|abandon|reject|discard");
+
+    private States() {}
+
+    /** Returns a line for each state. A due state whose name suggests a mistake is a finding. */
+    static List<String> of(Subject subject, Findings findings) throws SQLException {
+        String rows =
+                " FROM "
+                        + subject.table()
+                        + " WHERE "
+                        + subject.description().lacksNumber()
+                        + " AND ("
+                        + subject.columns().where()
+                        + ")";
+        Set<Field> fields =
+                new LinkedHashSet<>(subject.catalog().mentioned(subject.columns().when()));
+        subject.catalog().fields().stream()
+                .filter(field -> USUAL.matcher(field.name()).matches())
+                .forEach(fields::add);
+        List<Field> shown = List.copyOf(fields);
+        List<String> groups = new ArrayList<>();
+        groups.add("CASE WHEN " + subject.columns().when() + " THEN 0 ELSE 1 END");
+        for (Field field : shown) {
+            String column = subject.dialect().quoted(field.name());
+            groups.add(
+                    hasFewValues(subject, field, rows)
+                            ? column
+                            : "CASE WHEN " + column + " IS NULL THEN 'NULL' ELSE 'not NULL' END");
+        }
+        String positions =
+                IntStream.rangeClosed(1, groups.size())
+                        .mapToObj(Integer::toString)
+                        .collect(Collectors.joining(", "));
+        List<List<String>> states =
+                subject.session()
+                        .rows(
+                                "SELECT %s, count(*)%s GROUP BY %3$s ORDER BY %3$s LIMIT %4$s"
+                                        .formatted(
+                                                String.join(", ", groups),
+                                                rows,
+                                                positions,
+                                                LINES_MAX + 1));
+        List<String> lines = new ArrayList<>();
+        for (List<String> state : states.subList(0, Math.min(states.size(), LINES_MAX))) {
+            boolean isDue = state.get(0).equals("0");
+            List<String> values = state.subList(1, groups.size());
+            List<String> parts = new ArrayList<>();
+            for (int i = 0; i < shown.size(); i++) {
+                parts.add(
+                        shown.get(i).name()
+                                + " is "
+                                + (values.get(i).isEmpty() ? "empty" : values.get(i)));
+            }
+            String name = parts.isEmpty() ? "any state" : String.join(", ", parts);
+            String count = state.get(groups.size());
+            lines.add(
+                    "%-13s %9s  %s"
+                            .formatted(isDue ? "gets a number" : "stays a draft", count, name));
+            if (isDue && ABANDONED.matcher(String.join(" ", values)).find()) {
+                findings.doubts.add(
+                        "rows whose %s would get numbers: %s. If they were never issued, write a condition (when) that only an issued document meets, such as finalized_at IS NOT NULL"
+                                .formatted(name, count));
+            }
+        }
+        if (states.size() > LINES_MAX) {
+            lines.add("and further states");
+        }
+        return lines.isEmpty() ? List.of("There are none.") : lines;
+    }
+
+    private static boolean hasFewValues(Subject subject, Field field, String rows)
+            throws SQLException {
+        return !field.type().matches("(date|time|json|xml|bytea|.*blob).*")
+                && subject.session()
+                                .rows(
+                                        "SELECT DISTINCT "
+                                                + subject.dialect().quoted(field.name())
+                                                + rows
+                                                + " LIMIT "
+                                                + (VALUES_MAX + 1))
+                                .size()
+                        <= VALUES_MAX;
+    }
+}

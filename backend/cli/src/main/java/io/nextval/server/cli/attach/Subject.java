@@ -1,0 +1,273 @@
+package io.nextval.server.cli.attach;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
+import io.nextval.numbering.sql.Guard;
+import io.nextval.numbering.sql.JdbcColumns;
+import io.nextval.numbering.sql.SqlTable;
+import io.nextval.numbering.sql.TableCatalog;
+import io.nextval.numbering.sql.TableCatalog.Field;
+import io.nextval.numbering.sql.TableCatalog.Relation;
+import io.nextval.numbering.sql.TableDescription;
+import io.nextval.numbering.sql.Triggers;
+import io.nextval.server.cli.tables.InvoiceTable;
+import io.nextval.server.config.StartupException;
+import io.nextval.sql.Numbering;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.SQLException;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The table that is being attached, as its catalog showed it at one time. One thread.
+ *
+ * @param rows reads the table without its key column, which may not exist yet
+ * @param guard that of this sequence's numbers; null if there is none
+ * @param keySql the key column, as SQL
+ * @param key the key column as it is, or as it will be added
+ */
+record Subject(
+        Session session,
+        InvoiceTable described,
+        Dialect dialect,
+        TableCatalog catalog,
+        SqlTable rows,
+        @Nullable Guard guard,
+        String keySql,
+        Field key) {
+    static final String DEFAULT_KEY = "nextval_key";
+
+    private static final Pattern LENGTH = Pattern.compile("\\((\\d{1,9})\\)");
+
+    /** Matches what an index cannot evaluate, or might not: other tables, the time, functions. */
+    private static final Pattern NOT_PLAIN =
+            Pattern.compile(
+                    "(?i)\\b(select|current_\\w+|localtime\\w*)\\b|::|[\\p{L}_\"`]\\.|\\b(?!(?:in|not|and|or|coalesce|nullif|lower|upper)\\b)\\w+\\s*\\(");
+
+    /**
+     * Reads the catalog, and checks the description against it.
+     *
+     * @throws StartupException if the table cannot be attached
+     */
+    static Subject inspect(Session session, InvoiceTable described) throws SQLException {
+        JdbcColumns columns = described.columns();
+        if (Stream.of(
+                        columns.series(),
+                        columns.date(),
+                        columns.where(),
+                        columns.when(),
+                        columns.orderBy())
+                .anyMatch(sql -> sql != null && sql.chars().anyMatch(Character::isISOControl))) {
+            throw refusal(
+                    described,
+                    "write each condition on one line and without tabs, as a table file has it");
+        }
+        String product = session.connection().getMetaData().getDatabaseProductName();
+        Dialect dialect =
+                switch (product) {
+                    case "PostgreSQL" -> new PostgresDialect();
+                    case "MySQL", "MariaDB" -> new MySqlDialect();
+                    case "SQLite" -> new SqliteDialect();
+                    default ->
+                            throw refusal(
+                                    described,
+                                    "the command supports PostgreSQL, MySQL, MariaDB and SQLite, not "
+                                            + product
+                                            + ". Add the key column and the unique constraints by hand");
+                };
+        TableCatalog catalog = TableCatalog.read(session.connection(), described.name());
+        if (catalog == null) {
+            throw refusal(
+                    described, "there is no such table. Check its name, its schema and its quotes");
+        } else if (catalog.isView()) {
+            throw refusal(
+                    described,
+                    "it is a view. Describe its table instead, and select the rows with where");
+        } else if (catalog.hasPolicy()) {
+            throw refusal(
+                    described,
+                    "row-level security may hide its greatest numbers. Connect as a user with BYPASSRLS");
+        }
+        SqlTable rows = rows(session, withKey(described, null));
+        Field number = catalog.field(described.columns().number());
+        if (number == null || number.expression() != null) {
+            throw refusal(
+                    described,
+                    "number-column must be the plain name of a column that an UPDATE can set");
+        }
+        Guard guard = new Triggers(rows.database(), rows.description()).read().guard();
+        String keySql =
+                requireNonNullElse(
+                        described.columns().key(), guard == null ? DEFAULT_KEY : guard.key());
+        String keyName = catalog.storedName(keySql);
+        if (keyName == null) {
+            throw refusal(described, "key-column must be the plain name of a column");
+        }
+        Field key =
+                requireNonNullElse(
+                        catalog.field(keySql),
+                        new Field(keyName, dialect.keyType(), true, false, null));
+        if (dialect.newKey(key) == null || key.expression() != null || key.equals(number)) {
+            throw refusal(
+                    described,
+                    "the column %s (%s) cannot store a UUID. Name another key-column, or leave it out"
+                            .formatted(keySql, key.type()));
+        }
+        Subject subject =
+                new Subject(session, described, dialect, catalog, rows, guard, keySql, key);
+        subject.checkExpressions();
+        return subject;
+    }
+
+    /** A trigger with a wrong expression would fail only later, at the application's writes. */
+    private void checkExpressions() {
+        for (String sql : expressions()) {
+            String names =
+                    catalog.mentioned(sql).stream()
+                            .map(field -> dialect.quoted(field.name()))
+                            .collect(Collectors.joining(", "));
+            if (!session.accepts(
+                    "SELECT %s FROM (SELECT %s FROM %s WHERE 1 = 0) AS %s"
+                            .formatted(sql, names.isEmpty() ? "1" : names, table(), alias()))) {
+                throw refusal(
+                        described,
+                        "a trigger cannot evaluate "
+                                + sql
+                                + ". Name the table's columns without its schema, and use no comment");
+            }
+        }
+    }
+
+    private List<String> expressions() {
+        return Stream.of(
+                        columns().series(),
+                        columns().date(),
+                        "CASE WHEN " + isFinal() + " THEN 1 END")
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    static SqlTable rows(Session session, InvoiceTable table) throws SQLException {
+        TableDescription description = table.describe(session);
+        return new SqlTable(session, description, description.shape()::createStatement);
+    }
+
+    static InvoiceTable withKey(InvoiceTable table, @Nullable String key) {
+        JdbcColumns c = table.columns();
+        return new InvoiceTable(
+                table.database(),
+                table.sequence(),
+                new JdbcColumns(
+                        c.table(),
+                        c.id(),
+                        key,
+                        c.number(),
+                        c.placeholder(),
+                        c.series(),
+                        c.date(),
+                        c.setsDate(),
+                        c.timestampZone(),
+                        c.where(),
+                        c.when(),
+                        c.orderBy()),
+                table.databaseName());
+    }
+
+    static StartupException refusal(InvoiceTable table, String problem) {
+        return new StartupException(
+                StartupException.EXIT_USAGE, "cannot attach " + table + ": " + problem);
+    }
+
+    /** The declared length of a column; the greatest integer if it has none. */
+    static int length(Field field) {
+        Matcher length = LENGTH.matcher(field.type());
+        return length.find() ? Integer.parseInt(length.group(1)) : Integer.MAX_VALUE;
+    }
+
+    /** Whether a timestamp in this zone shows the day that the sequence uses. */
+    static boolean isInZone(Numbering numbering, ZoneId stored) {
+        return numbering.zone().isEmpty()
+                || ZoneId.of(numbering.zone()).getRules().equals(stored.getRules());
+    }
+
+    /** Whether an index can surely evaluate it. */
+    static boolean isPlain(String sql) {
+        return !NOT_PLAIN.matcher(sql.replaceAll("'(?:[^']|'')*+'", "''")).find();
+    }
+
+    boolean conditionsArePlain() {
+        return Stream.of(columns().series(), columns().date(), isFinal())
+                .filter(Objects::nonNull)
+                .allMatch(Subject::isPlain);
+    }
+
+    JdbcColumns columns() {
+        return described.columns();
+    }
+
+    TableDescription description() {
+        return rows.description();
+    }
+
+    /** The table, as the user has written it. */
+    String table() {
+        return described.name();
+    }
+
+    String sql(Relation relation) {
+        return relation.equals(catalog.relation())
+                ? table()
+                : dialect.qualified(relation, relation.name());
+    }
+
+    /** The name by which an expression may refer to the table. */
+    String alias() {
+        return dialect.quoted(catalog.relation().name());
+    }
+
+    boolean hasKeyColumn() {
+        return catalog.fields().contains(key);
+    }
+
+    String newKey() {
+        return requireNonNull(dialect.newKey(key));
+    }
+
+    ZoneId timestampZone() {
+        return requireNonNullElse(columns().timestampZone(), ZoneOffset.UTC);
+    }
+
+    /** As the description's, but without JDBC's escapes. */
+    String isFinal() {
+        String when = '(' + columns().when() + ')';
+        return hasScope() ? '(' + columns().where() + ") AND " + when : when;
+    }
+
+    boolean hasScope() {
+        return !columns().where().equals(TableDescription.ALL);
+    }
+
+    /** The literals that are no number. */
+    List<String> blanks() {
+        return Stream.of(
+                        description().placeholder(),
+                        description().shape().storesText() ? "''" : null)
+                .filter(Objects::nonNull)
+                .distinct()
+                .toList();
+    }
+
+    boolean hasRow(String condition) throws SQLException {
+        return !session.rows("SELECT 1 FROM " + table() + " WHERE " + condition + " LIMIT 1")
+                .isEmpty();
+    }
+}

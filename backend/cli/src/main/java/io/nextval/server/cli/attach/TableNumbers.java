@@ -1,0 +1,194 @@
+package io.nextval.server.cli.attach;
+
+import static java.util.Objects.requireNonNullElse;
+
+import io.nextval.numbering.Document;
+import io.nextval.numbering.sql.SqlTable;
+import io.nextval.server.cli.attach.Counters.Position;
+import io.nextval.server.cli.spill.Codec;
+import io.nextval.server.cli.spill.SortedSpill;
+import io.nextval.sql.CodeReading;
+import io.nextval.sql.Days;
+import io.nextval.sql.Numbering;
+import io.nextval.sql.SequenceDefinition;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.Comparator;
+import java.util.Iterator;
+
+/** The numbers of a sequence's rows and its counters' positions, sorted by counter. One thread. */
+final class TableNumbers implements Iterable<TableNumbers.Item>, AutoCloseable {
+    private static final Comparator<Item> ORDER =
+            Comparator.comparing(Item::series)
+                    .thenComparingInt(Item::period)
+                    .thenComparing(Item::isRow)
+                    .thenComparingLong(Item::rank);
+
+    private static final Codec<Item> CODEC =
+            new Codec<>() {
+                @Override
+                public void write(ByteBuffer out, Item item) {
+                    Codec.writeText(out, item.series);
+                    out.putInt(item.period).put((byte) (item.isRow ? 1 : 0));
+                    out.putLong(item.rank).putLong(item.forgotten).putInt(item.day);
+                    Codec.writeText(out, item.id);
+                    Codec.writeText(out, item.text);
+                }
+
+                @Override
+                public Item read(ByteBuffer in) {
+                    return new Item(
+                            Codec.readText(in),
+                            in.getInt(),
+                            in.get() == 1,
+                            in.getLong(),
+                            in.getLong(),
+                            in.getInt(),
+                            Codec.readText(in),
+                            Codec.readText(in));
+                }
+            };
+
+    private final Counters counters;
+    private final Numbering numbering;
+    private final SortedSpill<Item> items = new SortedSpill<>(CODEC, ORDER);
+    private final Tally unfit = new Tally();
+    private final int today = Days.of(LocalDate.now(ZoneOffset.UTC));
+    private long fitting;
+    private @Nullable Document blank;
+
+    /**
+     * A numbered row, or else the {@link Position} of a counter.
+     *
+     * @param day a date in the row's period
+     */
+    record Item(
+            String series,
+            int period,
+            boolean isRow,
+            long rank,
+            long forgotten,
+            int day,
+            String id,
+            String text) {
+        Position position() {
+            return new Position(series, period, rank, forgotten);
+        }
+    }
+
+    TableNumbers(Counters counters) {
+        this.counters = counters;
+        this.numbering = counters.definition().numbering();
+    }
+
+    void read(SqlTable table) throws SQLException {
+        table.useZone(numbering.zone().isEmpty() ? null : ZoneId.of(numbering.zone()));
+        boolean isText = table.shape().storesText();
+        NumberedRows.forEach(
+                table,
+                row -> {
+                    String text = requireNonNullElse(row.number(), "");
+                    Item item = item(row, text, isText);
+                    if (item != null) {
+                        fitting++;
+                        items.add(item);
+                    } else if (Document.BLANKS.contains(text)) {
+                        blank = row;
+                    } else {
+                        unfit.add(
+                                () ->
+                                        "id "
+                                                + row.id()
+                                                + " has "
+                                                + text
+                                                + (row.problem() == null
+                                                        ? ""
+                                                        : ", and " + row.problem()));
+                    }
+                });
+    }
+
+    /** The period in a text counts, even if the row has another date. */
+    private @Nullable Item item(Document row, String text, boolean isText) {
+        int stated =
+                row.date() != null && Days.isValid(Days.of(row.date()))
+                        ? Days.of(row.date())
+                        : Days.NONE;
+        CodeReading reading =
+                CodeReading.nearest(
+                        isText ? numbering : Numbering.NONE,
+                        numbering.series() ? row.seriesOrEmpty() : "",
+                        text,
+                        stated == Days.NONE ? today : stated);
+        SequenceDefinition definition = counters.definition();
+        if (reading == null
+                || reading.number() < definition.minValue()
+                || reading.number() > definition.maxValue()
+                || (numbering.series()
+                        && (reading.series().isEmpty()
+                                || Numbering.problemOfSeries(reading.series()) != null))) {
+            return null;
+        }
+        boolean fitsDate =
+                reading.day() == Days.NONE
+                        || (stated != Days.NONE
+                                && numbering.periodStart(stated)
+                                        == numbering.periodStart(reading.day()));
+        int day = fitsDate ? stated : reading.day();
+        if (day == Days.NONE && numbering.per() != Numbering.Per.NONE) {
+            return null;
+        }
+        return new Item(
+                reading.series(),
+                numbering.periodStart(day),
+                true,
+                counters.rank(reading.number()),
+                0,
+                day == Days.NONE ? today : day,
+                row.id().toString(),
+                text);
+    }
+
+    void add(Position counter) {
+        items.add(
+                new Item(
+                        counter.series(),
+                        counter.period(),
+                        false,
+                        counter.last(),
+                        counter.forgotten(),
+                        Days.NONE,
+                        "",
+                        ""));
+    }
+
+    /** How many rows have a number that the sequence can give. */
+    long fitting() {
+        return fitting;
+    }
+
+    Tally unfit() {
+        return unfit;
+    }
+
+    /** A row with a value that is probably a placeholder; null if there is none. */
+    @Nullable Document blank() {
+        return blank;
+    }
+
+    @Override
+    public Iterator<Item> iterator() {
+        return items.iterator();
+    }
+
+    @Override
+    public void close() {
+        items.close();
+    }
+}

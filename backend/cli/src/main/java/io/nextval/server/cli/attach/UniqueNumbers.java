@@ -1,0 +1,161 @@
+package io.nextval.server.cli.attach;
+
+import io.nextval.numbering.sql.JdbcColumns;
+import io.nextval.numbering.sql.TableCatalog.Field;
+import io.nextval.numbering.sql.TableCatalog.Index;
+import io.nextval.numbering.sql.TableDescription;
+import io.nextval.sql.Numbering;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Defines the unique index of a table's numbers. A formatted text identifies a document within its
+ * series, and a bare number only within its series and its period. One thread.
+ */
+record UniqueNumbers(Subject subject, Numbering numbering, Findings findings) {
+    /** Each old duplicate is a term of the index's condition. */
+    private static final int DUPLICATES_MAX = 200;
+
+    private boolean isBare() {
+        return !subject.description().shape().storesText() || numbering.format().isEmpty();
+    }
+
+    private @Nullable String series() {
+        return numbering.series() && (isBare() || !numbering.printsSeries())
+                ? subject.columns().series()
+                : null;
+    }
+
+    private boolean needsPeriod() {
+        return isBare() && numbering.per() != Numbering.Per.NONE;
+    }
+
+    /** Whether a unique index refuses numbers that the sequence gives. */
+    boolean isTooStrict(Index index) {
+        return (series() != null || needsPeriod())
+                && index.predicate().isEmpty()
+                && index.parts().stream()
+                        .map(subject.catalog()::field)
+                        .allMatch(
+                                field ->
+                                        field != null
+                                                && (field.equals(field(subject.columns().number()))
+                                                        || (needsPeriod()
+                                                                && field.equals(field(series())))));
+    }
+
+    private @Nullable Field field(@Nullable String sql) {
+        return sql == null ? null : subject.catalog().field(sql);
+    }
+
+    /** Returns null, and says why, if no index can tell which numbers must differ. */
+    @Nullable IndexDefinition definition() {
+        JdbcColumns columns = subject.columns();
+        String series = series();
+        Field date = field(columns.date());
+        if ((series != null && hasSubquery(series))
+                || hasSubquery(columns.where())
+                || (needsPeriod() && date == null)) {
+            findings.doubts.add(
+                    "no unique index can protect the numbers, because it cannot compute the series, the period or where from a row. Store them in columns of the table, or use a FORMAT that shows series and period");
+            return null;
+        }
+        List<String> parts = new ArrayList<>();
+        Field ofSeries = field(series);
+        boolean isPlain = series == null || (ofSeries != null && !ofSeries.isNullable());
+        if (series != null) {
+            parts.add(isPlain ? series : subject.dialect().seriesOrEmpty(series));
+        }
+        if (needsPeriod() && date != null) {
+            Dialect.Period period =
+                    subject.dialect()
+                            .period(
+                                    subject.dialect().quoted(date.name()),
+                                    date.type(),
+                                    numbering,
+                                    subject.timestampZone());
+            parts.add('(' + period.sql() + ')');
+            if (!period.isExact()) {
+                findings.notes.add(
+                        "the unique index leaves out the rows within a day of a period's boundary, because it cannot convert time zones");
+            }
+        }
+        parts.add(columns.number());
+        TableDescription table = subject.description();
+        String predicate =
+                table.hasNumber() + (subject.hasScope() ? " AND (" + columns.where() + ")" : "");
+        return new IndexDefinition(
+                true,
+                parts,
+                predicate,
+                isPlain && !needsPeriod() && table.placeholder() == null && !subject.hasScope());
+    }
+
+    private static boolean hasSubquery(String sql) {
+        return sql.matches("(?is).*\\(\\s*select\\b.*");
+    }
+
+    /** Leaves out the numbers that several rows already have, as the database compares them. */
+    IndexDefinition withoutOldDuplicates(IndexDefinition index) throws SQLException {
+        List<String> compared =
+                index.isPlain() ? index.parts() : subject.dialect().compared(index.parts());
+        List<String> values = new ArrayList<>(List.of(subject.columns().number()));
+        if (series() != null) {
+            values.add(0, index.parts().get(0));
+        }
+        String sql =
+                "SELECT DISTINCT * FROM (SELECT %s, count(*) OVER (PARTITION BY %s) AS copies FROM %s WHERE %s AND %s IS NOT NULL) AS nextval_rows WHERE copies > 1"
+                        .formatted(
+                                values.size() == 1
+                                        ? values.get(0) + " AS a"
+                                        : values.get(0) + " AS a, " + values.get(1) + " AS b",
+                                String.join(", ", compared),
+                                subject.table(),
+                                index.predicate(),
+                                String.join(" IS NOT NULL AND ", compared));
+        Set<String> terms = new LinkedHashSet<>();
+        try (Statement statement = subject.session().connection().createStatement();
+                ResultSet row = statement.executeQuery(sql + " LIMIT " + (DUPLICATES_MAX + 1))) {
+            while (row.next()) {
+                List<String> equal = new ArrayList<>();
+                for (int i = 0; i < values.size(); i++) {
+                    equal.add(values.get(i) + " = " + literal(row.getObject(i + 1)));
+                }
+                terms.add(" AND NOT (" + String.join(" AND ", equal) + ")");
+            }
+        }
+        if (terms.size() > DUPLICATES_MAX) {
+            findings.doubts.add(
+                    "more than %s numbers are on several rows, so the unique index cannot be built. Correct them, or check series-column, where and the sequence's period"
+                            .formatted(DUPLICATES_MAX));
+            return index;
+        } else if (!terms.isEmpty()) {
+            findings.notes.add(
+                    "numbers that the unique index leaves out, because several rows have them: "
+                            + terms.size());
+        }
+        return new IndexDefinition(
+                true,
+                index.parts(),
+                index.predicate() + String.join("", terms.stream().sorted().toList()),
+                index.isPlain() && terms.isEmpty());
+    }
+
+    private String literal(Object value) {
+        if (value instanceof Number) {
+            return value.toString();
+        } else if (value instanceof byte[] bytes) {
+            return "x'" + HexFormat.of().formatHex(bytes) + '\'';
+        }
+        return subject.dialect().literal(value.toString());
+    }
+}

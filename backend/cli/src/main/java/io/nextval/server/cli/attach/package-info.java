@@ -1,0 +1,12 @@
+/**
+ * {@code nextval attach}: prepares an application's table for the numbering after the commit.
+ *
+ * <p>{@link io.nextval.server.cli.attach.Attachment} runs the command. It derives a migration from
+ * the difference between the table's catalog and its description, and the positions of the counters
+ * from the table's rows. It keeps no record of its own, so a repeated run does what is still
+ * missing.
+ */
+@NullMarked
+package io.nextval.server.cli.attach;
+
+import org.jspecify.annotations.NullMarked;

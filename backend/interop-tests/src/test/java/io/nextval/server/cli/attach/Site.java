@@ -1,0 +1,110 @@
+package io.nextval.server.cli.attach;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nextval.server.cli.Launcher;
+import io.nextval.server.cli.terminal.Streams;
+import io.nextval.testkit.Sql;
+
+import java.io.BufferedReader;
+import java.io.PrintWriter;
+import java.io.Reader;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+
+/** An empty database, and the cluster with a schema of the same name. */
+record Site(String name, String database, String cluster, Path directory) {
+    static final String YEARLY = "--sequence-options=PER YEAR FORMAT 'INV-{YYYY}-{N}'";
+
+    /** The options that describe the table {@code invoice}, followed by further ones. */
+    String[] invoice(String... more) {
+        List<String> options =
+                new ArrayList<>(
+                        List.of(
+                                "--database=" + database,
+                                "--table=" + name + ".invoices=invoice",
+                                "--number-column=code",
+                                "--series-column=tenant",
+                                "--date-column=issued_on"));
+        options.addAll(List.of(more));
+        return options.toArray(String[]::new);
+    }
+
+    Path file() {
+        return directory.resolve(name + ".table");
+    }
+
+    /** Attaches {@code invoice}, writes its table file, and expects no finding. */
+    String apply(String... more) {
+        List<String> options = new ArrayList<>(List.of("--apply", "--write-table-file=" + file()));
+        options.addAll(List.of(more));
+        return run(0, "attach", invoice(options.toArray(String[]::new)));
+    }
+
+    /** Numbers the due rows of the table file, and expects that its checks warn of nothing. */
+    void number() {
+        assertThat(run(0, "number", "--table-file=" + file(), "--dry-run"))
+                .doesNotContain("WARNING");
+        run(0, "number", "--table-file=" + file(), "--once");
+    }
+
+    String run(int exitCode, String command, String... options) {
+        List<String> arguments = new ArrayList<>(List.of(command, cluster));
+        arguments.addAll(List.of(options));
+        StringWriter text = new StringWriter();
+        PrintWriter out = new PrintWriter(text, true);
+        int code =
+                new Launcher(new Streams(new BufferedReader(Reader.nullReader()), out, out))
+                        .run(arguments.toArray(String[]::new));
+        assertThat(code)
+                .as("%s", text.toString().replaceAll("(?s)== Migration\n.*?\n== ", "== "))
+                .isEqualTo(exitCode);
+        return text.toString();
+    }
+
+    static String section(String output, String title) {
+        assertThat(output).contains("== " + title + "\n");
+        String rest = output.substring(output.indexOf("== " + title + "\n") + title.length() + 4);
+        return rest.split("\n\n(== |Nothing |The table |The findings )", 2)[0];
+    }
+
+    /** Runs printed SQL in the way that the manual gives for Django. */
+    void runScript(String script) throws SQLException {
+        execute(
+                List.of(script.split("\n\n", -1)).stream()
+                        .filter(sql -> !sql.startsWith("DELIMITER"))
+                        .toArray(String[]::new));
+    }
+
+    /** Runs the statements in one session. */
+    void execute(String... statements) throws SQLException {
+        try (Connection connection = DriverManager.getConnection(database);
+                Statement statement = connection.createStatement()) {
+            for (String sql : statements) {
+                statement.execute(sql);
+            }
+        }
+    }
+
+    List<String> rows(String sql) throws SQLException {
+        return Sql.rows(database, sql);
+    }
+
+    List<String> codes() throws SQLException {
+        return rows("SELECT code FROM invoice ORDER BY id");
+    }
+
+    /** Each as {@code series|first|last}. */
+    List<String> takenOver() throws SQLException {
+        return Sql.rows(
+                cluster,
+                "SELECT series, number, last_number FROM nextval.numbers WHERE sequence_schema = '%s' AND reason = 'taken over by nextval attach' ORDER BY series, period_start, number"
+                        .formatted(name));
+    }
+}

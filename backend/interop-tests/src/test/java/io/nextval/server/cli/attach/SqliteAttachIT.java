@@ -1,0 +1,191 @@
+package io.nextval.server.cli.attach;
+
+import static io.nextval.server.cli.attach.Site.YEARLY;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nextval.testkit.Sql;
+
+import org.junit.jupiter.api.Test;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** {@code nextval attach} on SQLite, and its answers to wrong input. */
+final class SqliteAttachIT extends AttachContract {
+    private Path files = Path.of("");
+
+    @Override
+    AutoCloseable startServer(Path in) {
+        files = in;
+        return () -> {};
+    }
+
+    @Override
+    String createDatabase(String name) {
+        return "jdbc:sqlite:" + files.resolve(name + ".db");
+    }
+
+    @Override
+    String[] corrected(String update) {
+        return new String[] {
+            "BEGIN",
+            "INSERT INTO nextval_correction DEFAULT VALUES",
+            update,
+            "DELETE FROM nextval_correction",
+            "COMMIT"
+        };
+    }
+
+    @Override
+    String caselessText(Site site) {
+        return "text COLLATE NOCASE";
+    }
+
+    @Override
+    String timestamp() {
+        return "datetime";
+    }
+
+    @Test
+    void wrongInputChangesNothing() throws Exception {
+        Site site = site("wrong");
+        site.execute(INSERT + "(1, 'acme', 'paid', '2026-01-02', 'INV-2026-0001')");
+        Path precious = Files.writeString(files.resolve("notes.txt"), "my notes");
+        Map<List<String>, String> cases =
+                Map.ofEntries(
+                        Map.entry(List.of(), "give its options"),
+                        Map.entry(
+                                List.of("--sequence-options=PER CENTURY"),
+                                "bad value for --sequence-options"),
+                        Map.entry(
+                                List.of("--sequence-options=START 1; DROP SEQUENCE x"),
+                                "bad value for --sequence-options"),
+                        Map.entry(List.of(YEARLY), "id 1 has INV-2026-0001"),
+                        Map.entry(List.of(YEARLY, "--notify"), "only PostgreSQL"),
+                        Map.entry(List.of(YEARLY, "--key-column=id"), "cannot store a UUID"),
+                        Map.entry(List.of(YEARLY, "--key-column=lower(x)"), "plain name"),
+                        Map.entry(List.of(YEARLY, "--when=stat = 1"), "stat"),
+                        Map.entry(List.of(YEARLY, "--when=1 = 1\n\nAND 1 = 1"), "one line"),
+                        Map.entry(List.of(YEARLY, "--timeout=0"), "--timeout"),
+                        Map.entry(
+                                List.of(YEARLY, "--write-table-file=" + precious), "no table file"),
+                        Map.entry(
+                                List.of(YEARLY, "--migration-file=" + precious), "has not written"),
+                        Map.entry(
+                                List.of(YEARLY, "--migration-file=" + files.resolve("no/such")),
+                                "cannot write"));
+        cases.forEach(
+                (options, message) ->
+                        assertThat(
+                                        site.run(
+                                                2,
+                                                "attach",
+                                                site.invoice(
+                                                        Stream.concat(
+                                                                        options.stream(),
+                                                                        Stream.of("--apply"))
+                                                                .toArray(String[]::new))))
+                                .contains(message));
+        assertThat(site.run(2, "attach")).contains("describe one table");
+        assertThat(
+                        site.run(
+                                2,
+                                "attach",
+                                "--database=" + site.database(),
+                                "--table=s=nothing",
+                                "--number-column=n"))
+                .contains("no such table");
+        site.run(
+                4,
+                "attach",
+                "--database=" + site.database() + "x",
+                "--table=s=t",
+                "--number-column=n");
+        assertThat(
+                        site.run(
+                                2,
+                                "attach",
+                                "--database=jdbc:h2:mem:",
+                                "--table=s=t",
+                                "--number-column=n"))
+                .contains("not H2");
+        assertThat(site.rows("SELECT count(*) FROM sqlite_master WHERE sql LIKE '%nextval%'"))
+                .containsExactly("0");
+        assertThat(site.takenOver()).isEmpty();
+        assertThat(precious).hasContent("my notes");
+
+        site.apply("--sequence-options=PER YEAR FORMAT 'INV-{YYYY}-{N:4}'");
+        assertThat(site.run(2, "attach", site.invoice(YEARLY)))
+                .contains("exists with other options");
+    }
+
+    @Test
+    void reportsACounterThatIsAheadWithoutAccounts() throws Exception {
+        Site site = site("ahead");
+        site.execute(
+                INSERT
+                        + "(1, 'acme', 'paid', '2026-01-02', 'INV-2026-1'), (2, 'beta', 'paid', '2026-01-02', 'INV-2026-1')");
+        Sql.execute(site.cluster(), "CREATE SCHEMA ahead");
+        Sql.execute(
+                site.cluster(),
+                "CREATE SEQUENCE ahead.invoices WITH SERIES PER YEAR FORMAT 'INV-{YYYY}-{N}' WITH ACCOUNTS");
+        String set =
+                "SELECT setval('ahead.invoices', %d, series => 'acme', on_date => '2026-01-02')";
+        Sql.execute(site.cluster(), set.formatted(2));
+        assertThat(site.run(1, "attach", site.invoice("--apply")))
+                .contains(
+                        "series acme, 2026: the next number is 3, but the last row has INV-2026-1, and none has 2");
+        assertThat(site.run(1, "number", site.invoice("--dry-run"))).contains("ahead of the table");
+        Sql.execute(site.cluster(), set.formatted(1));
+        Sql.execute(
+                site.cluster(),
+                "SELECT advance('ahead.invoices', 50, 'paper forms', series => 'beta', on_date => '2026-01-02')");
+        site.apply();
+    }
+
+    @Test
+    void continuesADescendingSequenceWithoutCounters() throws Exception {
+        Site site = site("down", "code integer");
+        site.execute(
+                "INSERT INTO invoice (id, code) VALUES (1, -10), (2, -20), (3, -40), (4, NULL)");
+        String[] options = {
+            "--database=" + site.database(),
+            "--table=down.s=invoice",
+            "--number-column=code",
+            "--apply",
+            "--sequence-options=INCREMENT -10 START -10",
+            "--write-table-file=" + site.file()
+        };
+        assertThat(site.run(1, "attach", options))
+                .contains("gaps in the old numbers: 1 (-30, after -20)");
+        site.number();
+        assertThat(site.codes()).endsWith("-50");
+        assertThat(site.run(1, "attach", options))
+                .contains("(-30, after -20)")
+                .doesNotContain("ahead of");
+    }
+
+    @Test
+    void leavesTheCountersOfARunningTableWhereARowHasMoved() throws Exception {
+        Site site = site("moved", "code integer");
+        Sql.execute(site.cluster(), "CREATE SCHEMA moved");
+        Sql.execute(
+                site.cluster(),
+                "CREATE SEQUENCE moved.invoices WITH SERIES PER YEAR WITH ACCOUNTS");
+        site.execute(
+                INSERT
+                        + "(1, 'a', 'open', '2026-01-02', NULL), (2, 'a', 'open', '2026-01-02', NULL)");
+        site.run(0, "number", site.invoice("--once"));
+        site.execute(
+                "UPDATE invoice SET issued_on = '2027-01-02' WHERE id = 2",
+                INSERT + "(3, 'a', 'paid', '2020-01-02', 1)");
+        site.run(1, "attach", site.invoice("--apply"));
+        assertThat(site.run(1, "attach", site.invoice("--apply", "--switch")))
+                .contains("Check this row first: id 2");
+        assertThat(site.takenOver()).containsExactly("a|1|1");
+    }
+}
