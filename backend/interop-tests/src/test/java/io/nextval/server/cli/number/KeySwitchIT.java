@@ -254,9 +254,8 @@ final class KeySwitchIT {
     }
 
     private long count(String condition) throws SQLException {
-        return Sql.numbers(
-                        servers.database(name), "SELECT count(*) FROM invoice WHERE " + condition)
-                .get(0);
+        String query = "SELECT count(*) FROM invoice WHERE " + condition;
+        return Long.parseLong(Sql.rows(servers.database(name), query).get(0));
     }
 
     private String run(int code, String command, String... options) {
