@@ -127,6 +127,10 @@ final class AccountReader {
         return isClosed(period) && !closed.contains(List.of(series, period));
     }
 
+    boolean hasForgotten(String series, int period) {
+        return forgotten.containsKey(List.of(series, period));
+    }
+
     boolean hasForgotten() {
         return !forgotten.isEmpty();
     }

@@ -143,9 +143,9 @@ public final class Audit implements Closeable {
             reading.clear();
         }
         List<String> read = proofs.describe();
-        new WaitingRows(report, scope, waitingLimit, streams).check(documents.unnumbered());
-        boolean hasTables = !documents.unnumbered().isEmpty();
-        TableRows tableRows = new TableRows(definition);
+        WaitingRows waiting = new WaitingRows(report, scope, waitingLimit, streams);
+        waiting.check(documents.unnumbered());
+        TableRows tableRows = new TableRows(definition, scope, documents.unnumbered());
         KnownNames known = new KnownNames();
         ProgressBar bar = bar("accounts");
         AccountReader reader =
@@ -155,7 +155,7 @@ public final class Audit implements Closeable {
                         scope,
                         account -> {
                             join.add(account);
-                            if (hasTables) {
+                            if (tableRows.hasTables()) {
                                 tableRows.add(account);
                             }
                             Summary summary = account.summary();
@@ -174,11 +174,45 @@ public final class Audit implements Closeable {
                     StartupException.EXIT_FAILURE,
                     "the sequence was renamed, altered or dropped during the audit; run the command again");
         }
-        ProgressBar compared = new ProgressBar(terminal(), "accounts checked", accounts);
         Comparison comparison =
                 new Comparison(
-                        report, scope, join, reader, tableRows, beganMillis, openLimit.toMillis());
-        documents.resolve(known, comparison);
+                        report,
+                        scope,
+                        join,
+                        reader,
+                        tableRows,
+                        waiting,
+                        beganMillis,
+                        openLimit.toMillis());
+        OldNumbers old = new OldNumbers(comparison, report, scope, definition, reader, tableRows);
+        try (RowFilter filter = new RowFilter(comparison)) {
+            documents.resolve(known, filter);
+            visit(old, !sources.isEmpty());
+            filter.finish(old, report, scope);
+        }
+        old.endCounter();
+        tableRows.addUnreadable(report);
+        if (!sources.isEmpty()) {
+            comparison.describe(
+                    sources.stream().map(DocumentSource::name).collect(Collectors.joining(", ")),
+                    documents);
+            old.describe();
+            tableRows.describe(report);
+            read.forEach(report::note);
+            Stream.concat(join.remarks().stream(), documents.remarks().stream())
+                    .forEach(remark -> report.note(remark + "."));
+        }
+        if (reader.hasForgotten()) {
+            if (!sources.isEmpty()) {
+                report.notCompared("the numbers whose accounts forget() has deleted");
+            }
+            report.note("Accounts that were deleted with forget() are not reported.");
+        }
+        return report;
+    }
+
+    private void visit(DocumentJoin.Visitor comparison, boolean hasSources) {
+        ProgressBar compared = new ProgressBar(terminal(), "accounts checked", accounts);
         join.visit(
                 new DocumentJoin.Visitor() {
                     private long done;
@@ -186,10 +220,10 @@ public final class Audit implements Closeable {
                     @Override
                     public void account(ReportedAccount account, boolean hasDocument) {
                         compared.update(++done);
-                        if (sources.isEmpty()) {
-                            report.add(account);
-                        } else {
+                        if (hasSources) {
                             comparison.account(account, hasDocument);
+                        } else {
+                            report.add(account);
                         }
                     }
 
@@ -204,21 +238,6 @@ public final class Audit implements Closeable {
                     }
                 });
         compared.clear();
-        if (!sources.isEmpty()) {
-            comparison.describe(
-                    sources.stream().map(DocumentSource::name).collect(Collectors.joining(", ")),
-                    documents);
-            read.forEach(report::note);
-            Stream.concat(join.remarks().stream(), documents.remarks().stream())
-                    .forEach(remark -> report.note(remark + "."));
-        }
-        if (reader.hasForgotten()) {
-            if (!sources.isEmpty()) {
-                report.notCompared("the numbers whose accounts forget() has deleted");
-            }
-            report.note("Accounts that were deleted with forget() are not reported.");
-        }
-        return report;
     }
 
     private ProgressBar bar(String unit) {

@@ -34,6 +34,8 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
     private final DocumentJoin join;
     private final AccountReader reader;
     private final TableRows tableRows;
+    private final WaitingRows waiting;
+    private final KeyedRanges keyedRanges = new KeyedRanges();
 
     private final long beganMillis;
     private final OpenNumbers open;
@@ -60,6 +62,7 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
             DocumentJoin join,
             AccountReader reader,
             TableRows tableRows,
+            WaitingRows waiting,
             long beganMillis,
             long openLimitMillis) {
         this.report = report;
@@ -67,6 +70,7 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
         this.join = join;
         this.reader = reader;
         this.tableRows = tableRows;
+        this.waiting = waiting;
         this.beganMillis = beganMillis;
         open = new OpenNumbers(report, beganMillis, openLimitMillis);
         notCompared = new NotCompared(scope.numbering());
@@ -76,11 +80,7 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
     @Override
     public void document(Document document) {
         if (scope.includesCounter(document.series(), join.period(document))) {
-            // The report lists a forgotten account, which also precedes the first one.
-            if (reader.isForgotten(document.series(), join.period(document), document.number())
-                    || !tableRows.leavesOut(document)) {
-                join.add(document);
-            }
+            join.add(document);
         } else if (document.dateContradictsText()
                 && scope.includes(document.statedDay())
                 && scope.includesCounter(document.series(), Days.NONE)) {
@@ -89,12 +89,6 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
         } else {
             outside++;
         }
-    }
-
-    @Override
-    public boolean foreignRow(String where, String series, int day, String code, String id) {
-        return (scope.includes(series, day) && tableRows.leavesOut(where, series, day, id))
-                || foreignCode(where, series, day, code, "");
     }
 
     @Override
@@ -122,6 +116,7 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
     @Override
     public void account(ReportedAccount account, boolean hasDocument) {
         open.pass(account);
+        keyedRanges.pass(account);
         if (account.summary() != null) {
             compare(range(account));
             range = null;
@@ -131,13 +126,22 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
         if (!scope.includes(account)) {
             return;
         }
+        String awaitedBy = hasDocument ? null : waiting.rowOf(account);
         if (account.state() == Account.State.SETTLED
                 && !hasDocument
                 && account.endedMillis() < beganMillis) {
             add(
                     NO_DOCUMENT,
                     account,
-                    "settled" + report.at(account.endedMillis(), account.endedBy()));
+                    "settled"
+                            + report.at(account.endedMillis(), account.endedBy())
+                            + (awaitedBy == null
+                                    ? ""
+                                    : "; "
+                                            + awaitedBy
+                                            + " has its key, and has lost the number, which the numbering stores again"));
+        } else if (account.state() == Account.State.OPEN && awaitedBy != null) {
+            open.checkAwaited(account, awaitedBy);
         } else if (account.state() == Account.State.OPEN) {
             open.check(
                     account,
@@ -162,7 +166,7 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
                                 document ->
                                         document.statedDay() != Days.NONE
                                                 && scope.includes(document.statedDay()))) {
-            new RangeComparison(this, report, scope, summarized, beganMillis).run();
+            new RangeComparison(this, keyedRanges, report, scope, summarized, beganMillis).run();
         } else {
             report.add(summarized.account());
             countOutside(summarized.documents().count());
@@ -247,7 +251,9 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
         texts += document.code().isEmpty() || (!whole && account.code().isEmpty()) ? 0 : 1;
         dates += document.hasDateToCompare(account) ? 1 : 0;
         boolean keyCompared =
-                whole && (!document.keyOrId().isEmpty() || tableRows.comparesId(document, account));
+                whole
+                        && (!document.keyOrId().isEmpty()
+                                || tableRows.comparesKey(document, account));
         keys += keyCompared ? 1 : 0;
         notCompared.add(document, account, keyCompared);
         if (account.state() == Account.State.SKIPPED) {
@@ -275,7 +281,7 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
                     "settled number on a void document",
                     document,
                     "settled" + report.at(account.endedMillis(), account.endedBy()));
-        } else if (document.hasOtherKeyThan(account)) {
+        } else if (document.hasOtherKeyThan(account) || tableRows.hasOtherKey(document, account)) {
             add(DIFFERENT_KEY, document, "the number was drawn with the key " + account.key());
         } else if (whole
                 && !document.key().isEmpty()
@@ -285,6 +291,11 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
                     "unknown key",
                     document,
                     "the account has no key, so a retry would get a second number; nextval reconcile adds it");
+        } else if (tableRows.lacksDate(document, account)) {
+            add(
+                    DIFFERENT_DATE,
+                    document,
+                    "it has no date, but the number was drawn for " + Days.text(account.day()));
         } else if (document.hasOtherDateThan(account)) {
             add(
                     DIFFERENT_DATE,
@@ -358,7 +369,7 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
                         scope.numbering().needsDate() ? "" : " (the sequence records none)",
                         keys));
         notCompared.describe(report, sources, join.declaredLineItems());
-        tableRows.describe(report);
+        keyedRanges.describe(report);
         open.describe();
         if (previous != null) {
             report.note(
@@ -404,7 +415,7 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
                 join.period(document),
                 document.number(),
                 Objects.requireNonNullElse(code, ""),
-                document.key(),
+                document.key().isEmpty() ? document.rowKey() : document.key(),
                 document.where() + ": " + detail);
     }
 }

@@ -91,6 +91,19 @@ final class OpenNumbers {
         }
     }
 
+    /** As {@link #check}, for a number whose key is on a row that has no number. */
+    void checkAwaited(ReportedAccount account, String row) {
+        if (account.drawnMillis() <= oldBeforeMillis) {
+            add(
+                    account,
+                    "drawn"
+                            + report.at(account.drawnMillis(), account.drawnBy())
+                            + "; "
+                            + row
+                            + " has its key, and waits for it; start the numbering, or read in its log why it holds the row");
+        }
+    }
+
     private void add(ReportedAccount account, String detail) {
         report.addDiscrepancy(Finding.of(PROBLEM, account, detail));
     }

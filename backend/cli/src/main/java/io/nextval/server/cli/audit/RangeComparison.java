@@ -30,6 +30,7 @@ final class RangeComparison {
     private static final int TEXT_DAYS_MAX = 366;
 
     private final Comparison comparison;
+    private final KeyedRanges keyedRanges;
     private final AuditReport report;
     private final ReportScope scope;
     private final RangeDocuments range;
@@ -47,11 +48,13 @@ final class RangeComparison {
 
     RangeComparison(
             Comparison comparison,
+            KeyedRanges keyedRanges,
             AuditReport report,
             ReportScope scope,
             RangeDocuments range,
             long beganMillis) {
         this.comparison = comparison;
+        this.keyedRanges = keyedRanges;
         this.report = report;
         this.scope = scope;
         this.range = range;
@@ -255,7 +258,7 @@ final class RangeComparison {
     private void compareKeys() {
         Long digest = summary.keyDigest();
         List<Document> keyed =
-                range.documents().filter(document -> !document.key().isEmpty()).toList();
+                range.documents().filter(document -> !key(document).isEmpty()).toList();
         if (digest == null) {
             if (!keyed.isEmpty()) {
                 report.summaries().add(Uncompared.DRAWN_WITHOUT_KEYS, account);
@@ -267,18 +270,28 @@ final class RangeComparison {
                                     ? Uncompared.NO_KEYS
                                     : Uncompared.KEYS_OF_MISSING,
                             account);
-        } else {
+        } else if (keyed.stream().mapToLong(this::keyTerm).sum() == digest) {
             comparison.countKeys(compared);
-            if (keyed.stream().mapToLong(this::keyTerm).sum() != digest) {
-                addRange(Comparison.DIFFERENT_KEY, "keys");
-            }
+            keyedRanges.agrees(range);
+        } else if (keyed.stream().allMatch(document -> document.rowKey().isEmpty())
+                || keyedRanges.mustAgree(range)) {
+            comparison.countKeys(compared);
+            addRange(Comparison.DIFFERENT_KEY, "keys");
         }
+    }
+
+    private static String key(Document document) {
+        return document.key().isEmpty() ? document.rowKey() : document.key();
     }
 
     /** The last key may be known. It was then compared directly, and is not reported twice. */
     private long keyTerm(Document document) {
-        boolean known = document.number() == account.last() && !summary.lastKey().isEmpty();
-        return Summary.hashOfKey(document.number(), known ? summary.lastKey() : document.key());
+        boolean known =
+                document.number() == account.last()
+                        && !summary.lastKey().isEmpty()
+                        && (document.rowKey().isEmpty()
+                                || !Document.rowKeyOf(summary.lastKey()).isEmpty());
+        return Summary.hashOfKey(document.number(), known ? summary.lastKey() : key(document));
     }
 
     private void addRange(String problem, String what) {

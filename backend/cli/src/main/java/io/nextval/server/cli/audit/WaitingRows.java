@@ -1,18 +1,23 @@
 package io.nextval.server.cli.audit;
 
+import io.nextval.server.cli.documents.Document;
 import io.nextval.server.cli.documents.UnnumberedRows;
-import io.nextval.server.cli.documents.UnnumberedRows.Waiting;
+import io.nextval.server.cli.documents.UnnumberedRows.Row;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.monitoring.report.AuditReport;
 import io.nextval.server.monitoring.report.AuditReport.Finding;
 import io.nextval.server.monitoring.report.Counts;
 import io.nextval.server.monitoring.report.ReportScope;
+import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.sql.Days;
+
+import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,6 +34,7 @@ import java.util.Set;
  * arrive later are not watched, so the wait ends however busy the application is.
  */
 final class WaitingRows {
+    private static final String PROBLEM = "final document without a number";
     private static final int WATCHED_MAX = 100_000;
     private static final long FIRST_PAUSE_MILLIS = 100;
     private static final long PAUSE_MILLIS_MAX = 5_000;
@@ -39,10 +45,13 @@ final class WaitingRows {
     private final Streams streams;
     private final List<Watch> watches = new ArrayList<>();
 
+    /** The watched rows that have keys, as messages name them, by series and key. */
+    private final Map<List<String>, String> byKey = new HashMap<>();
+
     /** The rows of one table that have waited since the first read. */
     private final class Watch {
         final UnnumberedRows table;
-        final Map<String, Waiting> byId = new LinkedHashMap<>();
+        final Map<String, Row> byId = new LinkedHashMap<>();
         long inScope;
         long queue;
         long shortestQueue;
@@ -50,9 +59,12 @@ final class WaitingRows {
         Watch(UnnumberedRows table) {
             this.table = table;
             shortestQueue = table.waitingCount();
-            for (Waiting row : table.waiting()) {
+            for (Row row : table.waiting()) {
                 if (scope.includes(row.series(), row.day()) && inScope++ < WATCHED_MAX) {
                     byId.put(row.id(), row);
+                    if (!row.rowKey().isEmpty()) {
+                        byKey.put(List.of(row.series(), row.rowKey()), table.where(row));
+                    }
                 }
             }
         }
@@ -93,13 +105,27 @@ final class WaitingRows {
             watch();
         }
         for (Watch watch : watches) {
-            watch.byId.values().forEach(row -> addDiscrepancy(watch.table, row));
+            watch.byId.values().forEach(row -> addDiscrepancy(watch.table, row, waited(row)));
+            for (Row row : watch.table.blank()) {
+                if (scope.includes(row.series(), row.day())) {
+                    addDiscrepancy(watch.table, row, row.problem());
+                }
+            }
         }
         long others = waited - watched();
         if (others > 0) {
             report.notCompared(
                     Counts.of(others, "document") + " that still waited for the numbering");
         }
+    }
+
+    /**
+     * Names the row that had an account's key and no number at the first read; null if none had.
+     */
+    @Nullable String rowOf(ReportedAccount account) {
+        return byKey.isEmpty()
+                ? null
+                : byKey.get(List.of(account.series(), Document.rowKeyOf(account.key())));
     }
 
     private long watched() {
@@ -142,20 +168,26 @@ final class WaitingRows {
         }
     }
 
-    private void addDiscrepancy(UnnumberedRows table, Waiting row) {
+    private String waited(Row row) {
+        return "it has waited for more than "
+                + Counts.of(limit.toSeconds(), "second")
+                + "; "
+                + (row.problem().isEmpty()
+                        ? "start the numbering, or read in its log why it holds or refuses the row"
+                        : row.problem());
+    }
+
+    private void addDiscrepancy(UnnumberedRows table, Row row, String detail) {
         report.addDiscrepancy(
                 new Finding(
-                        "final document without a number",
+                        PROBLEM,
                         row.series(),
                         row.day() == Days.NONE
                                 ? Days.NONE
                                 : scope.numbering().periodStart(row.day()),
                         null,
                         "",
-                        "",
-                        table.where(row)
-                                + ": it has waited for more than "
-                                + Counts.of(limit.toSeconds(), "second")
-                                + "; start the numbering, or read in its log why it holds or refuses the row"));
+                        row.rowKey(),
+                        table.where(row) + ": " + detail));
     }
 }

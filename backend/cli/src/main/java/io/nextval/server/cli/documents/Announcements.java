@@ -20,18 +20,22 @@ import java.util.stream.Stream;
  */
 final class Announcements implements Closeable {
     private static final int GAPS_NAMED_MAX = 10;
+    private static final String PROBABLY_OLD = "it is probably older than the first account";
+    private static final String CLOSED = "its period is closed";
 
     private final List<String> gaps = new ArrayList<>();
     private final FirstAccounts first;
     private final KnownNames known;
     private final UnannouncedFile file;
     private TableKeys keys = new TableKeys(List.of());
+    private KeyedRows keyed = new KeyedRows(List.of());
     private boolean hasTables;
     private boolean hasExports;
     private boolean hasWaitingRows;
     private long keptOpen;
     private long reopened;
     private long awaited;
+    private long returning;
     private long withoutEvidence;
 
     Announcements(QualifiedName name, FirstAccounts first, KnownNames known) {
@@ -49,16 +53,10 @@ final class Announcements implements Closeable {
             keys = new TableKeys(tables);
             join.visit(keys);
             keys.resolve();
+            keyed = new KeyedRows(tables);
+            join.visit(keyed);
+            keyed.resolve();
         }
-    }
-
-    /**
-     * Whether a skipped range stands for numbers that an earlier restore or recovery has lost. Any
-     * other has the numbers of another system, whose documents no listener must get.
-     */
-    static boolean coversLostNumbers(ReportedAccount skipped) {
-        return Stream.of("margin of a restore", "margin of nextval recover", "on no document at ")
-                .anyMatch(skipped.reason()::startsWith);
     }
 
     /** Returns a document that has an account, with the state that its number must get. */
@@ -68,12 +66,20 @@ final class Announcements implements Closeable {
         RowKey key = settles ? RowKey.parse(account.key()) : null;
         if (key == null) {
             return document;
-        } else if (document.id().isEmpty() || KnownNames.isSameId(document.id(), key.id())) {
+        }
+        String rowKey = Document.rowKeyOf(account.key());
+        boolean isOwn =
+                rowKey.isEmpty() || document.rowKey().isEmpty()
+                        ? document.id().isEmpty() || KnownNames.isSameId(document.id(), key.id())
+                        : rowKey.equals(document.rowKey());
+        if (isOwn) {
             keptOpen++;
             return document.as(document.key(), Account.State.OPEN);
         }
         // The key names another row, which must not get this number too.
-        file.add(document, "its number was drawn for the id " + key.id());
+        file.add(
+                document,
+                "its number was drawn for the " + (rowKey.isEmpty() ? "id " : "key ") + key.id());
         return document;
     }
 
@@ -87,18 +93,20 @@ final class Announcements implements Closeable {
     Document withLostAccount(Document document, boolean ofUnknownCounter, boolean isClosed) {
         boolean isRow = document.table() != Document.EXPORT;
         boolean hasRowKey = RowKey.parse(document.key()) != null;
-        if (document.state() != Account.State.SETTLED) {
+        if (!document.rowKey().isEmpty()) {
+            return withOwnKey(document, ofUnknownCounter, isClosed);
+        } else if (document.state() != Account.State.SETTLED) {
             return document;
         } else if (!isRow && !hasRowKey && !known.hasRowKeys() && !hasTables) {
             withoutEvidence += known.hasOtherKeys() || !document.key().isEmpty() ? 0 : 1;
             return document;
         } else if (ofUnknownCounter && first.seemsOld(document)) {
-            file.add(document, "it is probably older than the first account");
+            file.add(document, PROBABLY_OLD);
             return document;
         } else if (isClosed) {
-            file.add(document, "its period is closed");
+            file.add(document, CLOSED);
             return document;
-        } else if (hasRowKey || (isRow && !document.id().isEmpty())) {
+        } else if (hasRowKey || (isRow && keys.hasKeyFor(document))) {
             reopened++;
             return document.as(
                     hasRowKey ? document.key() : keys.newKey(document), Account.State.OPEN);
@@ -106,6 +114,24 @@ final class Announcements implements Closeable {
             file.add(document, "the key of its row is unknown");
         }
         return document;
+    }
+
+    /** A takeover has recorded every counter that has old rows, so any other counter is new. */
+    private Document withOwnKey(Document document, boolean ofUnknownCounter, boolean isClosed) {
+        boolean seemsOld = ofUnknownCounter && !first.hasTakeover() && first.seemsOld(document);
+        if (seemsOld || isClosed) {
+            file.add(document, seemsOld ? PROBABLY_OLD : CLOSED);
+            return document.as(keyed.newKey(document), Account.State.SETTLED);
+        }
+        reopened++;
+        return document.as(keyed.newKey(document), Account.State.OPEN);
+    }
+
+    /** Whether a settled number without a document has the key of a row that has lost it. */
+    boolean returnsToItsRow(ReportedAccount account) {
+        boolean returns = keyed.isAwaited(account);
+        returning += returns ? 1 : 0;
+        return returns;
     }
 
     /**
@@ -118,7 +144,8 @@ final class Announcements implements Closeable {
     boolean isAwaited(
             ReportedAccount account, boolean counterHasDocuments, long rowsWithoutNumber) {
         boolean isAwaited =
-                keys.isAwaited(account)
+                keyed.isAwaited(account)
+                        || keys.isAwaited(account)
                         || (hasExports
                                 && (counterHasDocuments || rowsWithoutNumber > awaited)
                                 && RowKey.parse(account.key()) != null);
@@ -158,6 +185,13 @@ final class Announcements implements Closeable {
                                     : "No action is needed for the open numbers whose rows still wait, because the numbering stores them: %,d.",
                             awaited));
         }
+        if (returning > 0) {
+            lines.add(
+                    String.format(
+                            Locale.ROOT,
+                            "No action is needed for the rows that have lost their numbers, because the numbering stores these again: %,d.",
+                            returning));
+        }
         if (!gaps.isEmpty()) {
             lines.add(
                     "To close a gap, follow docs/incidents/restore.md#close-a-gap before you start the numbering. Rows wait for numbers, and may have drawn these skipped ones: "
@@ -179,7 +213,8 @@ final class Announcements implements Closeable {
                             "If the newer documents were numbered after their commit, give their table with --table-file instead. Otherwise no listener is called for them: %,d.",
                             withoutEvidence));
         }
-        keys.cautions().forEach(caution -> lines.add("warning: " + caution));
+        Stream.concat(keyed.cautions().stream(), keys.cautions().stream())
+                .forEach(caution -> lines.add("warning: " + caution));
         return lines;
     }
 

@@ -8,7 +8,10 @@ import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.server.state.view.Account;
 import io.nextval.sql.Days;
 
+import org.jspecify.annotations.Nullable;
+
 import java.nio.ByteBuffer;
+import java.util.UUID;
 
 /**
  * A row of an application that has a number. An absent text is empty.
@@ -26,6 +29,8 @@ import java.nio.ByteBuffer;
  * @param source the file or the database, for messages
  * @param marks what tells its row from another one with the same number
  * @param id that of its row, if the source has that instead of a key
+ * @param rowKey {@code row@key:UUID}, if its row has that UUID in a key column. The account may
+ *     have another key, if the number is older than that column
  * @param table the position, from 1, of its source among the described tables; or {@link #EXPORT}
  */
 public record Document(
@@ -41,6 +46,7 @@ public record Document(
         String source,
         RowMarks marks,
         String id,
+        String rowKey,
         int table) {
     /** The {@link #table} of a row of a file or a query. */
     public static final int EXPORT = 0;
@@ -61,6 +67,7 @@ public record Document(
                     Codec.writeText(out, document.source);
                     document.marks.write(out);
                     Codec.writeText(out, document.id);
+                    Codec.writeText(out, document.rowKey);
                     out.putInt(document.table);
                 }
 
@@ -79,9 +86,19 @@ public record Document(
                             Codec.readText(in),
                             RowMarks.read(in),
                             Codec.readText(in),
+                            Codec.readText(in),
                             in.getInt());
                 }
             };
+
+    /** Returns the {@link #rowKey} that an account's key is an attempt of; empty if it is none. */
+    public static String rowKeyOf(String ofAccount) {
+        return rowKeyOf(RowKey.uuidOf(ofAccount));
+    }
+
+    static String rowKeyOf(@Nullable UUID key) {
+        return key == null ? "" : RowKey.of(key, 1).text();
+    }
 
     /** Returns a copy whose key has become the id of its row. */
     Document withKeyAsId(int ofTable) {
@@ -98,6 +115,7 @@ public record Document(
                 source,
                 marks.withId(key),
                 key,
+                rowKey,
                 ofTable);
     }
 
@@ -105,7 +123,7 @@ public record Document(
     Document as(String withKey, Account.State inState) {
         return new Document(
                 withKey, number, line, series, day, statedDay, code, inState, reason, source, marks,
-                id, table);
+                id, rowKey, table);
     }
 
     /** The row, as messages name it. */

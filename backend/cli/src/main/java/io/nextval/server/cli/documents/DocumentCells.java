@@ -26,7 +26,8 @@ final class DocumentCells {
     private static final int STATE = 4;
     private static final int REASON = 5;
     private static final int LINE = 6;
-    private static final int MARKS = 7;
+    private static final int ROW_KEY = 7;
+    private static final int MARKS = 8;
 
     private static final String DEFAULT_REASON = "void in the application";
 
@@ -37,6 +38,7 @@ final class DocumentCells {
     private final KnownNames known;
     private final String source;
     private final int sourceIndex;
+    private final @Nullable DescribedTable table;
     private final boolean lineItems;
     private final Spelling seriesSpelling = new Spelling("series");
     private final Spelling keySpelling = new Spelling("key");
@@ -51,6 +53,7 @@ final class DocumentCells {
             KnownNames known,
             String source,
             int sourceIndex,
+            @Nullable DescribedTable table,
             boolean lineItems) {
         this.numbering = numbering;
         this.needsDate = numbering.needsDate();
@@ -59,6 +62,7 @@ final class DocumentCells {
         this.known = known;
         this.source = source;
         this.sourceIndex = sourceIndex;
+        this.table = table;
         this.lineItems = lineItems;
     }
 
@@ -73,6 +77,9 @@ final class DocumentCells {
 
     /** A column that the user has not named may have no dates, which alone refuses no source. */
     private int statedDay(List<String> row) throws BadCell {
+        if (table != null && row.get(DATE).isEmpty()) {
+            return Days.NONE; // its text gives its counter
+        }
         try {
             return needsDate && header.date >= 0 ? dates.day(row.get(DATE)) : Days.NONE;
         } catch (BadCell e) {
@@ -139,7 +146,7 @@ final class DocumentCells {
         int stated = statedDay(row);
         CodeReading reading = reading(row, series, stated);
         if (reading == null) {
-            if (to.foreignCode(where(row), series, stated, row.get(NUMBER), row.get(KEY))) {
+            if (passForeign(row, series, stated, to)) {
                 return;
             }
             throw new BadCell(
@@ -196,7 +203,24 @@ final class DocumentCells {
                         source,
                         marks(row),
                         "",
+                        row.get(ROW_KEY),
                         Document.EXPORT));
+    }
+
+    private boolean passForeign(List<String> row, String series, int day, Documents.Sink to) {
+        if (table == null) {
+            return to.foreignCode(where(row), series, day, row.get(NUMBER), row.get(KEY));
+        }
+        String rowKey = row.get(ROW_KEY);
+        return to.foreignRow(
+                new ForeignRow(
+                        where(row),
+                        series,
+                        day,
+                        row.get(NUMBER),
+                        row.get(KEY),
+                        rowKey,
+                        table.hasKeyColumn() && rowKey.isEmpty()));
     }
 
     private static String limited(String what, String text, int bytesMax) throws BadCell {

@@ -155,7 +155,7 @@ public final class DocumentMerge implements RecordSink, Closeable {
     public MergeSummary merge(DocumentSources.Given given, PositionRule rule) throws IOException {
         try (Documents documents = new Documents()) {
             documents.read(given, definition, purpose, () -> {});
-            OldRows old = new OldRows(firstAccounts, this::isPassed, join::add);
+            OldRows old = new OldRows(firstAccounts, this::isPassed, moves, join::add);
             documents.resolve(known, old);
             accounts.flush();
             announcements.survey(documents.unnumbered(), given.sources().size(), join);
@@ -260,8 +260,8 @@ public final class DocumentMerge implements RecordSink, Closeable {
                 }
             } else if (account.state() == Account.State.SETTLED) {
                 counter.lastInUse = account.number();
-                summary.settledWithoutDocument += hasDocument ? 0 : 1;
-                if (!hasDocument) {
+                if (!hasDocument && !announcements.returnsToItsRow(account)) {
+                    summary.settledWithoutDocument++;
                     counter.lacks(account.number());
                 }
             } else if (account.summary() != null) {
@@ -380,7 +380,7 @@ public final class DocumentMerge implements RecordSink, Closeable {
             Position recorded = counter.recorded;
             boolean isLost =
                     skipped != null
-                            ? Announcements.coversLostNumbers(skipped)
+                            ? Takeover.coversLostNumbers(skipped.reason())
                             : recorded == null
                                     || !CounterPositions.hasPassed(
                                             recorded, document.number(), definition.increment());

@@ -90,20 +90,23 @@ public interface DocumentSource {
             void read(ResultSet rows) throws SQLException;
         }
 
+        /** A statement, and the reader of its result. */
+        record Reading(String sql, Rows reader) {}
+
         /** Prepares to read a result, with the connection that the query will use. */
         interface Preparation {
-            Rows with(Connection connection) throws SQLException;
+            Reading with(Connection connection) throws SQLException;
         }
 
         @Override
         public void readInto(DocumentTable table) throws IOException {
-            run(connection -> rows -> read(rows, table));
+            run(database, connection -> new Reading(sql, rows -> read(rows, table)));
         }
 
-        void run(Preparation preparation) throws IOException {
+        static void run(SourceDatabase database, Preparation preparation) throws IOException {
             try (Connection connection = database.connect()) {
                 connection.setReadOnly(true);
-                Rows reader = preparation.with(connection);
+                Reading reading = preparation.with(connection);
                 connection.setAutoCommit(false); // pgjdbc streams only within a transaction
                 try (Statement query = connection.createStatement()) {
                     // MySQL's driver streams only with this value.
@@ -111,8 +114,8 @@ public interface DocumentSource {
                             connection.getMetaData().getDriverName().startsWith("MySQL")
                                     ? Integer.MIN_VALUE
                                     : FETCH_ROWS);
-                    try (ResultSet rows = query.executeQuery(sql)) {
-                        reader.read(rows);
+                    try (ResultSet rows = query.executeQuery(reading.sql())) {
+                        reading.reader().read(rows);
                     }
                 } finally {
                     connection.rollback(); // some drivers ignore setReadOnly, and commit when they
@@ -122,7 +125,7 @@ public interface DocumentSource {
                 throw new StartupException(
                         StartupException.EXIT_USAGE,
                         "the query on "
-                                + name()
+                                + database.shown()
                                 + " failed: "
                                 + database.words(e)
                                 + " ("

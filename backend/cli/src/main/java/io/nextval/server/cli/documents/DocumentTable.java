@@ -160,6 +160,11 @@ public final class DocumentTable implements Closeable {
     }
 
     void add(List<String> cells, long line, NumberReader numbers) throws BadCell {
+        add(cells, "", line, numbers);
+    }
+
+    /** Takes a row that may have a {@link Document#rowKey}. */
+    void add(List<String> cells, String rowKey, long line, NumberReader numbers) throws BadCell {
         Header at = header();
         String number = cells.get(at.number);
         String key = Header.cell(cells, at.key);
@@ -193,7 +198,8 @@ public final class DocumentTable implements Closeable {
                                 date,
                                 state(cells, line).name(),
                                 Header.cell(cells, at.reason),
-                                Long.toString(line)));
+                                Long.toString(line),
+                                rowKey));
         row.addAll(RowMarks.cells(at, cells, label));
         rows.add(row);
         progress.run();
@@ -291,6 +297,7 @@ public final class DocumentTable implements Closeable {
                         known,
                         name,
                         index,
+                        unnumbered == null ? null : unnumbered.source(),
                         columns.lineItems());
         boolean respells = hasOddSpelling && !columns.verbatim();
         if (respells) {
@@ -346,6 +353,21 @@ public final class DocumentTable implements Closeable {
                 .flatMap(lines -> lines);
     }
 
+    SequenceDefinition definition() {
+        return definition;
+    }
+
+    /**
+     * Takes a numbered row of a described table that gives no document. Only an audit can go on.
+     */
+    void addUnreadable(UnnumberedRows.Row row) {
+        UnnumberedRows others = Objects.requireNonNull(unnumbered);
+        if (purpose != Purpose.AUDIT) {
+            throw wrong(others.where(row), new BadCell(row.problem()));
+        }
+        others.addUnreadable(row);
+    }
+
     DocumentColumns columns() {
         return columns;
     }
@@ -367,8 +389,11 @@ public final class DocumentTable implements Closeable {
     /** What may hide a lost document, although it is usually harmless. */
     Stream<String> cautions() {
         return Stream.concat(
-                withoutNumber.describe(
-                        name + " has rows without a number, which must be drafts or wait for one"),
+                Stream.concat(
+                        unnumbered == null ? Stream.empty() : unnumbered.cautions(),
+                        withoutNumber.describe(
+                                name
+                                        + " has rows without a number, which must be drafts or wait for one")),
                 unterminatedLine == 0
                         ? Stream.empty()
                         : Stream.of(

@@ -28,8 +28,8 @@ public final class Documents implements Closeable {
         }
 
         /** As {@link #foreignCode}, for a row of a {@link DescribedTable}. */
-        default boolean foreignRow(String where, String series, int day, String code, String id) {
-            return foreignCode(where, series, day, code, "");
+        default boolean foreignRow(ForeignRow row) {
+            return foreignCode(row.where(), row.series(), row.day(), row.code(), "");
         }
     }
 

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.documents;
 
+import io.nextval.numbering.RowKey;
 import io.nextval.server.command.AccountEntry;
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.command.Summary;
@@ -12,8 +13,11 @@ import org.jspecify.annotations.Nullable;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Knows where the accounts of a sequence begin, and so tells the rows that were numbered before
@@ -33,6 +37,11 @@ public final class FirstAccounts {
     private long firstDrawMillis = Long.MAX_VALUE;
     private long leastId = Long.MAX_VALUE;
     private long greatestId = Long.MIN_VALUE;
+    private long greatestKeyedId = Long.MIN_VALUE;
+    private boolean hasInferredKeys;
+
+    /** When {@code nextval attach} first took over a counter; null if it has not. */
+    private @Nullable Integer takeoverDay;
 
     private record Counter(String series, int period) {}
 
@@ -40,6 +49,9 @@ public final class FirstAccounts {
     private static final class First {
         long number;
         @Nullable Integer day;
+
+        /** The skipped ranges that may have been taken over. */
+        final List<AccountEntry> ranges = new ArrayList<>(0);
 
         First(long number) {
             this.number = number;
@@ -63,10 +75,15 @@ public final class FirstAccounts {
      * @param counterDay any date of its counter
      * @param day that of its document; {@link Days#NONE} if it has none
      * @param drawnMillis 0 if it is unknown
-     * @param id that of the row in its key; empty if the numbering has not drawn it
+     * @param key null if the numbering has not drawn it
      */
     public void add(
-            String series, int counterDay, long number, int day, long drawnMillis, String id) {
+            String series,
+            int counterDay,
+            long number,
+            int day,
+            long drawnMillis,
+            @Nullable RowKey key) {
         addCounter(counterDay);
         First first =
                 counters.computeIfAbsent(counter(series, counterDay), any -> new First(number));
@@ -78,20 +95,42 @@ public final class FirstAccounts {
         if (drawnMillis != 0) {
             firstDrawMillis = Math.min(firstDrawMillis, drawnMillis);
         }
-        Long integer = integer(id);
+        hasInferredKeys |= key != null && !key.name().equals(RowKey.KEYED);
+        Long integer = key == null ? null : integer(key.id());
         if (integer != null) {
             leastId = Math.min(leastId, integer);
             greatestId = Math.max(greatestId, integer);
         }
     }
 
+    /** Takes the time of a range that {@code nextval attach} has skipped. */
+    public void addTakeover(long millis) {
+        takeoverDay = takeoverDay == null ? dayOf(millis) : Math.min(takeoverDay, dayOf(millis));
+    }
+
+    /** Takes the id of a row that was numbered under its own key, which does not contain the id. */
+    public void addKeyedId(String id) {
+        Long integer = integer(id);
+        greatestKeyedId = integer == null ? greatestKeyedId : Math.max(greatestKeyedId, integer);
+    }
+
     /** Takes an entry of a dump or a cluster. A margin begins where the accounts end. */
-    void add(CounterChoice counter, AccountEntry entry, String id) {
+    void add(CounterChoice counter, AccountEntry entry, @Nullable RowKey key) {
         Summary range = entry.summary();
         if (entry.kind() != AccountEntry.Kind.MARGIN) {
             int day = range == null ? entry.day() : range.firstDay();
             long drawnMillis = entry.kind() == AccountEntry.Kind.SKIPPED ? 0 : entry.drawnMillis();
-            add(counter.series(), counter.day(), entry.number(), day, drawnMillis, id);
+            add(counter.series(), counter.day(), entry.number(), day, drawnMillis, key);
+        }
+        boolean isRecorded = entry.reason().equals(Takeover.REASON);
+        if (entry.kind() == AccountEntry.Kind.SKIPPED
+                && (isRecorded || Takeover.isUnexplained(entry.reason()))) {
+            Objects.requireNonNull(counters.get(counter(counter.series(), counter.day())))
+                    .ranges
+                    .add(entry);
+            if (isRecorded) {
+                addTakeover(Math.max(entry.drawnMillis(), entry.endedMillis()));
+            }
         }
     }
 
@@ -117,6 +156,31 @@ public final class FirstAccounts {
     public boolean precedesAccounts(Document document) {
         First first = counters.get(counter(document.series(), document.day()));
         return first == null || isBefore(document.number(), first.number);
+    }
+
+    /** Whether {@code nextval attach} has taken over any counter. */
+    boolean hasTakeover() {
+        return takeoverDay != null;
+    }
+
+    /**
+     * Whether a document's number lies in a range that {@code nextval attach} has skipped.
+     *
+     * @param orAdvanced whether a range without a reason counts too, if the counter begins with it
+     */
+    boolean isTakenOver(Document document, boolean orAdvanced) {
+        First first = counters.get(counter(document.series(), document.day()));
+        if (first == null) {
+            return false;
+        }
+        for (AccountEntry range : first.ranges) {
+            if (!isBefore(document.number(), range.number())
+                    && !isBefore(range.last(), document.number())) {
+                return range.reason().equals(Takeover.REASON)
+                        || (orAdvanced && range.number() == first.number);
+            }
+        }
+        return false;
     }
 
     /** Whether a number is one that the sequence never reaches, such as the placeholder 0. */
@@ -152,23 +216,32 @@ public final class FirstAccounts {
 
     /**
      * As {@link #isOldText}, for a row of a described table. Nothing has damaged its text, so it
-     * may be dated up to the day on which the numbering began.
+     * may be dated up to the day on which the numbering began. A row without a key is older than
+     * the key column, and so than any number that was drawn with a key.
+     *
+     * @param isCurrent whether these are all accounts of a running cluster, so that no format is
+     *     missing
      */
-    public boolean isOldRow(String series, int day, String id) {
-        Long integer = integer(id);
-        if (day == Days.NONE) {
-            return numbering.per() == Numbering.Per.NONE
-                    && (integer == null || leastId > greatestId || integer < greatestId);
+    public boolean isOldRow(ForeignRow row, boolean isCurrent) {
+        int day = row.day();
+        boolean hasDraws = firstDrawMillis != Long.MAX_VALUE;
+        if (row.lacksKey() && !hasInferredKeys && (takeoverDay != null || !hasDraws)) {
+            return true;
+        } else if (day == Days.NONE) {
+            Long id = integer(row.id());
+            long greatest = Math.max(greatestId, greatestKeyedId);
+            return (numbering.per() == Numbering.Per.NONE || takeoverDay != null)
+                    && (id == null || greatest == Long.MIN_VALUE || id < greatest);
+        } else if (takeoverDay != null && day < takeoverDay) {
+            return true;
         }
-        Integer begin = beginning(series, day);
-        return !mayHaveNewerFormat(day)
-                && (begin == null
-                        || day <= begin
-                        || (firstDrawMillis != Long.MAX_VALUE && day <= firstDrawDay()));
+        Integer begin = beginning(row.series(), day);
+        return (isCurrent || !mayHaveNewerFormat(day))
+                && (begin == null || day <= begin || (hasDraws && day <= dayOf(firstDrawMillis)));
     }
 
-    private int firstDrawDay() {
-        return Days.of(LocalDate.ofInstant(Instant.ofEpochMilli(firstDrawMillis), ZoneOffset.UTC));
+    private static int dayOf(long millis) {
+        return Days.of(LocalDate.ofInstant(Instant.ofEpochMilli(millis), ZoneOffset.UTC));
     }
 
     private @Nullable Integer beginning(String series, int day) {

@@ -4,6 +4,8 @@ import io.nextval.numbering.RowKey;
 import io.nextval.server.state.value.CounterKeys;
 import io.nextval.server.state.value.KeyId;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
@@ -30,14 +32,14 @@ public final class KnownNames {
         addText(key);
     }
 
-    /** Notes the form of a key, and returns the id in it; empty unless the numbering made it. */
-    String addText(String key) {
+    /** Notes the form of a key, and returns its parts; null unless the numbering made it. */
+    @Nullable RowKey addText(String key) {
         RowKey ofRow = key.isEmpty() ? null : RowKey.parse(key);
         hasOtherKeys |= ofRow == null && !key.isEmpty();
         if (ofRow != null && rowIds.size() < KEYS_MAX) {
             rowIds.add(folded(ofRow.id()));
         }
-        return ofRow == null ? "" : ofRow.id();
+        return ofRow;
     }
 
     /** Whether the driver's numbering has drawn numbers. */

@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 final class OldRows implements Documents.Sink {
     private final FirstAccounts first;
     private final Predicate<Document> isPassed;
+    private final boolean moves;
     private final Consumer<Document> to;
     private long count;
     private String example = "";
@@ -20,10 +21,17 @@ final class OldRows implements Documents.Sink {
      * Creates the filter.
      *
      * @param isPassed whether a counter with accounts has left a document's number behind
+     * @param moves false for a reconciliation, which gives accounts to the rows of any skipped
+     *     range that {@code nextval attach} has not recorded
      */
-    OldRows(FirstAccounts first, Predicate<Document> isPassed, Consumer<Document> to) {
+    OldRows(
+            FirstAccounts first,
+            Predicate<Document> isPassed,
+            boolean moves,
+            Consumer<Document> to) {
         this.first = first;
         this.isPassed = isPassed;
+        this.moves = moves;
         this.to = to;
     }
 
@@ -31,8 +39,8 @@ final class OldRows implements Documents.Sink {
     @Override
     public void document(Document document) {
         if (document.table() != Document.EXPORT
-                && first.precedesAccounts(document)
-                && isPassed.test(document)) {
+                && (first.isTakenOver(document, moves)
+                        || (first.precedesAccounts(document) && isPassed.test(document)))) {
             add(document.where());
         } else {
             to.accept(document);
@@ -45,8 +53,8 @@ final class OldRows implements Documents.Sink {
     }
 
     @Override
-    public boolean foreignRow(String where, String series, int day, String code, String id) {
-        return addIf(first.isOldRow(series, day, id), where);
+    public boolean foreignRow(ForeignRow row) {
+        return addIf(first.isOldRow(row, false), row.where());
     }
 
     private boolean addIf(boolean isOld, String where) {

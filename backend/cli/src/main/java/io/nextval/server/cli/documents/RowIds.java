@@ -13,8 +13,11 @@ record RowIds(int table, Documents.Sink to) implements Documents.Sink {
 
     @Override
     public boolean foreignCode(String where, String series, int day, String code, String id) {
-        return table == Document.EXPORT
-                ? to.foreignCode(where, series, day, code, id)
-                : to.foreignRow(where, series, day, code, id);
+        return to.foreignCode(where, series, day, code, id);
+    }
+
+    @Override
+    public boolean foreignRow(ForeignRow row) {
+        return to.foreignRow(row);
     }
 }

@@ -23,8 +23,8 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Finds the keys that the driver's numbering has for the rows of described tables. It visits the
- * accounts and the documents once, and {@link #resolve} then names each table. One thread.
+ * Finds the keys that the driver's numbering infers for rows without a key of their own. It visits
+ * the accounts and the documents once, and {@link #resolve} then names each table. One thread.
  *
  * <p>As in the driver, a name is a table's own if an account with that name has its number on the
  * row with the key's id. An id alone proves nothing, because tables with serial ids have the same
@@ -73,6 +73,11 @@ final class TableKeys implements DocumentJoin.Visitor {
             return rows.source().table();
         }
 
+        /** As in the driver, a table with a key column does so only if it has done so before. */
+        boolean infersKeys() {
+            return !rows.source().hasKeyColumn() || !names.isEmpty();
+        }
+
         /** A configured name sets a copy apart from its original, whose numbers it has. */
         boolean admits(String name) {
             String database = description().databaseName();
@@ -84,10 +89,11 @@ final class TableKeys implements DocumentJoin.Visitor {
         this.tables = tables.stream().map(Table::new).toList();
     }
 
-    /** Returns the key of an account, or that of the last number of a summarized range. */
-    static @Nullable RowKey keyOf(ReportedAccount account) {
+    /** Returns the inferred key of an account, or of the last number of a summarized range. */
+    private static @Nullable RowKey keyOf(ReportedAccount account) {
         Summary summary = account.summary();
-        return RowKey.parse(summary == null ? account.key() : summary.lastKey());
+        RowKey key = RowKey.parse(summary == null ? account.key() : summary.lastKey());
+        return key == null || key.name().equals(RowKey.KEYED) ? null : key;
     }
 
     @Override
@@ -100,7 +106,8 @@ final class TableKeys implements DocumentJoin.Visitor {
         }
         Table table = tables.get(document.table() - 1);
         RowKey key = keyOf(account);
-        table.hasOtherKeys |= key == null && !account.key().isEmpty();
+        table.hasOtherKeys |=
+                key == null && !account.key().isEmpty() && RowKey.uuidOf(account.key()) == null;
         if (key != null && key.id().equals(document.id())) {
             isOnOwnRow = true;
             if (table.admits(key.name())) {
@@ -136,7 +143,9 @@ final class TableKeys implements DocumentJoin.Visitor {
     /** Names the tables, and finds the open numbers that their rows wait for. */
     void resolve() throws IOException {
         for (Table table : tables) {
-            if (table.names.isEmpty()) {
+            if (!table.infersKeys()) {
+                continue;
+            } else if (table.names.isEmpty()) {
                 table.current = nameWithoutProof(table);
                 takenNames.add(table.current);
             } else {
@@ -147,7 +156,7 @@ final class TableKeys implements DocumentJoin.Visitor {
                                                 .thenComparing(Map.Entry.comparingByKey()))
                                 .getKey();
             }
-            for (UnnumberedRows.Waiting row : table.rows.waiting()) {
+            for (UnnumberedRows.Row row : table.rows.waiting()) {
                 for (RowKey key : unstoredKeys(row)) {
                     if (key.name().equals(table.current) || table.names.containsKey(key.name())) {
                         awaitedKeys.add(new InSeries(row.series(), key.text()));
@@ -157,13 +166,15 @@ final class TableKeys implements DocumentJoin.Visitor {
         }
     }
 
-    private List<RowKey> unstoredKeys(UnnumberedRows.Waiting row) {
-        return unstored.getOrDefault(new InSeries(row.series(), row.id()), List.of());
+    private List<RowKey> unstoredKeys(UnnumberedRows.Row row) {
+        return row.rowKey().isEmpty()
+                ? unstored.getOrDefault(new InSeries(row.series(), row.id()), List.of())
+                : List.of();
     }
 
     private String nameWithoutProof(Table table) throws IOException {
         Origin origin = table.rows.source().origin();
-        for (UnnumberedRows.Waiting row : table.rows.waiting()) {
+        for (UnnumberedRows.Row row : table.rows.waiting()) {
             for (RowKey key : unstoredKeys(row)) {
                 if (!takenNames.contains(key.name())
                         && table.admits(key.name())
@@ -213,6 +224,11 @@ final class TableKeys implements DocumentJoin.Visitor {
         return awaitedKeys.contains(new InSeries(account.series(), account.key()));
     }
 
+    /** Whether {@link #newKey} has a key for a table's row. */
+    boolean hasKeyFor(Document document) {
+        return !document.id().isEmpty() && tables.get(document.table() - 1).infersKeys();
+    }
+
     /** Returns the first key of a table's row that has no other number. */
     String newKey(Document document) {
         String name = tables.get(document.table() - 1).current;
@@ -227,7 +243,7 @@ final class TableKeys implements DocumentJoin.Visitor {
     /** Returns a warning for each table whose numbers were drawn with the application's keys. */
     List<String> cautions() {
         return tables.stream()
-                .filter(table -> table.hasOtherKeys && table.names.isEmpty())
+                .filter(table -> table.hasOtherKeys && table.names.isEmpty() && table.infersKeys())
                 .map(
                         table ->
                                 "the numbers of "

@@ -1,5 +1,8 @@
 package io.nextval.server.cli.documents;
 
+import io.nextval.server.monitoring.report.ReportedAccount;
+import io.nextval.server.state.view.Account;
+
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -14,6 +17,16 @@ public final class Takeover {
 
     private Takeover() {}
 
+    /** Whether {@code nextval attach} has skipped these numbers. */
+    public static boolean isRecordedIn(ReportedAccount account) {
+        return account.state() == Account.State.SKIPPED && account.reason().equals(REASON);
+    }
+
+    /** Whether a command has skipped the numbers because a cluster may have issued them. */
+    public static boolean isMargin(String reason) {
+        return coversLostNumbers(reason) || reason.startsWith("margin of an import");
+    }
+
     /** Whether a user has moved the counter without saying why. */
     public static boolean isUnexplained(String reason) {
         return DEFAULT_REASONS.contains(reason);
@@ -23,7 +36,7 @@ public final class Takeover {
      * Whether the range stands for numbers that a restore or a recovery has lost. Any other has the
      * numbers of another system, whose documents no listener must get.
      */
-    public static boolean coversLostNumbers(String reason) {
+    static boolean coversLostNumbers(String reason) {
         return Stream.of("margin of a restore", "margin of nextval recover", "on no document at ")
                 .anyMatch(reason::startsWith);
     }

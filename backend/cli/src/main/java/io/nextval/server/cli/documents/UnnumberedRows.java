@@ -9,42 +9,61 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
-/** The rows of a {@link DescribedTable} that have no number. One thread. */
+/** The rows of a {@link DescribedTable} that give no document. One thread. */
 public final class UnnumberedRows implements Closeable {
-    private static final Codec<Waiting> CODEC =
+    private static final Codec<Row> CODEC =
             new Codec<>() {
                 @Override
-                public void write(ByteBuffer out, Waiting row) {
+                public void write(ByteBuffer out, Row row) {
                     Codec.writeText(out, row.id());
+                    Codec.writeText(out, row.rowKey());
                     Codec.writeText(out, row.series());
                     out.putInt(row.day());
+                    Codec.writeText(out, row.problem());
                 }
 
                 @Override
-                public Waiting read(ByteBuffer in) {
-                    return new Waiting(Codec.readText(in), Codec.readText(in), in.getInt());
+                public Row read(ByteBuffer in) {
+                    return new Row(
+                            Codec.readText(in),
+                            Codec.readText(in),
+                            Codec.readText(in),
+                            in.getInt(),
+                            Codec.readText(in));
                 }
             };
 
     private final DescribedTable source;
-    private final SpillFile<Waiting> waiting = new SpillFile<>(CODEC);
+    private final SpillFile<Row> waiting = new SpillFile<>(CODEC);
+    private final SpillFile<Row> blank = new SpillFile<>(CODEC);
+    private final SpillFile<Row> unreadable = new SpillFile<>(CODEC);
     private long drafts;
 
     /**
-     * A final row that waits for its number.
+     * A row that is no draft. An absent text is empty.
      *
-     * @param series empty if it has none
+     * @param rowKey see {@link Document#rowKey}
      * @param day its date, see {@code Days}; {@code Days.NONE} if it has none
+     * @param problem what is wrong with it
      */
-    public record Waiting(String id, String series, int day) {}
+    public record Row(String id, String rowKey, String series, int day, String problem) {}
 
     UnnumberedRows(DescribedTable source) {
         this.source = source;
     }
 
-    void add(Waiting row) {
+    void addWaiting(Row row) {
         waiting.add(row);
+    }
+
+    void addBlank(Row row) {
+        blank.add(row);
+    }
+
+    void addUnreadable(Row row) {
+        unreadable.add(row);
     }
 
     void addDraft() {
@@ -55,9 +74,21 @@ public final class UnnumberedRows implements Closeable {
         return source;
     }
 
-    /** Returns the final rows. They can be read more than once. */
-    public Iterable<Waiting> waiting() {
+    /** Returns the final rows that wait for their numbers. They can be read more than once. */
+    public Iterable<Row> waiting() {
         return waiting;
+    }
+
+    /**
+     * Returns the final rows that get no number, because they have a blank that is no placeholder.
+     */
+    public Iterable<Row> blank() {
+        return blank;
+    }
+
+    /** Returns the rows that have a number, and cannot be read. */
+    public Iterable<Row> unreadable() {
+        return unreadable;
     }
 
     public long waitingCount() {
@@ -70,7 +101,7 @@ public final class UnnumberedRows implements Closeable {
     }
 
     /** Names a row for a message. */
-    public String where(Waiting row) {
+    public String where(Row row) {
         return Document.where(source.name(), 0, "id=" + PlainText.oneLine(row.id()));
     }
 
@@ -85,6 +116,19 @@ public final class UnnumberedRows implements Closeable {
         return lines;
     }
 
+    Stream<String> cautions() {
+        if (blank.size() == 0) {
+            return Stream.empty();
+        }
+        Row first = blank.iterator().next();
+        return Stream.of(
+                remark("final rows with a blank number", blank.size())
+                        + ". The first is "
+                        + where(first)
+                        + ": "
+                        + first.problem());
+    }
+
     private String remark(String what, long count) {
         return String.format(Locale.ROOT, "%s: %s: %,d", source.name(), what, count);
     }
@@ -92,5 +136,7 @@ public final class UnnumberedRows implements Closeable {
     @Override
     public void close() {
         waiting.close();
+        blank.close();
+        unreadable.close();
     }
 }

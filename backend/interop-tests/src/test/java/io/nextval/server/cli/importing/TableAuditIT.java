@@ -90,7 +90,8 @@ final class TableAuditIT {
 
         assertThat(run(0, "audit"))
                 .contains("\nNo gaps: 1 settled. " + AGREE + "\n", "texts: 1; dates: 1; keys: 1.")
-                .containsPattern("Query on .*: SELECT id, code, tenant, issued, .* FROM invoice");
+                .containsPattern(
+                        "Query on .*: SELECT id .*, code .*, tenant .*, issued .* FROM invoice");
     }
 
     @Test
