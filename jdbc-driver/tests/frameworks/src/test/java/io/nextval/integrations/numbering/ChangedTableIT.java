@@ -171,6 +171,7 @@ final class ChangedTableIT {
     void anUnknownErrorDoesNotChangeTheName(String query, String state) throws SQLException {
         numberAgainAfterAnError(query, state);
 
+        assertThat(lab.logged).anyMatch(line -> line.contains("the test's error"));
         assertThat(rows(CLUSTER, NAMES).stream().map(RowKey::withoutGeneration).distinct())
                 .hasSize(1);
     }
