@@ -31,6 +31,7 @@ public final class Backlog {
     static final int SIZE_MAX = 100_000;
 
     static final int NAMED_MAX = 20;
+    private static final int BRIEF_LOCK_TURNS = 2;
 
     private static final long RETRY_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long RETRY_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
@@ -94,6 +95,7 @@ public final class Backlog {
 
         @Nullable UUID key;
         boolean wasListed;
+        int locks;
 
         Entry(long sinceNanos) {
             this.sinceNanos = sinceNanos;
@@ -273,6 +275,13 @@ public final class Backlog {
 
     public synchronized boolean contains(Object id) {
         return entries.containsKey(id);
+    }
+
+    /**
+     * Counts a turn in which the row was locked, and returns whether the lock may still be brief.
+     */
+    synchronized boolean noteLock(Object id) {
+        return entries.containsKey(id) && ++entry(id).locks <= BRIEF_LOCK_TURNS;
     }
 
     synchronized boolean isTroubled(Object id) {

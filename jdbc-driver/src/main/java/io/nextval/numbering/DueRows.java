@@ -240,7 +240,7 @@ public final class DueRows {
 
     /** Gives a row that could not be locked or updated another turn. */
     public void postponeLocked(Object id) {
-        if (backlog.waitedNanos(id) > patienceNanos) {
+        if (!backlog.noteLock(id) && backlog.waitedNanos(id) > patienceNanos) {
             String reason =
                     "the row cannot be updated. A transaction locks it, or a policy or a trigger prevents the UPDATE";
             report(id, Trouble.DELAYED, "still waits: " + reason, new SQLException(reason), 0);

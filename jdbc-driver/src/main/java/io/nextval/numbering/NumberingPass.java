@@ -103,26 +103,15 @@ final class NumberingPass {
         }
     }
 
-    /**
-     * A locked row draws nothing, because its transaction may change it, and later numbers would be
-     * stored before its own. With dates in order it does, or a later date would shut it out.
-     */
+    /** With dates in order, a locked row draws too, or a later date would shut it out. */
     private List<Draw> draw(
             SequenceName name, List<Document> documents, Set<Object> listed, Set<Object> locked)
             throws SQLException {
         Sequence sequence = parts.sequences().forDrawing(name);
-        List<Document> inTurn = new ArrayList<>();
-        if (sequence.datesInOrder()) {
-            inTurn.addAll(dateOrder.withoutOvertakers(sequence, documents));
-        } else {
-            for (Document row : documents) {
-                if (locked.contains(row.id())) {
-                    rows.postponeLocked(row.id());
-                } else {
-                    inTurn.add(row);
-                }
-            }
-        }
+        List<Document> inTurn =
+                sequence.datesInOrder()
+                        ? dateOrder.withoutOvertakers(sequence, documents)
+                        : withoutLocked(documents, locked);
         if (inTurn.isEmpty()) {
             return List.of();
         }
@@ -134,6 +123,28 @@ final class NumberingPass {
             hold(draws.held);
         }
         return draws.numbers;
+    }
+
+    /**
+     * A locked row draws nothing, because its transaction may change it, and later numbers would be
+     * stored before its own. The later rows of its lane wait through a brief lock, such as that of
+     * another instance's read, and then overtake it.
+     */
+    private List<Document> withoutLocked(List<Document> documents, Set<Object> locked) {
+        Map<Lane, List<Document>> paused = new LinkedHashMap<>();
+        List<Document> free = new ArrayList<>();
+        for (Document row : documents) {
+            boolean isLocked = locked.contains(row.id());
+            if (isLocked && !backlog.noteLock(row.id())) {
+                rows.postponeLocked(row.id());
+            } else if (isLocked || (!paused.isEmpty() && paused.containsKey(parts.laneOf(row)))) {
+                paused.computeIfAbsent(parts.laneOf(row), first -> new ArrayList<>()).add(row);
+            } else {
+                free.add(row);
+            }
+        }
+        paused.forEach((lane, waiting) -> backlog.pause(lane, waiting, 0));
+        return free;
     }
 
     /** Once a parked lane gets a new number, the outage may be over for all. */

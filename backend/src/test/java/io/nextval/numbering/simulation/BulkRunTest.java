@@ -84,6 +84,22 @@ final class BulkRunTest implements FaultyProcess.Surroundings {
                 .allMatch(row -> ("import-27-" + row.place().id()).equals(row.number()));
     }
 
+    @Test
+    void aBriefLockKeepsTheOrderOfASeries() {
+        List<Object> unused = commit(3, i -> "acme");
+        database.locked.add(new KeyedDatabase.Place("invoice", 2));
+        Numberer unusedNumberer = start(Duration.ofMinutes(1));
+
+        // Only the first read finds the lock.
+        assertThat(rowsNumberedBefore(1L)).isPositive();
+        database.locked.clear();
+        time.runUntil(time.now() + KeyedWorld.seconds(5));
+
+        assertThat(database.rows().values())
+                .map(Row::number)
+                .containsExactly("acme-27-1", "acme-27-2", "acme-27-3");
+    }
+
     private Numberer start(Duration interval) {
         FaultyProcess process =
                 new FaultyProcess("shop", this, time, new SplittableRandom(1), () -> {});

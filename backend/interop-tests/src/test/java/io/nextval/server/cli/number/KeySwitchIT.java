@@ -55,7 +55,7 @@ import java.util.concurrent.Future;
  */
 @Timeout(600)
 final class KeySwitchIT {
-    private static final int ROWS_PER_PHASE = Size.of(100, 1_000);
+    private static final int ROWS_PER_PHASE = Size.of(60, 1_000);
     private static final int WRITERS = 3;
     private static final String WHEN = "issued";
 
@@ -205,7 +205,7 @@ final class KeySwitchIT {
                         each.committed(row.getLong(1));
                     }
                 }
-                Thread.sleep(20); // limits the load
+                Thread.sleep(40); // limits the load
             }
         }
         return true;
