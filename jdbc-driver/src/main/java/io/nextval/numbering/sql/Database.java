@@ -267,13 +267,17 @@ public final class Database {
      * any other may be gone at the next attempt.
      */
     public boolean isUnsupported(SQLException error) throws SQLException {
+        return !isOfServer(error) && isUnsupported(error, product());
+    }
+
+    static boolean isUnsupported(SQLException error, String product) {
         // A table can be missing for a moment, while a migration replaces it.
         if (isOfServer(error) || SqlStates.of(error).matches("42P01|42S0[234]")) {
             return false;
         }
         int code = error.getErrorCode();
         return SqlStates.of(error).matches("(42|0A)...|HYC00")
-                || switch (product()) {
+                || switch (product) {
                     case "MySQL", "MariaDB" -> code == MYSQL_UNKNOWN_VARIABLE;
                     case "SQLite" -> code == SQLITE_ERROR;
                     case "Microsoft SQL Server" -> SQL_SERVER_UNSUPPORTED.contains(code);

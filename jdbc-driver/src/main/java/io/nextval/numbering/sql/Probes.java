@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** Asks the database about a table that is yet to be described, without reading a row. */
+/** Asks the database about the types of a table, without reading a row. Thread-safe. */
 record Probes(Connections connections, String table) {
     interface Reader<T> {
         T read(ResultSet result) throws SQLException;
@@ -40,12 +40,17 @@ record Probes(Connections connections, String table) {
                 });
     }
 
-    /** Null if the database does not accept the statement. */
+    /** Null if the database lacks the syntax, or the user a privilege. */
     <T> @Nullable T attempt(String sql, Reader<T> reader) throws SQLException {
         try {
             return query(sql, reader);
         } catch (SQLException e) {
-            if (Database.isOfServer(e)) {
+            if (Database.isOfServer(e)
+                    || !Database.isUnsupported(
+                            e,
+                            lend(
+                                    connection ->
+                                            connection.getMetaData().getDatabaseProductName()))) {
                 throw e;
             }
             return null;

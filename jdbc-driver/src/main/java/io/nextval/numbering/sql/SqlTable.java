@@ -340,40 +340,7 @@ public final class SqlTable implements DocumentTable {
 
     @Override
     public String updateStatement(Document row) {
-        String number = requireNonNull(row.number());
-        String product = database.knownProduct();
-        String date = dateAssignment(row);
-        return "UPDATE %s SET %s%s WHERE %s = %s AND %s"
-                .formatted(
-                        table.table(),
-                        table.number()
-                                .assignment(
-                                        shape().storesText()
-                                                ? Literals.text(number, product)
-                                                : number),
-                        date == null ? "" : ", " + date,
-                        table.id().sql(),
-                        Literals.id(row.id(), table.id().type(), product),
-                        table.lacksNumber());
-    }
-
-    /** A timestamp keeps its time of day, unless the row is known to have another day. */
-    private @Nullable String dateAssignment(Document row) {
-        DateColumn dates = queries.dates();
-        if (dates == null || row.date() == null) {
-            return null;
-        }
-        try {
-            Document now =
-                    dates.hasInstants()
-                            ? read(List.of(row.id()), Freshness.PRIMARY).get(row.id())
-                            : null;
-            return now != null && row.date().equals(now.date())
-                    ? null
-                    : dates.assignment(row.date());
-        } catch (SQLException e) {
-            return null; // the next read reports the error
-        }
+        return RepairStatement.of(this, row);
     }
 
     @Override

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.ZoneId;
 import java.util.List;
 
 @Timeout(30)
@@ -39,6 +40,10 @@ final class TableFileTest {
                     database-password-file = shop.password
                     database-name = shop-2
                     id-column=uid
+                    key-column = document
+                    placeholder = ''
+                    timestamp-zone = Europe/Berlin
+                    where = data ? 'invoice'
                       series-column = tenant
                     date-column = issued_on
                     default-today = true
@@ -65,14 +70,14 @@ final class TableFileTest {
                                 new JdbcColumns(
                                         "invoice",
                                         "uid",
-                                        null,
+                                        "document",
                                         "code",
-                                        null,
+                                        "",
                                         "tenant",
                                         "issued_on",
                                         true,
-                                        null,
-                                        "1 = 1",
+                                        ZoneId.of("Europe/Berlin"),
+                                        "data ? 'invoice'",
                                         "status <> 'draft' AND kind = '#1'",
                                         "created_at, uid"),
                                 "shop-2"));
@@ -103,6 +108,7 @@ final class TableFileTest {
                     driver-jar = a.jar                          | t, line 5: only the command line may name a driver
                     default-today = yes                         | t: bad value for default-today
                     default-today = true                        | t: default-today requires date-column
+                    timestamp-zone = Berlin                     | t: bad value for timestamp-zone
                     database-name = a b                         | t: bad value for database-name
                     """)
     void refusesABadLineWithoutQuotingItsValue(String line, String message) {
@@ -110,6 +116,24 @@ final class TableFileTest {
                 .isInstanceOf(StartupException.class)
                 .hasMessageStartingWith(message)
                 .hasMessageNotContaining("s3cret");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    ""       | ``
+                    /        | /
+                    '/'      | /
+                    ' '      | ` `
+                    'it''s'  | it's
+                    n\\a     | n\\a
+                    """)
+    void readsAPlaceholderWithOrWithoutQuotes(String written, String value) {
+        assertThat(table(SHORTEST + "placeholder = " + written).columns().placeholder())
+                .isEqualTo(value);
     }
 
     @Test

@@ -192,7 +192,7 @@ final class DateColumnsIT {
                 lab.start(invoices(engine, url).date("issued").timestampZone(BERLIN))) {
             assertThat(number(named, 1)).isEqualTo("2025-1");
         }
-        assertThat(lab.logged).isEmpty();
+        assertThat(lab.loggedBesidesConstraint()).isEmpty();
 
         lab.start(invoices(engine, url).date("issued"));
         lab.awaitLogged("taken for UTC and converted to Europe/Berlin. Set timestamp-zone");
@@ -252,7 +252,7 @@ final class DateColumnsIT {
                 lab.start(lab.invoices(url).date("(issued AT TIME ZONE 'Asia/Tokyo')::date"))) {
             assertThat(number(named, 1)).isEqualTo("2026-1");
         }
-        assertThat(lab.logged).isEmpty();
+        assertThat(lab.loggedBesidesConstraint()).isEmpty();
 
         lab.start(lab.invoices(url).date("date_trunc('month', issued)::date"));
         lab.awaitLogged("follows the time zone of the database session");

@@ -100,7 +100,7 @@ final class EachDatabaseIT {
                 "3|1");
         awaitStates("settled|3");
         assertThatThrownBy(() -> number(numberer, 4)).hasMessageContaining("is a draft");
-        assertThat(lab.logged).isEmpty();
+        assertThat(lab.loggedBesidesConstraint()).isEmpty();
     }
 
     @ParameterizedTest

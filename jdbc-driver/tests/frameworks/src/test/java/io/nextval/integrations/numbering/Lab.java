@@ -100,6 +100,11 @@ final class Lab implements BeforeEachCallback, AfterEachCallback {
                 expected);
     }
 
+    /** The log without the warning of a table whose numbers have no unique constraint. */
+    List<String> loggedBesidesConstraint() {
+        return logged.stream().filter(line -> !line.contains("has no unique constraint")).toList();
+    }
+
     /** Returns the last message with this text. */
     String awaitLogged(String text) {
         return await(text)

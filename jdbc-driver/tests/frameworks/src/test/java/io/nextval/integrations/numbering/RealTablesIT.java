@@ -81,7 +81,7 @@ final class RealTablesIT {
         awaitStates("settled|1");
         assertThat(number(numberer, 1)).isEqualTo("77");
         assertThat(number(numberer, 2)).isEqualTo(type.equals("int") ? "1" : "INV-1");
-        assertThat(lab.logged).isEmpty();
+        assertThat(lab.loggedBesidesConstraint()).isEmpty();
     }
 
     @ParameterizedTest
@@ -128,7 +128,7 @@ final class RealTablesIT {
         lab.awaitLogged("invoice 6 cannot be numbered: its number is ''");
         assertThat(number(numberer, 3)).isEqualTo("INV-1");
         assertThatThrownBy(() -> number(numberer, 1)).hasMessageContaining("is a draft");
-        assertThat(lab.logged).hasSize(3);
+        assertThat(lab.loggedBesidesConstraint()).hasSize(3);
     }
 
     @ParameterizedTest
@@ -169,7 +169,7 @@ final class RealTablesIT {
 
         assertThat(number(numberer, 2)).isEqualTo("INV-1");
         awaitStates("settled|1");
-        assertThat(lab.logged).isEmpty();
+        assertThat(lab.loggedBesidesConstraint()).isEmpty();
     }
 
     /** Each with the type of the column, and the SQL for a UUID's text. */
@@ -295,7 +295,7 @@ final class RealTablesIT {
         lab.start(lab.invoices(url));
 
         awaitRows(url, "SELECT code FROM invoice ORDER BY created_at", "INV-1", "INV-2");
-        assertThat(lab.logged).isEmpty();
+        assertThat(lab.loggedBesidesConstraint()).isEmpty();
     }
 
     @Test
@@ -340,7 +340,7 @@ final class RealTablesIT {
         awaitStates("settled|4");
         assertThat(rows(url, "SELECT shop, code FROM invoice ORDER BY id"))
                 .containsExactly("Acme|3", "Acme|1", "Acme|2", "other|1");
-        assertThat(lab.logged).isEmpty();
+        assertThat(lab.loggedBesidesConstraint()).isEmpty();
     }
 
     @ParameterizedTest

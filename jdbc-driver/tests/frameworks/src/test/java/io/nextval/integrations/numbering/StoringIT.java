@@ -122,10 +122,13 @@ final class StoringIT {
         assertThat(Collections.min(trips)).as("%s", trips).isEqualTo(3);
     }
 
-    /** A search, a locking read and an update. */
+    /** A search, a locking read and an update, even if the series ignores case. */
     @Test
     void aPolledInvoiceWithAKeyTakesThreeStatementsAndNoTransaction() throws Exception {
-        POSTGRES.execute("ALTER TABLE invoice ADD document uuid DEFAULT gen_random_uuid()");
+        POSTGRES.execute(
+                "CREATE COLLATION anycase (provider = icu, locale = '@colStrength=secondary', deterministic = false)",
+                "ALTER TABLE invoice ADD document uuid DEFAULT gen_random_uuid(), ADD shop text COLLATE anycase DEFAULT 'acme'");
+        cluster("DROP SEQUENCE inv", "CREATE SEQUENCE inv WITH SERIES WITH ACCOUNTS");
         List<String> calls = new CopyOnWriteArrayList<>();
         lab.start(
                 DocumentNumberer.of(
@@ -134,6 +137,7 @@ final class StoringIT {
                                 "id",
                                 "code")
                         .keyColumn("document")
+                        .series("shop")
                         .searchInterval(Lab.OFTEN));
         Predicate<String> isSearch = sql -> sql.contains("FOR UPDATE) ORDER BY");
         List<Integer> counts = new ArrayList<>();
