@@ -117,7 +117,7 @@ public final class TableChecks {
                             .orElse(null);
             warnings.add(
                     (weak == null
-                                    ? "%s has no unique constraint on its number %s, so a number that is typed by hand can repeat one"
+                                    ? "%s has no unique constraint on its number column %s, so a number that is typed by hand can repeat one"
                                             .formatted(
                                                     name(catalog, unprotected),
                                                     table.number().sql())

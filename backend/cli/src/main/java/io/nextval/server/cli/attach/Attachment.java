@@ -227,6 +227,10 @@ public final class Attachment {
     }
 
     private void noteLimits() {
+        if (subject.guard() != null && !isGuardedWithKey()) {
+            findings.notes.add(
+                    "the key column changes. Stop the numbering first, once nextval number --once has nothing left to do, because a row draws again under a new key");
+        }
         if (request.notifies()) {
             findings.notes.add(
                     "PostgreSQL commits the transactions that notify one at a time, so the commits of due rows wait for each other. With a commit time of 5 ms, that allows fewer than 200 a second. See docs/reference/attach.md#notifications");
@@ -250,16 +254,26 @@ public final class Attachment {
     private void takeOver(CounterComparison comparison, boolean isInferred, List<String> creation)
             throws SQLException {
         for (String statement : creation) {
-            send(statement);
+            streams.report(statement + ';');
+            if (request.applies()) {
+                cluster.execute(statement);
+            }
         }
         long withheld = 0;
         for (Advance advance : comparison.advances()) {
             if (isInferred && (advance.exists() || comparison.isDrawn(advance))) {
                 streams.report(
-                        "-- Check this row first: id " + advance.id() + ". " + advance.sql() + ';');
+                        "-- Check this row first: id "
+                                + advance.id()
+                                + ". "
+                                + counters.statement(advance)
+                                + ';');
                 withheld++;
             } else {
-                send(advance.sql());
+                streams.report(counters.statement(advance) + ';');
+                if (request.applies()) {
+                    counters.run(advance);
+                }
             }
         }
         if (withheld > 0) {
@@ -274,19 +288,15 @@ public final class Attachment {
         streams.report("");
     }
 
-    private void send(String statement) throws SQLException {
-        streams.report(statement + ';');
-        if (request.applies()) {
-            cluster.execute(statement);
-        }
-    }
-
     private void apply(Migration migration) throws SQLException, InterruptedException {
         Migrator migrator = new Migrator(subject, request.patience(), findings);
         if (!migration.steps().isEmpty()) {
             streams.report("== Applying the migration");
             for (Step step : migration.steps()) {
                 streams.report((migrator.run(step) ? "done: " : "FAILED: ") + step.purpose());
+            }
+            for (String statement : subject.dialect().defaultLocks()) {
+                subject.session().execute(statement);
             }
             streams.report("");
         }

@@ -12,8 +12,6 @@ import io.nextval.server.cli.spill.SpillFile;
 import io.nextval.server.monitoring.report.Periods;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.sql.Days;
-import io.nextval.sql.ExpressionText;
-import io.nextval.sql.Numbering;
 import io.nextval.sql.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
@@ -44,12 +42,12 @@ public final class CounterComparison implements AutoCloseable {
     private boolean hasInferredKeys;
 
     /**
-     * The statement that moves a counter to the greatest number in the table.
+     * The move of a counter to the greatest number in the table.
      *
      * @param exists whether the counter has moved before
      * @param id that of the row with this number
      */
-    record Advance(String sql, boolean exists, long rank, String id) {}
+    record Advance(String series, int day, boolean exists, long rank, String id) {}
 
     private CounterComparison(Counters counters, boolean readsHistory) {
         this.counters = counters;
@@ -72,7 +70,10 @@ public final class CounterComparison implements AutoCloseable {
                     new ArrayList<>(
                             comparison.behind(
                                     "Run nextval attach to move the counters forward before you start the numbering"));
-            warnings.addAll(comparison.ahead());
+            // Without the secret, no scrambled text shows its number.
+            if (!definition.numbering().lacksSecret()) {
+                warnings.addAll(comparison.ahead());
+            }
             return warnings;
         }
     }
@@ -185,7 +186,8 @@ public final class CounterComparison implements AutoCloseable {
                                         .formatted(name(), row.id(), row.text(), next()));
                 advances.add(
                         List.of(
-                                advance(row),
+                                row.series(),
+                                Integer.toString(row.day()),
                                 Boolean.toString(hasMoved()),
                                 Long.toString(row.rank()),
                                 row.id()));
@@ -258,21 +260,6 @@ public final class CounterComparison implements AutoCloseable {
             }
             return parts.isEmpty() ? "" : String.join(", ", parts) + ": ";
         }
-
-        private String advance(Item row) {
-            Numbering numbering = counters.definition().numbering();
-            return "SELECT advance(%s, %s, %s%s%s)"
-                    .formatted(
-                            ExpressionText.string(counters.sequence().readable()),
-                            counters.rank(row.rank()),
-                            ExpressionText.string(Takeover.REASON),
-                            numbering.series()
-                                    ? ", series => " + ExpressionText.string(row.series())
-                                    : "",
-                            numbering.needsDate()
-                                    ? ", on_date => '" + Days.text(row.day()) + "'"
-                                    : "");
-        }
     }
 
     Iterable<Advance> advances() {
@@ -282,9 +269,10 @@ public final class CounterComparison implements AutoCloseable {
                                 row ->
                                         new Advance(
                                                 row.get(0),
-                                                Boolean.parseBoolean(row.get(1)),
-                                                Long.parseLong(row.get(2)),
-                                                row.get(3)))
+                                                Integer.parseInt(row.get(1)),
+                                                Boolean.parseBoolean(row.get(2)),
+                                                Long.parseLong(row.get(3)),
+                                                row.get(4)))
                         .iterator();
     }
 

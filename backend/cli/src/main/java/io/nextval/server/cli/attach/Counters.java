@@ -2,7 +2,10 @@ package io.nextval.server.cli.attach;
 
 import io.nextval.numbering.RowKey;
 import io.nextval.numbering.SequenceName;
+import io.nextval.server.cli.attach.CounterComparison.Advance;
+import io.nextval.server.cli.documents.Takeover;
 import io.nextval.sql.Days;
+import io.nextval.sql.ExpressionText;
 import io.nextval.sql.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
@@ -99,6 +102,37 @@ record Counters(Session cluster, SequenceName sequence, SequenceDefinition defin
 
     private List<Object> names() {
         return List.of(sequence.schema(), sequence.name());
+    }
+
+    /** The statement of a takeover, as the user would write it. */
+    String statement(Advance advance) {
+        return statement(
+                Long.toString(rank(advance.rank())),
+                ExpressionText.string(advance.series()),
+                "'" + Days.text(advance.day()) + "'");
+    }
+
+    /** Uses parameters, so that the cluster compiles one statement for all counters. */
+    void run(Advance advance) throws SQLException {
+        List<Object> values = new ArrayList<>();
+        values.add(rank(advance.rank()));
+        if (definition.numbering().series()) {
+            values.add(advance.series());
+        }
+        if (definition.numbering().needsDate()) {
+            values.add(Days.text(advance.day()));
+        }
+        List<List<String>> unused = cluster.rows(statement("?", "?", "?"), values);
+    }
+
+    private String statement(String number, String series, String date) {
+        return "SELECT advance(%s, %s, %s%s%s)"
+                .formatted(
+                        ExpressionText.string(sequence.readable()),
+                        number,
+                        ExpressionText.string(Takeover.REASON),
+                        definition.numbering().series() ? ", series => " + series : "",
+                        definition.numbering().needsDate() ? ", on_date => " + date : "");
     }
 
     /** The inferred keys of the open numbers. */

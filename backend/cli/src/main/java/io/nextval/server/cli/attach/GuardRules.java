@@ -78,12 +78,16 @@ record GuardRules(Subject subject) {
                         key,
                         lacksKey("NEW") + " AND OLD." + key + " IS NOT NULL AND " + changes(key)));
         all.add(new Loss(columns.number(), lacksNumber("NEW") + " AND " + isNumbered()));
+        // A due row may have drawn its number for this date already.
         if (columns.date() != null && stored(columns.date()) != null) {
             all.add(
                     new Loss(
                             columns.date(),
-                            "NEW.%1$s IS NULL AND OLD.%1$s IS NOT NULL AND %2$s"
-                                    .formatted(columns.date(), isNumbered())));
+                            "NEW.%1$s IS NULL AND OLD.%1$s IS NOT NULL AND (%2$s OR %3$s)"
+                                    .formatted(
+                                            columns.date(),
+                                            isNumbered(),
+                                            holds("OLD", subject.isFinal()))));
         }
         // The numbering has stored the spelling of the counter, which a stale object does not have.
         String series = columns.series();

@@ -86,6 +86,9 @@ record Migrator(Subject subject, Duration patience, Findings findings) {
                         .transaction(
                                 true,
                                 connection -> {
+                                    if (subject.dialect() instanceof PostgresDialect postgres) {
+                                        execute(postgres.beginRetried(subject.table()));
+                                    }
                                     execute(statements);
                                     return true;
                                 });
@@ -125,6 +128,10 @@ record Migrator(Subject subject, Duration patience, Findings findings) {
                 subject.dialect() instanceof PostgresDialect
                         ? QuestionMarks.escaped(step.condition())
                         : step.condition();
+        if (subject.dialect() instanceof PostgresDialect) {
+            subject.session()
+                    .execute("SET lock_timeout = '250ms'"); // a waiting batch holds its other rows
+        }
         for (List<Object> ids = ids(condition, null);
                 !ids.isEmpty();
                 ids = ids(condition, ids.get(ids.size() - 1))) {

@@ -97,9 +97,19 @@ final class PostgresDialect implements Dialect {
         return "SET LOCAL nextval.correction = 'on'";
     }
 
+    /** Autovacuum gives way to a statement that has waited for a second. */
     @Override
     public List<String> briefLocks() {
-        return List.of("SET lock_timeout = '250ms'");
+        return List.of("SET lock_timeout = '2s'");
+    }
+
+    /**
+     * Waits for autovacuum with a lock that blocks no writer, and then for the others only briefly.
+     */
+    List<String> beginRetried(String table) {
+        return List.of(
+                "LOCK TABLE " + table + " IN SHARE UPDATE EXCLUSIVE MODE",
+                "SET LOCAL lock_timeout = '250ms'");
     }
 
     @Override

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -222,14 +223,24 @@ final class SqliteDialect implements Dialect {
 
     @Override
     public Period period(String date, String type, Numbering numbering, ZoneId stored) {
-        if (type.equals("date") || Subject.isInZone(numbering, stored)) {
-            return new Period(period(date, numbering), true);
-        }
-        String before = period(date + ", '-1 day'", numbering);
+        // A date may be a text, a Julian day, or the seconds or milliseconds since 1970.
+        String time =
+                "CASE WHEN typeof(%1$s) = 'integer' THEN datetime(%1$s / CASE WHEN %1$s < 100000000000 THEN 1 ELSE 1000 END, 'unixepoch') ELSE %1$s END"
+                        .formatted(date);
+        boolean isExact =
+                type.equals("date")
+                        || numbering.zone().isEmpty()
+                        || (Subject.isInZone(numbering, stored)
+                                && Subject.isInZone(numbering, ZoneOffset.UTC));
         return new Period(
-                "CASE WHEN %1$s = %2$s THEN %1$s END"
-                        .formatted(before, period(date + ", '+1 day'", numbering)),
-                false);
+                "CASE WHEN typeof(%1$s) = 'text' AND length(%1$s) %2$s THEN %3$s WHEN %4$s = %5$s THEN %4$s END"
+                        .formatted(
+                                date,
+                                isExact ? ">= 10" : "= 10",
+                                period(date, numbering),
+                                period(time + ", '-1 day'", numbering),
+                                period(time + ", '+1 day'", numbering)),
+                isExact && !type.contains("int"));
     }
 
     private static String period(String date, Numbering numbering) {

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -93,6 +94,24 @@ abstract class AttachContract {
         }
     }
 
+    /**
+     * Runs a migration with the database's own client, whose arguments are followed by the site's
+     * name.
+     */
+    final void assertClientRunsMigration(String... client) throws Exception {
+        Site site = site("client");
+        Path file = directory.resolve("client.sql");
+        site.run(0, "attach", site.invoice(WHEN, YEARLY, "--migration-file=" + file));
+        Process process =
+                new ProcessBuilder(with(List.of(client), site.name()))
+                        .redirectInput(file.toFile())
+                        .redirectErrorStream(true)
+                        .start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
+        assertThat(site.apply(WHEN, YEARLY)).contains("The table lacks nothing");
+    }
+
     final Site empty(String name) throws SQLException {
         return new Site(
                 name,
@@ -160,6 +179,7 @@ abstract class AttachContract {
         site.number();
         assertThat(site.codes()).endsWith("", "INV-2026-3", "INV-2026-2", "INV-2025-3");
         assertThat(site.apply(WHEN)).contains("The table lacks nothing");
+        site.run(0, "audit", "--table-file=" + site.file());
     }
 
     @Test
@@ -176,6 +196,11 @@ abstract class AttachContract {
         assertThat(site.rows("SELECT nextval_key FROM invoice WHERE id > 1"))
                 .doesNotHaveDuplicates()
                 .allMatch(key -> key.matches(".*[1-9a-f].*"));
+        site.execute(
+                "UPDATE invoice SET issued_on = '2026-01-02'",
+                "UPDATE invoice SET issued_on = NULL");
+        assertThat(site.rows("SELECT id FROM invoice WHERE issued_on IS NULL ORDER BY id"))
+                .containsExactly("3", "4");
         site.number();
         String all = "SELECT id, tenant, issued_on, code, nextval_key FROM invoice ORDER BY id";
         List<String> before = site.rows(all);

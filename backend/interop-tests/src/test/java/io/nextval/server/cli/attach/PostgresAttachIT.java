@@ -5,10 +5,17 @@ import static io.nextval.server.cli.attach.Site.section;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.nextval.numbering.sql.SqlTable;
+import io.nextval.numbering.sql.Triggers;
+import io.nextval.server.cli.connect.SourceDatabase;
+import io.nextval.server.cli.tables.InvoiceTable;
+import io.nextval.server.cli.tables.TableFile;
 import io.nextval.testkit.Sql;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
+import org.hibernate.Session;
 import org.junit.jupiter.api.Test;
 import org.postgresql.PGConnection;
 import org.postgresql.PGNotification;
@@ -116,6 +123,19 @@ final class PostgresAttachIT extends AttachContract {
     }
 
     @Test
+    void psqlRunsTheMigration() throws Exception {
+        String psql = System.getProperty("nextval.psql");
+        assumeTrue(psql != null, "no psql in -Dnextval.psql");
+        assertClientRunsMigration(
+                psql,
+                "-X",
+                "-vON_ERROR_STOP=1",
+                "-h127.0.0.1",
+                "-p" + postgres.getPort(),
+                "-Upostgres");
+    }
+
+    @Test
     void theSearchUsesTheIndexOfTheDueRows() throws Exception {
         Site site = site("search", "code text NOT NULL DEFAULT '/'");
         site.execute(
@@ -190,6 +210,17 @@ final class PostgresAttachIT extends AttachContract {
                 .containsExactly("1", "1", "", "2");
         assertThat(site.run(0, "attach", "--table-file=" + site.file(), "--notify"))
                 .contains("The table lacks nothing");
+        InvoiceTable table =
+                TableFile.read(site.file())
+                        .table(
+                                "public",
+                                (url, user, file) ->
+                                        new SourceDatabase(url, null, null, List.of()));
+        try (var session = Session.open(table.database())) {
+            SqlTable rows = Subject.rows(session, table);
+            assertThat(new Triggers(rows.database(), rows.description()).read().hasOthers())
+                    .isFalse();
+        }
         String without = site.run(0, "attach", "--table-file=" + site.file(), "--apply");
         site.runScript(section(without, "The way back"));
         assertThat(site.rows("SELECT count(*) FROM pg_trigger")).containsExactly("0");

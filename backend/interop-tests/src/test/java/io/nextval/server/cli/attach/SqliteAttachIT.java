@@ -148,6 +148,18 @@ final class SqliteAttachIT extends AttachContract {
     }
 
     @Test
+    void theConstraintTellsThePeriodOfEpochSeconds() throws Exception {
+        Site site = empty("epoch");
+        site.execute(
+                table("invoice", "code integer").replace("issued_on date", "issued_on integer"),
+                INSERT + "(1, 'a', 'paid', 1780000000, 1), (2, 'a', 'paid', 1750000000, 1)");
+        assertThat(site.apply("--sequence-options=PER YEAR TIME ZONE 'UTC'"))
+                .contains("within a day of a period's boundary");
+        assertThat(site.takenOver()).containsExactly("a|1|1", "a|1|1");
+        assertDuplicate(site, INSERT + "(3, 'a', 'paid', 1781000000, 1)");
+    }
+
+    @Test
     void continuesADescendingSequenceWithoutCounters() throws Exception {
         Site site = site("down", "code integer");
         site.execute(
