@@ -1,6 +1,7 @@
 package io.nextval.server.cli.number;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nextval.server.cli.number.Shop.Outcome;
 import io.nextval.testkit.Sql;
@@ -13,9 +14,15 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.Statement;
+import java.util.List;
+import java.util.regex.Matcher;
 import java.util.stream.IntStream;
 
 /** The modes of {@code nextval number} that end by themselves, on tables with a key column. */
@@ -110,6 +117,55 @@ final class KeyedJobsIT {
                                 servers.database("redated"),
                                 "SELECT code, issued_on FROM invoice ORDER BY id"))
                 .containsExactly("INV-2026-1|2026-03-02", "INV-2027-1|2027-01-05");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"postgresql", "sqlite"})
+    void releasesRowsOfAGuardedTable(String product) throws Exception {
+        Shop shop = KeyedShops.create(servers, "guarded_" + product, "");
+        boolean isSqlite = product.equals("sqlite");
+        String url =
+                isSqlite
+                        ? "jdbc:sqlite:" + servers.directory().resolve("guarded.db")
+                        : servers.database(shop.name());
+        if (isSqlite) {
+            Sql.execute(
+                    url,
+                    "CREATE TABLE invoice (id integer PRIMARY KEY, tenant text, issued_on date, code text)");
+            Files.writeString(
+                    shop.file(),
+                    Files.readString(shop.file())
+                            .replaceFirst("jdbc:.*", Matcher.quoteReplacement(url)));
+        }
+        List<String> attach = shop.arguments("--apply");
+        attach.set(0, "attach");
+        Outcome attached = Shop.launch(attach);
+        assertThat(attached.code()).as(attached.text()).isZero();
+        Sql.execute(
+                url,
+                "INSERT INTO invoice (tenant, issued_on) VALUES ('a', '2026-03-02'), ('a', '2026-03-02')");
+        run(shop, 0, "--once");
+        try (Connection database = DriverManager.getConnection(url);
+                Statement statement = database.createStatement()) {
+            database.setAutoCommit(false);
+            statement.execute(
+                    isSqlite
+                            ? "INSERT INTO nextval_correction DEFAULT VALUES"
+                            : "SET LOCAL nextval.correction = 'on'");
+            statement.execute("UPDATE invoice SET code = NULL, issued_on = '2027-01-05'");
+            if (isSqlite) {
+                statement.execute("DELETE FROM nextval_correction");
+            }
+            database.commit();
+        }
+
+        run(shop, 0, "--release=1", "--as=same");
+        run(shop, 0, "--release=2", "--as=new");
+        run(shop, 0, "--once");
+        assertThat(Sql.rows(url, "SELECT code FROM invoice ORDER BY id"))
+                .containsExactly("INV-2026-1", "INV-2027-1");
+        assertThatThrownBy(() -> Sql.execute(url, "UPDATE invoice SET code = 'x' || id"))
+                .hasMessageContaining("Nextval guard");
     }
 
     @Test

@@ -82,11 +82,15 @@ record Shop(Servers servers, String name, Path file) {
 
     /** Runs a command that ends by itself, in this JVM. */
     Outcome run(String... options) {
+        return launch(arguments(options));
+    }
+
+    static Outcome launch(List<String> arguments) {
         StringWriter text = new StringWriter();
         PrintWriter out = new PrintWriter(text, true);
         int code =
                 new Launcher(new Streams(new BufferedReader(Reader.nullReader()), out, out))
-                        .run(arguments(options).toArray(String[]::new));
+                        .run(arguments.toArray(String[]::new));
         return new Outcome(code, text.toString());
     }
 }
