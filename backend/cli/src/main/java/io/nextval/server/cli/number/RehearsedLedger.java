@@ -60,7 +60,7 @@ final class RehearsedLedger implements Ledger {
         List<Drawn> outcomes = new ArrayList<>();
         for (Call call : calls) {
             List<String> key = List.of(call.seriesOrEmpty(), call.key());
-            Account account = known.getOrDefault(key, keyed.get(key));
+            Account account = known.containsKey(key) ? known.get(key) : keyed.get(key);
             outcomes.add(
                     account != null
                             ? new Drawn(account.value(asText), false, null)

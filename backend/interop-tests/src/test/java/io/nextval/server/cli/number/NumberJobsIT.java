@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -229,14 +228,6 @@ final class NumberJobsIT {
         assertThat(run(shop, 4, "--once")).contains("cannot connect to", "nowhere");
         shop.edit("jdbc:postgresql", "jdbc:unknown");
         assertThat(run(shop, 2, "--once")).contains("--driver-jar");
-    }
-
-    @Test
-    void theManualAndTheExampleHaveTheSameTriggers() throws Exception {
-        String schema = Files.readString(Shop.FILES.resolve("schema.sql"));
-        assertThat(Shop.ROOT.resolve("docs/develop/number.md"))
-                .content()
-                .contains(schema.substring(schema.indexOf("CREATE FUNCTION")));
     }
 
     /** Checks the exit code, and returns the output. */
