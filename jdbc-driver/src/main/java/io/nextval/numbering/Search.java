@@ -93,7 +93,9 @@ final class Search {
     private void search() throws SQLException {
         Backlog backlog = parts.backlog();
         parts.sequences().forget();
-        parts.sequences().prepareReads();
+        if (!hasChecked) { // later searches must count the waiting rows while the cluster is down
+            parts.sequences().prepareReads();
+        }
         keys.searchBegins();
         int limit = Backlog.SIZE_MAX + backlog.troubledCount();
         List<Document> due = parts.table().due(limit);
