@@ -15,7 +15,6 @@ import io.nextval.server.cli.tables.TableFile;
 import io.nextval.testkit.Sql;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
-import org.hibernate.Session;
 import org.junit.jupiter.api.Test;
 import org.postgresql.PGConnection;
 import org.postgresql.PGNotification;
@@ -216,7 +215,7 @@ final class PostgresAttachIT extends AttachContract {
                                 "public",
                                 (url, user, file) ->
                                         new SourceDatabase(url, null, null, List.of()));
-        try (var session = Session.open(table.database())) {
+        try (Session session = Session.open(table.database())) {
             SqlTable rows = Subject.rows(session, table);
             assertThat(new Triggers(rows.database(), rows.description()).read().hasOthers())
                     .isFalse();
