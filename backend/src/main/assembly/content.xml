@@ -43,12 +43,13 @@
         <include>README.md</include>
         <include>*/README.md</include>
         <include>*/*.sql</include>
-        <include>*/*.py</include>
-        <include>*/*.table</include>
+        <include>django-invoices/**</include>
         <include>*/src/main/**</include>
       </includes>
       <excludes>
         <exclude>harness/**</exclude>
+        <exclude>django-invoices/outbox/**</exclude>
+        <exclude>**/__pycache__/**</exclude>
       </excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
