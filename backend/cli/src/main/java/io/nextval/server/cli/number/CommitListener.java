@@ -1,6 +1,5 @@
 package io.nextval.server.cli.number;
 
-
 import io.nextval.numbering.DocumentTable;
 import io.nextval.numbering.Log;
 import io.nextval.numbering.Numberer;
