@@ -11,6 +11,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -41,7 +42,11 @@ public final class TableChecks {
         try {
             TableCatalog catalog =
                     database.statement(
-                            false, connection -> TableCatalog.read(connection, table.table()));
+                                    false,
+                                    connection ->
+                                            Optional.ofNullable(
+                                                    TableCatalog.read(connection, table.table())))
+                            .orElse(null);
             if (table.key() != null) {
                 checkGuard(catalog, table.key(), warnings);
             }
