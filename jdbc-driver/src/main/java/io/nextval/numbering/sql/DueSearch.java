@@ -17,8 +17,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * <p><b>Dead index entries.</b> In PostgreSQL, each numbered row leaves an entry in the index of
  * the waiting rows until the next vacuum. A bitmap scan visits the rows of all these entries in
  * every search. Only a plain index scan marks them as dead, so that all later scans skip them. So
- * the search is repeated as such a scan after many numbers were stored, and at long intervals for
- * the entries that an old transaction has kept alive.
+ * the search is repeated as such a scan once many numbers were stored, and more than still wait,
+ * and at long intervals for the entries that an old transaction has kept alive.
  */
 final class DueSearch {
     private static final long SWEEP_NANOS = TimeUnit.MINUTES.toNanos(5);
@@ -88,10 +88,10 @@ final class DueSearch {
         storedSinceSweep.addAndGet(rows);
     }
 
-    /** Call it after a search that has stayed below its limit. */
-    void sweepIfDue(String order, int limit) throws SQLException {
+    /** Call it after a search that has stayed below its limit, with the rows that it has found. */
+    void sweepIfDue(String order, int limit, int found) throws SQLException {
         long now = System.nanoTime();
-        if ((now - sweepNanos < 0 && storedSinceSweep.get() < Batches.ROWS_MAX)
+        if ((now - sweepNanos < 0 && storedSinceSweep.get() < Math.max(found, Batches.ROWS_MAX))
                 || !database.isPostgres()) {
             return;
         }

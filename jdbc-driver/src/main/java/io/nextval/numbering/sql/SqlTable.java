@@ -251,7 +251,7 @@ public final class SqlTable implements DocumentTable {
     public List<Document> due(int limit) throws SQLException {
         List<Document> due = due("", List.of(), oldestFirst(), limit);
         if (due.size() < limit) {
-            search.sweepIfDue(oldestFirst(), limit);
+            search.sweepIfDue(oldestFirst(), limit, due.size());
         } else if (!table.laneColumns().isEmpty()) {
             String byTurns =
                     "ROW_NUMBER() OVER (PARTITION BY %s ORDER BY %s)"

@@ -7,7 +7,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
-import java.util.List;
 
 /** What {@code nextval number} does with final rows that have a text in place of no number. */
 @Timeout(120)
@@ -18,11 +17,12 @@ final class BlankNumbersIT {
             Shop shop = KeyedShops.create(servers, "blank", "");
             shop.execute(
                     "INSERT INTO invoice (tenant, issued_on, code) VALUES ('a', '2026-03-02', ''), ('b', '2026-03-02', NULL)");
-            for (String mode : List.of("--dry-run", "--once")) {
-                Shop.Outcome outcome = shop.run(mode);
-                assertThat(outcome.text()).contains("its number is ''", "placeholder");
-                assertThat(outcome.code()).as(outcome.text()).isOne();
-            }
+            Shop.Outcome dryRun = shop.run("--dry-run");
+            assertThat(dryRun.text()).contains("its number is ''", "placeholder");
+            assertThat(dryRun.code()).isOne();
+            Shop.Outcome once = shop.run("--once");
+            assertThat(once.text()).contains("cannot be numbered as they are: 1");
+            assertThat(once.code()).isOne();
             assertThat(shop.codes()).containsExactly("", "INV-2026-1");
 
             shop.edit("table = invoice", "table = invoice\nplaceholder = ''");
