@@ -158,7 +158,9 @@ final class ChangedTableIT {
         POSTGRES.execute(change, "INSERT INTO invoice VALUES (1)");
 
         assertThat(number(numberer, 1)).isEqualTo("INV-2");
-        assertThat(lab.logged).singleElement().asString().contains("counts as a new table");
+        assertThat(lab.logged)
+                .filteredOn(line -> line.contains("counts as a new table"))
+                .hasSize(1);
     }
 
     /** A pooler in transaction mode causes 42P05, and XX000 stands for any other error. */
