@@ -132,10 +132,20 @@ final class OldNumbers implements DocumentJoin.Visitor {
         if (account == null) {
             // The report lists a forgotten account, which also precedes the first one.
             return !reader.isForgotten(counter.series, counter.period, document.number())
-                    && tableRows.isOld(document);
+                    && (tableRows.isOld(document) || endsTakeover(counter, document));
         }
         return Takeover.isRecordedIn(account)
                 || (document.table() != Document.EXPORT && mayBeOld(counter, account));
+    }
+
+    /**
+     * A range ends at a step of the sequence, and the last old number may lie before the next step.
+     */
+    private boolean endsTakeover(Counter counter, Document document) {
+        ReportedAccount range = counter.range;
+        return range != null
+                && Takeover.isRecordedIn(range)
+                && isBefore(document.number(), range.last() + definition.increment());
     }
 
     private static boolean mayBeOld(Counter counter, ReportedAccount account) {

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 
 /** {@code nextval recover} for a table with keys that was taken over. */
 @Timeout(180)
@@ -50,8 +51,9 @@ final class KeyedRecoveryIT extends InvoiceDrill {
         String file = describe("invoice", KEYED);
         insertOld(1, "INV-2026-1");
         insertOld(2, "INV-2026-1");
+        CompletableFuture<Node> other = CompletableFuture.supplyAsync(() -> start("n2", peers));
         try (Node first = start("n1", peers);
-                Node second = start("n2", peers)) {
+                Node second = other.get()) {
             assertThat(first.awaitReady(Duration.ofSeconds(90))).isTrue();
             assertThat(second.awaitReady(Duration.ofSeconds(90))).isTrue();
             drill.sql(YEARLY);

@@ -267,6 +267,7 @@ final class OpenSourceSchemasIT {
      * Saleor: a count for each month of a timestamp with a zone. One of its old numbers is missing.
      */
     @Test
+    @Tag("nightly")
     void saleor() throws Exception {
         usePostgres("saleor");
         db(
@@ -295,6 +296,7 @@ final class OpenSourceSchemasIT {
 
     /** Solidus: the order is the document, and is final from a timestamp in UTC without a zone. */
     @Test
+    @Tag("nightly")
     void solidus() throws Exception {
         usePostgres("solidus");
         db(
@@ -329,6 +331,7 @@ final class OpenSourceSchemasIT {
 
     /** Silver: invoices and pro formas share a table and an integer column, in named series. */
     @Test
+    @Tag("nightly")
     void silver() throws Exception {
         usePostgres("silver");
         db(

@@ -148,6 +148,18 @@ final class TakeoverAuditIT extends InvoiceDrill {
     }
 
     @Test
+    void theLastOldNumberMayLieBetweenTwoSteps() throws Exception {
+        drill.sql(YEARLY + " INCREMENT 10");
+        drill.sql(
+                "SELECT advance('inv', 5, '%s', on_date => '%s')".formatted(Takeover.REASON, DAY));
+        insert(11);
+        drill.number();
+
+        assertThat(codes()).endsWith("INV-2026-11");
+        assertThat(drill.audit(0)).contains("Not compared: 5 rows");
+    }
+
+    @Test
     void aJumpWithAReasonIsNoGap() throws Exception {
         continueAfter(5, Move.ADVANCE_COUNTERS);
         drill.sql("SELECT advance('inv', 99, 'a new book', on_date => '" + DAY + "')");
