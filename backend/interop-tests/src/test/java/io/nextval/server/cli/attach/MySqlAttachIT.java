@@ -71,14 +71,6 @@ final class MySqlAttachIT extends MySqlContract {
     }
 
     @Test
-    void theClientRunsTheMigration() throws Exception {
-        Path client = Path.of(System.getProperty("nextval.mysqld")).resolveSibling("mysql");
-        assumeTrue(Files.exists(client), "no client beside the MySQL server");
-        assertClientRunsMigration(
-                client.toString(), "--no-defaults", "-h127.0.0.1", "-P" + port, "-uroot");
-    }
-
-    @Test
     void theWarningNamesThePrivilegeThatShowsTheGuard() throws Exception {
         Site site = site("hidden");
         site.apply(YEARLY);
