@@ -76,6 +76,21 @@ class PasswordFileTest {
     }
 
     @Test
+    void theNumberingKeepsItsPasswordIfTheFileIsRemoved() throws Exception {
+        Files.writeString(file(), "old horse\n");
+        try (UrlConnector connector =
+                new UrlConnector(new NextvalDriver(), url(), new Properties())) {
+            connector.open().close();
+
+            Files.delete(file());
+
+            try (Connection connection = connector.open()) {
+                assertThat(reconnectAndDraw(connection)).isEqualTo(1);
+            }
+        }
+    }
+
+    @Test
     void aConnectionCanLogInAtEachStepOfARotation() throws Exception {
         Files.writeString(file(), "old horse\n");
         try (Connection connection = DriverManager.getConnection(url())) {

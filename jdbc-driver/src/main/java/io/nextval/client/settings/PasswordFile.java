@@ -27,8 +27,16 @@ final class PasswordFile {
         this.path = path;
     }
 
-    /** Returns the passwords in the order of the file, but the last accepted one first. */
+    /**
+     * Returns the passwords in the order of the file, but the last accepted one first. That one
+     * stays in use if the file is removed.
+     */
     List<Password> read() throws IOException {
+        Password last = accepted;
+        if (!last.isEmpty() && Files.notExists(Path.of(path))) {
+            return List.of(last);
+        }
+
         List<Password> passwords =
                 text().lines().filter(line -> !line.isEmpty()).map(Password::of).toList();
         if (passwords.isEmpty()) {
@@ -39,7 +47,6 @@ final class PasswordFile {
                             + passwords.size()
                             + " lines; it must have one password, or the old and the new one");
         }
-        Password last = accepted;
         return passwords.stream()
                 .distinct()
                 .sorted(Comparator.comparing(password -> !password.equals(last)))
