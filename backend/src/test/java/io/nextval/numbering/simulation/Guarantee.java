@@ -329,7 +329,7 @@ final class Guarantee {
             long waited =
                     world.time.now()
                             - Math.max(
-                                    instance.calmSince,
+                                    instance.process.calmSince,
                                     requireNonNull(database.dueSince.get(row.id())));
             overdue += waited > World.INTERVAL + SLACK ? 1 : 0;
             waited = Math.min(waited, world.time.now() - world.clusterCalmSince);
@@ -339,11 +339,16 @@ final class Guarantee {
                         database.locked.contains(row.id())
                                 || database.refused.contains(row.document());
                 if (hasObstacle && warning.isEmpty()) {
-                    violated("4: " + instance.label + " has not logged why " + row.id() + " waits");
+                    violated(
+                            "4: "
+                                    + instance.process.label
+                                    + " has not logged why "
+                                    + row.id()
+                                    + " waits");
                 } else if (!hasObstacle && !warning.contains(" is held: ")) {
                     violated(
                             "5: "
-                                    + instance.label
+                                    + instance.process.label
                                     + " has not numbered "
                                     + row.id()
                                     + ", which has no obstacle");
@@ -353,7 +358,7 @@ final class Guarantee {
         if (overdue > 0 && instance.numberer.summary().waiting() < overdue) {
             violated(
                     "4: "
-                            + instance.label
+                            + instance.process.label
                             + " counts fewer than the "
                             + overdue
                             + " waiting documents");

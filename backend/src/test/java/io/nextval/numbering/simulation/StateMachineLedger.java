@@ -66,7 +66,7 @@ final class StateMachineLedger implements Ledger, AccountHistory {
 
     @Override
     public long end(List<NumberRef> numbers, @Nullable String reason) throws SQLException {
-        long begin = instance.nanoTime();
+        long begin = instance.process.nanoTime();
         return instance.callCluster(
                 (reason == null ? "settle " : "void ")
                         + numbers.stream().map(NumberRef::text).toList(),
@@ -75,7 +75,8 @@ final class StateMachineLedger implements Ledger, AccountHistory {
                         numbers.forEach(
                                 number ->
                                         guarantee.voiding(
-                                                cluster.find(number), instance.nanoTime() - begin));
+                                                cluster.find(number),
+                                                instance.process.nanoTime() - begin));
                     }
                     return numbers.stream().filter(number -> cluster.end(number, reason)).count();
                 });

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * One run: an application commits documents for a minute, under faults. Then the faults end, an
  * operator releases the held rows as the log says, and every document must get its number.
  */
-final class World {
+final class World implements FaultyProcess.Surroundings {
     static final long INTERVAL = seconds(10);
     static final String MAPPING = "invoice.code";
     static final String NEW_MAPPING = MAPPING + ".invoice";
@@ -108,15 +108,18 @@ final class World {
     }
 
     /** A number below the bound; negative once the faults have ended. */
-    int chance(int bound) {
+    @Override
+    public int chance(int bound) {
         return hasFaults ? random.nextInt(bound) : -1;
     }
 
-    boolean isClusterDown() {
+    @Override
+    public boolean isClusterDown() {
         return time.now() < clusterDownUntil;
     }
 
-    void trace(String line) {
+    @Override
+    public void trace(String line) {
         if (!TRACED.pattern().isEmpty() && !TRACED.matcher(line).find()) {
             return;
         }
@@ -130,7 +133,8 @@ final class World {
         return String.join("\n", trace);
     }
 
-    void stepped() {
+    @Override
+    public void stepped() {
         counts.merge("steps", 1L, Long::sum);
         guarantee.checkProgress();
         // The states are immutable, so an unchanged one needs no second check.
@@ -153,7 +157,7 @@ final class World {
                     Math.max(
                                     time.now(),
                                     instances.stream()
-                                            .mapToLong(each -> each.calmSince)
+                                            .mapToLong(each -> each.process.calmSince)
                                             .max()
                                             .orElse(0))
                             + INTERVAL;
@@ -255,10 +259,9 @@ final class World {
         instance.numberer.start();
     }
 
-    void kill(Instance instance, String where) {
-        trace(instance.label + " dies at " + where);
+    void killed(Instance instance) {
         counts.merge("kills", 1L, Long::sum);
-        instance.isAlive = false;
+
         instances.remove(instance);
         time.after(random.nextLong(seconds(4)), () -> start(instance.database));
     }
