@@ -157,7 +157,7 @@ public final class KeyColumn implements KeySource {
             if (account != null && account.isVoid()) {
                 again.add(answer.row);
             } else if (clone != null) {
-                draws.held.put(answer.row, cloned(answer, clone));
+                draws.held.put(answer.row, cloned(answer, account, clone));
             } else if (account == null) {
                 draws.held.put(answer.row, forgotten(answer));
             } else {
@@ -234,11 +234,24 @@ public final class KeyColumn implements KeySource {
         return clones;
     }
 
-    private static Hold cloned(Answer answer, String other) {
+    /**
+     * Both remedies change only this row, because the other may have a number of another series.
+     */
+    private Hold cloned(Answer answer, @Nullable Account account, String other) {
+        LocalDate date =
+                account == null || account.date().isEmpty() || table.shape().dates() == Dates.NONE
+                        ? answer.row.date()
+                        : LocalDate.parse(account.date());
+        Document earlier = answer.row.numbered(answer.drawn.value(), date);
         return new Hold(
-                "its key %s has the number %s, but another row has that key too, in the table %s. Give a new key to the row that was not issued with that number. %s"
-                        .formatted(answer.row.key(), answer.drawn.value(), other, RUNBOOK),
-                null,
+                "its key %s has the number %s, but another row has that key too, in the table %s. If this row was issued with that number, run in the database: %s; Otherwise give it a new key. %s"
+                        .formatted(
+                                answer.row.key(),
+                                answer.drawn.value(),
+                                other,
+                                table.updateStatement(earlier),
+                                RUNBOOK),
+                null, // no command may store it, because the other row may have it
                 null);
     }
 

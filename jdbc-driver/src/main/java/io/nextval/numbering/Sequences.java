@@ -37,7 +37,7 @@ public final class Sequences {
             sequence = ledger.describe(name);
             if (sequence == null) {
                 throw new SQLException(
-                        "the Nextval sequence %s does not exist, keeps no accounts, or this user may not read them. Check its name and the schema in the URL. To create it, run %s. If it exists, run ALTER SEQUENCE %s WITH ACCOUNTS, and grant USAGE on it"
+                        "the Nextval sequence %s does not exist, keeps no accounts, or this user may not read them. Check its name and the schema in the URL. nextval attach creates it, and continues the numbers that the table has. For a table without numbers, you can run %s. If it exists, run ALTER SEQUENCE %s WITH ACCOUNTS, and grant USAGE on it"
                                 .formatted(name, table.createStatement(name), name.readable()),
                         "42P01");
             }

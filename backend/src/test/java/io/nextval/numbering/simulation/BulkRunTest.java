@@ -2,6 +2,8 @@ package io.nextval.numbering.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.util.Objects.requireNonNull;
+
 import io.nextval.numbering.Batches;
 import io.nextval.numbering.KeyColumn;
 import io.nextval.numbering.Log;
@@ -131,7 +133,8 @@ final class BulkRunTest implements FaultyProcess.Surroundings {
 
     private long rowsNumberedBefore(Object id) {
         long before = numbered();
-        while (database.rows().get(new KeyedDatabase.Place("invoice", (Long) id)).isDue()) {
+        while (requireNonNull(database.rows().get(new KeyedDatabase.Place("invoice", (Long) id)))
+                .isDue()) {
             time.runUntil(time.now() + CALL_NANOS);
         }
         return numbered() - before;

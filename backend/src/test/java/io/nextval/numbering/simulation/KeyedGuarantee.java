@@ -104,11 +104,11 @@ final class KeyedGuarantee {
         String earlier = announced.putIfAbsent(document, number);
         if (earlier == null || earlier.equals(number)) {
             return;
-        } else if (!firstRows.get(earlier).series().equals(row.series())) {
+        } else if (!requireNonNull(firstRows.get(earlier)).series().equals(row.series())) {
             count(OTHER_SERIES, document);
         } else if (lackedSummarized.contains(document)) {
             count(SUMMARIZED, document);
-        } else if (seenAlone.contains(firstRows.get(earlier).key())
+        } else if (seenAlone.contains(requireNonNull(firstRows.get(earlier)).key())
                 && !Objects.equals(documentWith(earlier), document)) {
             count(ONE_KEY, earlier); // the operator has given it a key of its own since
         } else {
@@ -224,7 +224,9 @@ final class KeyedGuarantee {
             }
             long waited =
                     world.time.now()
-                            - Math.max(node.process().calmSince, database.dueSince.get(place));
+                            - Math.max(
+                                    node.process().calmSince,
+                                    requireNonNull(database.dueSince.get(place)));
             overdue += waited > KeyedWorld.INTERVAL + SLACK ? 1 : 0;
             waited = Math.min(waited, world.time.now() - world.clusterCalmSince);
             String warning = node.warnings().getOrDefault(Long.toString(place.id()), "");

@@ -67,7 +67,10 @@ record KeyedTable(FaultyProcess process, KeyedDatabase database, String name, lo
                                     place ->
                                             freshness != Freshness.LOCKED
                                                     || !database.locked.contains(place))
-                            .collect(Collectors.toMap(Place::id, place -> state.get(place).read()));
+                            .collect(
+                                    Collectors.toMap(
+                                            Place::id,
+                                            place -> requireNonNull(state.get(place)).read()));
                 });
     }
 

@@ -444,12 +444,20 @@ final class KeyedWorld implements FaultyProcess.Surroundings {
             if (owner != null && owner != row.document()) {
                 rekey(row.document());
             } else if (message.contains("another row has that key")) {
-                database.rows().values().stream()
-                        .filter(
-                                other ->
-                                        other.key().equals(row.key())
-                                                && other.document() != row.document())
-                        .forEach(other -> rekey(other.document()));
+                boolean hasTwin =
+                        database.rows().values().stream()
+                                .anyMatch(
+                                        other ->
+                                                other.key().equals(row.key())
+                                                        && other.document() != row.document());
+                if (hasTwin && owner != null && account != null) {
+                    database.commit(
+                            List.of(
+                                    row.finalAs(row.series(), LocalDate.parse(account.date()))
+                                            .with(account.code())));
+                } else if (hasTwin) {
+                    rekey(row.document());
+                }
             } else if (owner == null && voiding.find() && random.nextBoolean()) {
                 NumberRef number =
                         NumberRef.ofKey(

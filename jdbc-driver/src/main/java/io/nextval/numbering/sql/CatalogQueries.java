@@ -41,7 +41,7 @@ record CatalogQueries(Connection connection, String product, TableName table) {
     private static final String POSTGRES_FIELDS =
             """
             SELECT attname AS name, format_type(atttypid, atttypmod) AS type, NOT attnotnull AS nullable, \
-            atthasdef AS defaulted, CASE WHEN attgenerated <> '' THEN pg_get_expr(adbin, adrelid) END AS expression \
+            pg_get_expr(adbin, adrelid) AS initial, atthasdef AS defaulted, CASE WHEN attgenerated <> '' THEN pg_get_expr(adbin, adrelid) END AS expression \
             FROM pg_attribute LEFT JOIN pg_attrdef ON adrelid = attrelid AND adnum = attnum \
             WHERE attrelid = to_regclass(?) AND attnum > 0 AND NOT attisdropped ORDER BY attnum""";
     private static final String MYSQL_TABLE =
@@ -49,14 +49,14 @@ record CatalogQueries(Connection connection, String product, TableName table) {
     private static final String MYSQL_FIELDS =
             """
             SELECT column_name AS name, column_type AS type, is_nullable = 'YES' AS nullable, \
-            COALESCE(column_default, 'NULL') <> 'NULL' AS defaulted, generation_expression AS expression \
+            column_default AS initial, COALESCE(column_default, 'NULL') <> 'NULL' AS defaulted, generation_expression AS expression \
             FROM information_schema.columns"""
                     + MYSQL_TABLE
                     + " ORDER BY ordinal_position";
     private static final String SQLITE_FIELDS =
             """
             SELECT name, type, NOT "notnull" AND NOT pk AS nullable, \
-            upper(coalesce(dflt_value, 'NULL')) <> 'NULL' AS defaulted FROM pragma_table_xinfo(?)""";
+            dflt_value AS initial, upper(coalesce(dflt_value, 'NULL')) <> 'NULL' AS defaulted FROM pragma_table_xinfo(?)""";
     private static final String SQLITE_INDEXES =
             """
             SELECT l.name AS index_name, l."unique" AS is_unique, c.name AS column_name, m.sql \
@@ -202,7 +202,7 @@ record CatalogQueries(Connection connection, String product, TableName table) {
                                         row.text("name"),
                                         row.text("type").toLowerCase(Locale.ROOT),
                                         row.is("nullable"),
-                                        row.is("defaulted"),
+                                        row.is("defaulted") ? row.text("initial") : null,
                                         expression(row).isEmpty() ? null : expression(row)))
                 .toList();
     }

@@ -106,6 +106,8 @@ public final class RowQueries {
     }
 
     /**
+     * Runs a query of the {@link #columns}.
+     *
      * @param ids the values of all parameters
      * @param limit 0 for none
      */

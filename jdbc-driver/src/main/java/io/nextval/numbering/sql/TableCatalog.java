@@ -43,14 +43,19 @@ public record TableCatalog(
      *
      * @param name without quotes
      * @param type in lower case, with its length
+     * @param initial its default, as the catalog shows it; null if it has none
      * @param expression that of a generated column; null for any other, and in SQLite
      */
     public record Field(
             String name,
             String type,
             boolean isNullable,
-            boolean hasDefault,
+            @Nullable String initial,
             @Nullable String expression) {
+        public boolean hasDefault() {
+            return initial != null;
+        }
+
         public boolean isText() {
             return type.matches(".*(char|text|clob).*");
         }

@@ -102,7 +102,8 @@ public final class Attachment {
                                 ? ""
                                 : "Nothing was changed. Add --apply, or run the statements yourself. ")
                         + (!findings.doubts.isEmpty()
-                                ? "The findings need your attention."
+                                ? (request.applies() ? "The changes above were made. " : "")
+                                        + "The findings need your attention."
                                 : request.applies()
                                         ? "The " + request.table() + " is attached."
                                         : "Nothing is in doubt."));
@@ -124,6 +125,10 @@ public final class Attachment {
             throw refusal(
                     "the row with the id %s has '%s' for a number. If that stands for no number, name it with placeholder, or set such rows to NULL"
                             .formatted(blank.id(), Objects.toString(blank.number(), "")));
+        }
+        if (numbers.hasWrongDates() && !request.acceptsOldNumbers()) {
+            throw refusal(
+                    "most old numbers are of another period than their rows' dates, or these cannot be read. Check date-column. If it is right, add --accept-old-numbers");
         }
         List<String> faults = comparison.oldFaults();
         if (request.acceptsOldNumbers()) {

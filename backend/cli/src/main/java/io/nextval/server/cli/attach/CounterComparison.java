@@ -30,6 +30,9 @@ import java.util.stream.StreamSupport;
  * never makes a counter look behind, and has an account that explains why it is ahead.
  */
 public final class CounterComparison implements AutoCloseable {
+    private static final String MOVE_FORWARD =
+            "Run nextval attach to move the counters forward before you start the numbering";
+
     private final Counters counters;
     private final TableNumbers numbers;
     private final boolean readsHistory;
@@ -66,15 +69,27 @@ public final class CounterComparison implements AutoCloseable {
                 new CounterComparison(
                         new Counters(new Session(cluster), sequence, definition), false)) {
             comparison.compare(tables, true);
-            List<String> warnings =
-                    new ArrayList<>(
-                            comparison.behind(
-                                    "Run nextval attach to move the counters forward before you start the numbering"));
+            List<String> warnings = new ArrayList<>(comparison.behind(MOVE_FORWARD));
             // Without the secret, no scrambled text shows its number.
             if (!definition.numbering().lacksSecret()) {
                 warnings.addAll(comparison.ahead());
             }
             return warnings;
+        }
+    }
+
+    /** As {@link #warnings}, but only for the counters that are behind one table. */
+    public static List<String> behind(
+            Connection cluster,
+            SequenceName sequence,
+            SequenceDefinition definition,
+            SqlTable table)
+            throws SQLException {
+        try (CounterComparison comparison =
+                new CounterComparison(
+                        new Counters(new Session(cluster), sequence, definition), false)) {
+            comparison.compare(List.of(table), true);
+            return comparison.behind(MOVE_FORWARD);
         }
     }
 
@@ -327,7 +342,7 @@ public final class CounterComparison implements AutoCloseable {
                 numbers.unfit()
                         .report(
                                 "old numbers that the sequence cannot give, and that move no counter",
-                                "Check the sequence's FORMAT, and the series and the date of these rows"));
+                                "Check the sequence's FORMAT, the series and the date of these rows, and whether the text is a placeholder"));
         return lines;
     }
 

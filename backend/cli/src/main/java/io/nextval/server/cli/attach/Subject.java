@@ -104,6 +104,13 @@ record Subject(
                     described,
                     "number-column must be the plain name of a column that an UPDATE can set");
         }
+        String initial = number.initial() == null ? "NULL" : valueOf(number.initial());
+        if (!initial.equalsIgnoreCase("NULL") && !initial.equals(columns.placeholder())) {
+            throw refusal(
+                    described,
+                    "its column %s has the default '%s', so a new row would seem to have a number. Name that value with placeholder, or drop the default"
+                            .formatted(columns.number(), initial));
+        }
         Guard guard = new Triggers(rows.database(), rows.description()).read().guard();
         String keySql =
                 requireNonNullElse(
@@ -115,7 +122,7 @@ record Subject(
         Field key =
                 requireNonNullElse(
                         catalog.field(keySql),
-                        new Field(keyName, dialect.keyType(), true, false, null));
+                        new Field(keyName, dialect.keyType(), true, null, null));
         if (dialect.newKey(key) == null || key.expression() != null || key.equals(number)) {
             throw refusal(
                     described,
@@ -126,6 +133,14 @@ record Subject(
                 new Subject(session, described, dialect, catalog, rows, guard, keySql, key);
         subject.checkExpressions();
         return subject;
+    }
+
+    /** Removes the cast and the quotes that a catalog puts around a default. */
+    private static String valueOf(String initial) {
+        String literal = initial.replaceFirst("::[a-z ]+$", "");
+        return literal.matches("(?s)'.*'")
+                ? literal.substring(1, literal.length() - 1).replace("''", "'")
+                : literal;
     }
 
     /** A trigger with a wrong expression would fail only later, at the application's writes. */

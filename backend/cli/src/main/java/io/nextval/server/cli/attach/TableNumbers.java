@@ -61,6 +61,7 @@ final class TableNumbers implements Iterable<TableNumbers.Item>, AutoCloseable {
     private final Tally unfit = new Tally();
     private final int today = Days.of(LocalDate.now(ZoneOffset.UTC));
     private long fitting;
+    private long misdated;
     private @Nullable Document blank;
 
     /**
@@ -97,6 +98,8 @@ final class TableNumbers implements Iterable<TableNumbers.Item>, AutoCloseable {
                     Item item = item(row, text, isText);
                     if (item != null) {
                         fitting++;
+                        misdated +=
+                                table.description().date() != null && !isDatedIn(row, item) ? 1 : 0;
                         items.add(item);
                     } else if (Document.BLANKS.contains(text)) {
                         blank = row;
@@ -112,6 +115,19 @@ final class TableNumbers implements Iterable<TableNumbers.Item>, AutoCloseable {
                                                         : ", and " + row.problem()));
                     }
                 });
+    }
+
+    private boolean isDatedIn(Document row, Item item) {
+        LocalDate date = row.date();
+        return date == null
+                ? row.problem() == null
+                : Days.isValid(Days.of(date))
+                        && numbering.periodStart(Days.of(date)) == item.period;
+    }
+
+    /** Whether most rows have a date that is unreadable, or not in the period of their text. */
+    boolean hasWrongDates() {
+        return misdated > fitting / 2;
     }
 
     /** The period in a text counts, even if the row has another date. */

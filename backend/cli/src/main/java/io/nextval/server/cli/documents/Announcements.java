@@ -69,8 +69,8 @@ final class Announcements implements Closeable {
         }
         String rowKey = Document.rowKeyOf(account.key());
         boolean isOwn =
-                rowKey.isEmpty() || document.rowKey().isEmpty()
-                        ? document.id().isEmpty() || KnownNames.isSameId(document.id(), key.id())
+                (rowKey.isEmpty() || document.rowKey().isEmpty())
+                        ? (document.id().isEmpty() || KnownNames.isSameId(document.id(), key.id()))
                         : rowKey.equals(document.rowKey());
         if (isOwn) {
             keptOpen++;

@@ -129,6 +129,7 @@ public record Jobs(Resources resources, Duration patience, Streams streams) {
 
     private Running add(InvoiceTable table, SingleRun run) {
         CheckedTable checked = CheckedTable.orFail(table, resources.pool(table));
+        FirstStart.check(resources, table, checked.rows());
         AtomicLong completed = new AtomicLong();
         Numberer numberer =
                 run.add(
@@ -261,7 +262,7 @@ public record Jobs(Resources resources, Duration patience, Streams streams) {
         if (definition == null) {
             problem =
                     name
-                            + " does not exist. Check its name, or run "
+                            + " does not exist. Check its name, or run nextval attach, which creates it and continues the numbers that the table has. For a table without numbers, you can run  "
                             + CheckedTable.orFail(table, resources.pool(table))
                                     .rows()
                                     .createStatement(table.sequenceName());

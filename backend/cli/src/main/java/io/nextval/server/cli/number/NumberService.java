@@ -95,6 +95,7 @@ public final class NumberService {
     }
 
     private void number(Table table, CheckedTable checked, Workers workers) {
+        FirstStart.check(resources, table.described, checked.rows());
         Channels channels = checked.channels();
         if (channels != null && Poolers.dropNotifications(channels.pool())) {
             Resources.LOG.info(

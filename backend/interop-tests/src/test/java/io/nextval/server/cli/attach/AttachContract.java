@@ -146,6 +146,23 @@ abstract class AttachContract {
     }
 
     @Test
+    void refusesAWrongPlaceholderOrDateAndNamesAnUnusedKey() throws Exception {
+        Site site = site("slips", "code varchar(40) DEFAULT 'DRAFT' NOT NULL");
+        site.execute(INSERT + "(1, 'acme', 'paid', '2025-06-02', 'INV-2026-1')");
+        String options = "--sequence-options=PER YEAR FORMAT 'INV-{YYYY}-{N}'";
+
+        assertThat(site.run(2, "attach", site.invoice(options, "--placeholder=/")))
+                .contains("has the default 'DRAFT'");
+        assertThat(site.run(2, "attach", site.invoice(options, "--placeholder=DRAFT")))
+                .contains("Check date-column");
+
+        site.execute("UPDATE invoice SET issued_on = '2026-06-02'");
+        String unused = site.apply(options, "--placeholder=DRAFT");
+        assertThat(site.run(0, "number", site.invoice("--dry-run", "--placeholder=DRAFT")))
+                .contains("has the key column nextval_key, but its description does not name it");
+    }
+
+    @Test
     void takesOverEveryCounterAndCatchesUpWhenRepeated() throws Exception {
         Site site = site("takeover");
         site.execute(

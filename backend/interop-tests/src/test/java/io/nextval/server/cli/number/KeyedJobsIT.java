@@ -48,6 +48,16 @@ final class KeyedJobsIT {
     }
 
     @Test
+    void theFirstStartRefusesACounterThatIsBehindTheOldNumbers() throws Exception {
+        Shop shop = KeyedShops.create(servers, "behind", "");
+        shop.insert("acme", "2026-03-02", 2);
+        shop.execute("UPDATE invoice SET code = 'INV-2026-1' WHERE id = 1");
+
+        assertThat(run(shop, 2, "--once")).contains("behind the table", "Run nextval attach");
+        assertThat(shop.accounts()).isEmpty();
+    }
+
+    @Test
     void aDryRunCountsOnlyTheDraftsOfItsOwnKind() throws Exception {
         Shop shop = KeyedShops.create(servers, "drafts", "");
         shop.edit(
