@@ -19,8 +19,8 @@ final class KeyedPathTest {
     void doesNotDependOnTheInference(String subpackage) throws IOException {
         Path sources =
                 Path.of(
-                        System.getProperty("nextval.root"),
-                        "jdbc-driver/src/main/java/io/nextval/numbering",
+                        System.getProperty("basedir", "."),
+                        "../jdbc-driver/src/main/java/io/nextval/numbering",
                         subpackage);
         try (Stream<Path> files = Files.list(sources)) {
             assertThat(files.filter(Files::isRegularFile))

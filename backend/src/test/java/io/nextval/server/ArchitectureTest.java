@@ -406,6 +406,9 @@ final class ArchitectureTest {
                 .resideInAPackage("io.nextval.server..")
                 .and()
                 .haveNameNotMatching(".*\\.QuietLog.*") // sets levels, and logs nothing
+                .and()
+                .haveNameNotMatching(
+                        ".*\\.DatabaseLogin") // a DataSource must name that logger's type
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("java.util.logging..", "org.apache.commons.logging..")

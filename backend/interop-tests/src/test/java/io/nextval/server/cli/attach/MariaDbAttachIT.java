@@ -17,7 +17,7 @@ import java.util.List;
 /** {@code nextval attach} on MariaDB. */
 @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
 @Tag("nightly")
-final class MariaDbAttachIT extends MySqlContract {
+final class MariaDbAttachIT extends AbstractMySqlAttachIT {
     private Path client = Path.of("");
 
     @Override

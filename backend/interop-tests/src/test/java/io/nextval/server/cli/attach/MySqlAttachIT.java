@@ -21,7 +21,7 @@ import java.time.Duration;
  * a binary log, with which MySQL refuses some ways to add a default.
  */
 @Tag("nightly")
-final class MySqlAttachIT extends MySqlContract {
+final class MySqlAttachIT extends AbstractMySqlAttachIT {
     @Override
     AutoCloseable startServer(Path in) throws Exception {
         assumeTrue(

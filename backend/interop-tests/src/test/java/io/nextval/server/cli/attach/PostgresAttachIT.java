@@ -15,6 +15,7 @@ import io.nextval.server.cli.tables.TableFile;
 import io.nextval.testkit.Sql;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
+import org.hibernate.Session;
 import org.junit.jupiter.api.Test;
 import org.postgresql.PGConnection;
 import org.postgresql.PGNotification;
@@ -32,7 +33,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** {@code nextval attach} on PostgreSQL. */
 @SuppressWarnings("NullAway.Init")
-final class PostgresAttachIT extends AttachContract {
+final class PostgresAttachIT extends AbstractAttachIT {
     private EmbeddedPostgres postgres;
 
     @Override

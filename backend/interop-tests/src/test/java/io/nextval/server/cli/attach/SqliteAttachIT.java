@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** {@code nextval attach} on SQLite, and its answers to wrong input. */
-final class SqliteAttachIT extends AttachContract {
+final class SqliteAttachIT extends AbstractAttachIT {
     private Path files = Path.of("");
 
     @Override

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import java.sql.SQLException;
 
 /** What MySQL and MariaDB have in common. */
-abstract class MySqlContract extends AttachContract {
+abstract class AbstractMySqlAttachIT extends AbstractAttachIT {
     final int port = FreePorts.next();
 
     abstract String url(String database, String user);

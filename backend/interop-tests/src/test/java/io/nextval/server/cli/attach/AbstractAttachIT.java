@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init")
-abstract class AttachContract {
+abstract class AbstractAttachIT {
     static final String WHEN = "--when=status <> 'draft'";
     static final String INSERT =
             "INSERT INTO invoice (id, tenant, status, issued_on, code) VALUES ";
