@@ -340,11 +340,11 @@ final class DocumentNumbererIT {
 
     @Test
     void aWrongDescriptionFailsAtTheStart() throws SQLException {
-        POSTGRES.execute("ALTER TABLE invoice ADD at timestamp, ADD required text NOT NULL");
+        POSTGRES.execute("ALTER TABLE invoice ADD at boolean, ADD required text NOT NULL");
         assertThatThrownBy(() -> start(invoices().series("tenant_id")))
                 .hasMessageContaining("tenant_id");
         assertThatThrownBy(() -> start(invoices().date("at")))
-                .hasMessageContaining("must be a DATE");
+                .hasMessageContaining("must be a date");
         assertThatThrownBy(() -> start(DocumentNumberer.of(pool, "invoice", "id", "required")))
                 .hasMessageContaining("must allow NULL");
         assertThatThrownBy(() -> invoices().start(POSTGRES.url(), "inv"))

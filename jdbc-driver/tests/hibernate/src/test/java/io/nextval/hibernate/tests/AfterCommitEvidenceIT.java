@@ -210,7 +210,7 @@ final class AfterCommitEvidenceIT {
     @Test
     void theRowsOfAnotherEntityInTheSameTableAreLeftAlone() throws SQLException {
         Shop.sql(
-                "CREATE TABLE paper (id bigint PRIMARY KEY, kind text, number bigint); INSERT INTO paper VALUES (1, 'quote')");
+                "CREATE TABLE paper (id bigint PRIMARY KEY, kind text, number bigint UNIQUE); INSERT INTO paper VALUES (1, 'quote')");
         Shop.cluster("CREATE SEQUENCE s WITH ACCOUNTS");
         assertThat(
                         numbered(
