@@ -113,7 +113,7 @@ final class DateOrder {
         LocalDate earliest = requireNonNull(last.date());
         int count = 0;
         for (Numberer other : all.get()) {
-            if (other.parts != parts && other.parts.sequences().drawsFrom(sequence.name())) {
+            if (!other.parts.equals(parts) && other.parts.sequences().drawsFrom(sequence.name())) {
                 for (Document row : due.computeIfAbsent(other, DateOrder::dueRows)) {
                     if (row.date() != null
                             && row.date().isBefore(requireNonNull(last.date()))
