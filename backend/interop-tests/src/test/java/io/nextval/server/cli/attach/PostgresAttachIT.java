@@ -15,7 +15,6 @@ import io.nextval.server.cli.tables.TableFile;
 import io.nextval.testkit.Sql;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
-import org.hibernate.Session;
 import org.junit.jupiter.api.Test;
 import org.postgresql.PGConnection;
 import org.postgresql.PGNotification;
