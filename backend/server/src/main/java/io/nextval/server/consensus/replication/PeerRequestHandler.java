@@ -194,9 +194,15 @@ public final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBu
                     run(context, call, number, () -> StringValue.of(port.list().toText()));
             case QUESTION -> {
                 String question = StringValue.parseFrom(message).getValue();
-                run(context, call, number, () -> StringValue.of(port.answer(question)));
+                run(context, call, number, () -> StringValue.of(answerTo(question)));
             }
         }
+    }
+
+    private String answerTo(String question) throws IOException {
+        return question.startsWith(ReplayingLeaders.QUESTION)
+                ? ReplayingLeaders.answer(server, disk, question)
+                : port.answer(question);
     }
 
     /**

@@ -114,6 +114,7 @@ final class PeerService implements RaftServerRpc {
     private final StalledLogs logs;
     private final StalledCommits commits;
     private final DivergedReplicas diverged;
+    private final ReplayingLeaders replaying;
     private final ReplicaAssertions assertions;
     private volatile @Nullable Channel listener;
 
@@ -136,6 +137,7 @@ final class PeerService implements RaftServerRpc {
         logs = new StalledLogs(server, disk, stepDown);
         commits = new StalledCommits(server, logs, stepDown);
         diverged = new DivergedReplicas(server, silent, logs, stepDown);
+        replaying = new ReplayingLeaders(server, logs, stepDown, this::connection);
         assertions = new ReplicaAssertions(disk::fail);
         entries = new IncomingEntries(server, waiting, silent, disk, candidacies, witness);
         snapshots = new IncomingSnapshots(entries, candidacies, disk);
@@ -200,6 +202,7 @@ final class PeerService implements RaftServerRpc {
             check("quorums", leads::tick);
             check("stalled commits", commits::tick);
             check("diverged replicas", diverged::tick);
+            check("replaying leaders", replaying::tick);
             check("invariants", this::checkInvariants);
             disk.start();
         } catch (RuntimeException e) {
@@ -239,6 +242,7 @@ final class PeerService implements RaftServerRpc {
                     logs.opened(group);
                     commits.opened(group);
                     diverged.opened(group);
+                    replaying.opened(group);
                 });
     }
 
