@@ -57,6 +57,8 @@ public final class Database {
     }
 
     /**
+     * The parts of a query that differ between databases.
+     *
      * @param skipping leaves out the rows that others have locked, if the database can
      * @param limit a format for the clause that limits a result; empty if there is none
      */
