@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * The unchecked texts that describe one table. Options and files both pass through this class, so
@@ -47,12 +48,41 @@ public record TableSettings(Map<TableKey, String> values, @Nullable Path file) {
      * @param schema of a name that has none
      */
     public QualifiedName sequence(String schema) {
+        return sequence(
+                required(TableKey.SEQUENCE), schema, remedy -> bad(TableKey.SEQUENCE, remedy));
+    }
+
+    /**
+     * Parses the name of a sequence.
+     *
+     * @param bad makes the error from its remedy
+     */
+    public static QualifiedName sequence(
+            String text, String schema, Function<String, StartupException> bad) {
         try {
-            QualifiedName name = Parser.sequenceName(required(TableKey.SEQUENCE));
+            QualifiedName name = Parser.sequenceName(text);
             return name.schema() == null ? new QualifiedName(schema, name.name()) : name;
         } catch (SqlException e) {
-            throw bad(TableKey.SEQUENCE, String.valueOf(e.getMessage()));
+            throw bad.apply(String.valueOf(e.getMessage()));
         }
+    }
+
+    /**
+     * Checks the URL of an application's database.
+     *
+     * @param bad makes the error from its remedy
+     */
+    public static void requireUrl(String url, Function<String, StartupException> bad) {
+        if (!url.startsWith("jdbc:") || url.startsWith("jdbc:nextval:")) {
+            throw bad.apply(
+                    "write the JDBC URL of the application's database, such as jdbc:postgresql://HOST/DATABASE");
+        }
+    }
+
+    /** Returns the database with its login, without connecting to it. */
+    public SourceDatabase database(Login login) {
+        return login.at(
+                required(TableKey.DATABASE), optional(TableKey.DATABASE_USER), passwordFile());
     }
 
     /**
@@ -62,12 +92,7 @@ public record TableSettings(Map<TableKey, String> values, @Nullable Path file) {
      * @throws StartupException if a part is missing or invalid
      */
     public InvoiceTable table(String schema, Login login) {
-        String url = required(TableKey.DATABASE);
-        if (!url.startsWith("jdbc:") || url.startsWith("jdbc:nextval:")) {
-            throw bad(
-                    TableKey.DATABASE,
-                    "write the JDBC URL of the application's database, such as jdbc:postgresql://HOST/DATABASE");
-        }
+        requireUrl(required(TableKey.DATABASE), remedy -> bad(TableKey.DATABASE, remedy));
         String databaseName = optional(TableKey.DATABASE_NAME);
         if (databaseName != null && !TableOrigin.isName(databaseName)) {
             throw bad(
@@ -90,11 +115,7 @@ public record TableSettings(Map<TableKey, String> values, @Nullable Path file) {
                         requireNonNullElse(optional(TableKey.WHEN), TableDescription.ALL),
                         optional(TableKey.ORDER_BY));
         QualifiedName sequence = sequence(schema);
-        return new InvoiceTable(
-                login.at(url, optional(TableKey.DATABASE_USER), passwordFile()),
-                sequence,
-                columns,
-                databaseName);
+        return new InvoiceTable(database(login), sequence, columns, databaseName);
     }
 
     /** It is written as in SQL, so that an empty text is visible. The quotes are optional. */

@@ -1,0 +1,123 @@
+package io.nextval.server.cli.ids;
+
+import io.nextval.server.cli.backup.Definitions;
+import io.nextval.server.cli.backup.LiveSequence;
+import io.nextval.sql.QualifiedName;
+import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.statement.AdvanceCounters;
+import io.nextval.wire.optimizers.OptimizerList;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Moves the sequences of a running cluster past their stored ids. It only calls {@code advance}, so
+ * it is safe beside clients that draw, and safe to repeat. One thread.
+ */
+public final class IdRepair {
+    private final Connection cluster;
+    private final IdColumns ids;
+
+    private record Move(QualifiedName name, boolean isBehind, IdEvidence to) {}
+
+    public IdRepair(Connection cluster, IdColumns ids) {
+        this.cluster = cluster;
+        this.ids = ids;
+    }
+
+    /**
+     * Reads all columns, and then moves the sequences that are behind.
+     *
+     * @return whether every sequence is free of doubt
+     */
+    public boolean run(boolean dryRun, Consumer<String> report) throws SQLException, IOException {
+        List<Move> moves = new ArrayList<>();
+        for (QualifiedName name : ids.sequences()) {
+            moves.add(plan(name));
+        }
+        for (Move move : moves) {
+            String name = move.name().toSql();
+            if (move.isBehind() && !dryRun) {
+                advance(move);
+            }
+            report.accept(
+                    move.isBehind()
+                            ? "%s %s past its stored ids, and continues after %s."
+                                    .formatted(
+                                            name,
+                                            dryRun ? "would be moved" : "was moved",
+                                            move.to().lastValue())
+                            : name + " is already past its stored ids.");
+            move.to().columns().forEach(column -> report.accept("  " + column));
+            if (!move.to().isProven()) {
+                report.accept(
+                        "  This proves nothing, because %s. See docs/reference/id-file.md#when-the-ids-prove-nothing"
+                                .formatted(move.to().doubt()));
+            }
+        }
+        if (!dryRun && moves.stream().anyMatch(Move::isBehind)) {
+            report.accept(
+                    "Restart the applications that hold blocks of ids, as Hibernate's optimizers do.");
+        }
+        return moves.stream().allMatch(move -> move.to().isProven());
+    }
+
+    private Move plan(QualifiedName name) throws SQLException, IOException {
+        SequenceDefinition definition = Definitions.of(cluster, name);
+        if (definition == null) {
+            throw ids.line(name)
+                    .refusal(
+                            "the cluster has no sequence "
+                                    + name.toSql()
+                                    + "; correct the name, or create the sequence first");
+        }
+        ids.requirePlain(name, definition);
+        AdvanceCounters.Position now = new LiveSequence(cluster, name, definition).ownPosition();
+        IdRule rule =
+                new IdRule(
+                        definition,
+                        OptimizerList.of(comment(name)).optimizers(),
+                        now.value(),
+                        now.called());
+        IdColumns.Reading found = ids.read(name, rule);
+        if (rule.exhausts(found.stored())) {
+            throw ids.line(name)
+                    .refusal(
+                            "the ids of %s reach its %s (%s). Change that bound, or name a view that has only this sequence's ids"
+                                    .formatted(
+                                            name.toSql(),
+                                            rule.boundInSql(),
+                                            String.join("; ", found.report())));
+        }
+        IdEvidence to = rule.after(found.stored(), found.doubt(), found.report());
+        return new Move(name, to.lastValue() != now.value() || to.called() != now.called(), to);
+    }
+
+    private @Nullable String comment(QualifiedName name) throws SQLException {
+        try (PreparedStatement query =
+                cluster.prepareStatement(
+                        "SELECT comment FROM nextval.sequences WHERE schema = ? AND name = ?")) {
+            query.setString(1, name.schema());
+            query.setString(2, name.name());
+            try (ResultSet row = query.executeQuery()) {
+                return row.next() ? row.getString(1) : null;
+            }
+        }
+    }
+
+    private void advance(Move move) throws SQLException {
+        try (PreparedStatement call = cluster.prepareStatement("SELECT advance(?, ?)")) {
+            call.setString(1, move.name().toSql());
+            call.setLong(2, move.to().lastValue());
+            call.executeQuery().close();
+        }
+    }
+}

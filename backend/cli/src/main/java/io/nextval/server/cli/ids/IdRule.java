@@ -1,0 +1,164 @@
+package io.nextval.server.cli.ids;
+
+import io.nextval.sql.SequenceDefinition;
+import io.nextval.wire.optimizers.IdOptimizer;
+
+import org.jspecify.annotations.Nullable;
+
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Objects;
+
+/** Decides where a sequence continues after its stored ids. Pure. */
+final class IdRule {
+    /*
+     * An optimizer turns a value into a block of ids. A pooled block ends at its value, a pooled-lo
+     * block begins there, and neither is longer than the increment. So a value that is a whole
+     * increment past the last stored id is safe for both, in either direction, and for a client
+     * that uses the value itself. It stays safe if the increment and the blocks grow later.
+     *
+     * hilo and legacy-hilo multiply the value. Away from zero, that only takes their ids further,
+     * so the same rule holds, although it multiplies the ids once more. If the sequence records
+     * such an optimizer, its own blocks decide instead. That is safe because the cluster then
+     * refuses any other optimizer, or first moves the sequence past the ids of the recorded one.
+     *
+     * Without a record, a multiplied id can mislead in two ways: it may pass the sequence's bound,
+     * and it lags behind its value while the sequence counts toward zero. Both leave ids outside
+     * the sequence's range, which are therefore a doubt.
+     */
+
+    private final SequenceDefinition definition;
+    private final List<IdOptimizer> recorded;
+    private final BigInteger step;
+    private final BigInteger next;
+    private final long knownValue;
+    private final boolean knownCalled;
+
+    /**
+     * Begins at a known position.
+     *
+     * @param recorded the optimizers in the sequence's comment
+     */
+    IdRule(SequenceDefinition definition, List<IdOptimizer> recorded, long value, boolean called) {
+        this.definition = definition;
+        this.recorded = recorded;
+        this.step = BigInteger.valueOf(definition.increment());
+        this.next = BigInteger.valueOf(value).add(called ? step : BigInteger.ZERO);
+        this.knownValue = value;
+        this.knownCalled = called;
+    }
+
+    boolean ascends() {
+        return step.signum() > 0;
+    }
+
+    /** The furthest id that a client can make of the sequence's values. */
+    BigInteger reach() {
+        BigInteger reach = bound().add(step).subtract(BigInteger.valueOf(step.signum()));
+        for (IdOptimizer each : recorded) {
+            reach = further(reach, ascends() ? each.highest(bound()) : each.lowest(bound()));
+        }
+        return reach;
+    }
+
+    boolean isOutOfReach(BigInteger id) {
+        return ahead(id, reach()).signum() > 0;
+    }
+
+    /** The bound that the sequence counts to, in SQL. */
+    String boundInSql() {
+        return (ascends() ? "MAXVALUE " : "MINVALUE ") + bound();
+    }
+
+    /** Whether the ids leave the sequence no value, although it had one. */
+    boolean exhausts(List<StoredIds> stored) {
+        return steps(next, stored).compareTo(valuesLeft()) >= 0 && valuesLeft().signum() > 0;
+    }
+
+    /** Returns the position after the ids, or the last value if they leave none. */
+    IdEvidence after(List<StoredIds> stored, @Nullable String doubt, List<String> report) {
+        BigInteger steps = steps(next, stored).min(valuesLeft());
+        if (steps.signum() == 0) {
+            return new IdEvidence(knownValue, knownCalled, doubt, report);
+        }
+        BigInteger last = next.add(step.multiply(steps)).subtract(step);
+        return new IdEvidence(last.longValueExact(), true, doubt, report);
+    }
+
+    /** Why an optimizer that is not recorded could repeat these ids; null if none could. */
+    @Nullable String doubtOfRange(List<StoredIds> stored) {
+        if (recorded.isEmpty() && stored.stream().anyMatch(StoredIds::passesBound)) {
+            return "its columns have ids beyond its " + boundInSql();
+        } else if (recorded.isEmpty() && stored.stream().anyMatch(this::mayLag)) {
+            return "it counts toward zero, and its columns have ids before its START "
+                    + definition.start();
+        }
+        return null;
+    }
+
+    /** Why newer ids may be missing; null if the ids reach the block of the last known value. */
+    @Nullable String doubtOfAge(List<StoredIds> stored) {
+        return steps(next.subtract(step), stored).signum() > 0
+                ? null
+                : "its stored ids end before its known position " + knownValue;
+    }
+
+    private boolean mayLag(StoredIds ids) {
+        BigInteger start = BigInteger.valueOf(definition.start());
+        return start.signum() == -step.signum()
+                && ahead(start, ids.first()).compareTo(step.abs()) >= 0;
+    }
+
+    /** How many values must be skipped, from this one on, until no block has a stored id. */
+    private BigInteger steps(BigInteger value, List<StoredIds> stored) {
+        BigInteger last =
+                stored.stream()
+                        .map(StoredIds::lastInReach)
+                        .filter(Objects::nonNull)
+                        .reduce(this::further)
+                        .orElse(null);
+        if (last == null) {
+            return BigInteger.ZERO;
+        }
+        boolean multiplied = !recorded.isEmpty() && recorded.stream().allMatch(IdRule::multiplies);
+        BigInteger blockStart = value.subtract(step).add(BigInteger.valueOf(step.signum()));
+        BigInteger steps = multiplied ? BigInteger.ZERO : stepsPast(last, blockStart, step);
+        for (IdOptimizer each : recorded) {
+            BigInteger first = ascends() ? each.lowest(value) : each.highest(value);
+            steps = steps.max(stepsPast(last, first, step.multiply(scale(each))));
+        }
+        return steps;
+    }
+
+    private BigInteger stepsPast(BigInteger id, BigInteger from, BigInteger stride) {
+        BigInteger distance = ahead(id, from);
+        return distance.signum() < 0
+                ? BigInteger.ZERO
+                : distance.divide(stride.abs()).add(BigInteger.ONE);
+    }
+
+    private BigInteger valuesLeft() {
+        return stepsPast(bound(), next, step);
+    }
+
+    private static boolean multiplies(IdOptimizer optimizer) {
+        return !scale(optimizer).equals(BigInteger.ONE);
+    }
+
+    private static BigInteger scale(IdOptimizer optimizer) {
+        return optimizer.lowest(BigInteger.ONE).subtract(optimizer.lowest(BigInteger.ZERO));
+    }
+
+    private BigInteger bound() {
+        return BigInteger.valueOf(ascends() ? definition.maxValue() : definition.minValue());
+    }
+
+    /** How far the first number is past the second, in the sequence's direction. */
+    private BigInteger ahead(BigInteger one, BigInteger other) {
+        return ascends() ? one.subtract(other) : other.subtract(one);
+    }
+
+    private BigInteger further(BigInteger one, BigInteger other) {
+        return ascends() ? one.max(other) : one.min(other);
+    }
+}

@@ -1,0 +1,127 @@
+package io.nextval.server.cli.tables;
+
+import io.nextval.server.config.StartupException;
+import io.nextval.server.text.NearestName;
+import io.nextval.server.text.TextFile;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.CharBuffer;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/**
+ * The syntax of table files and id files: lines of {@code key = value}, empty lines, and comments
+ * that begin with {@code #}. A value reaches to the end of its line, and has no quotes or escapes,
+ * because it is SQL. No message quotes a value, which might be a misplaced password.
+ *
+ * @param kind what the user calls such a file, such as {@code table file}
+ * @param purpose says what the file's option takes, for a file that is far too long
+ * @param example a valid line
+ */
+public record SettingsFile(String kind, String purpose, String example, List<String> keys) {
+    static final int CHARS_MAX = 65_536;
+
+    private static final Pattern KEY = Pattern.compile("[\\w.-]{1,40}");
+
+    /** Matches a property, {@code //user:password@host}, and Oracle's {@code user/password@}. */
+    private static final Pattern PASSWORD_IN_URL =
+            Pattern.compile(
+                    "(?i)(password|pwd)\\s*+=|//[^/@:;?]*+:[^/@;?]*+@|^jdbc:oracle:\\w++:[^/@]++/[^@]++@");
+
+    private static final String NO_PASSWORD =
+            "this file must not contain a password; put it into a file of its own, and name that with database-password-file";
+
+    /**
+     * One setting.
+     *
+     * @param place the file and the line's number, for messages
+     */
+    public record Line(String place, String key, String value) {
+        /** Returns an error about this line. */
+        public StartupException refusal(String message) {
+            return SettingsFile.refusal(place, message);
+        }
+    }
+
+    /**
+     * Reads a file.
+     *
+     * @throws StartupException if it is unreadable, or has a line that is not allowed
+     */
+    public List<Line> read(Path file) {
+        CharBuffer text = CharBuffer.allocate(CHARS_MAX + 1);
+        try (BufferedReader reader = TextFile.open(file)) {
+            int count = 0;
+            while (count >= 0 && text.hasRemaining()) {
+                count = reader.read(text);
+            }
+        } catch (IOException e) {
+            throw new StartupException(
+                    StartupException.EXIT_USAGE,
+                    "the "
+                            + kind
+                            + " "
+                            + file
+                            + (e instanceof NoSuchFileException
+                                    ? " does not exist"
+                                    : " cannot be read: " + e.getMessage()),
+                    e);
+        }
+        return parse(text.flip().toString(), file);
+    }
+
+    List<Line> parse(String text, Path file) {
+        if (text.length() > CHARS_MAX) {
+            throw new StartupException(
+                    StartupException.EXIT_USAGE,
+                    file + " has more than " + CHARS_MAX + " characters; " + purpose);
+        }
+        List<Line> settings = new ArrayList<>();
+        List<String> lines = text.lines().map(String::strip).toList();
+        for (int number = 1; number <= lines.size(); number++) {
+            String line = lines.get(number - 1);
+            if (!line.isEmpty() && !line.startsWith("#")) {
+                settings.add(setting(line, file + ", line " + number));
+            }
+        }
+        return settings;
+    }
+
+    private Line setting(String line, String place) {
+        int equals = line.indexOf('=');
+        String name = equals < 0 ? "" : line.substring(0, equals).strip();
+        if (!KEY.matcher(name).matches()) {
+            throw refusal(place, "write KEY = VALUE on one line, as in " + example);
+        } else if (!keys.contains(name)) {
+            throw refusal(place, unknown(name));
+        }
+        String value = line.substring(equals + 1).strip();
+        if (value.isEmpty()) {
+            throw refusal(place, name + " has no value; add one, or remove the line");
+        } else if (name.equals(TableKey.DATABASE.key()) && PASSWORD_IN_URL.matcher(value).find()) {
+            throw refusal(place, NO_PASSWORD);
+        }
+        return new Line(place, name, value);
+    }
+
+    private String unknown(String name) {
+        if (name.toLowerCase(Locale.ROOT).endsWith("password")) {
+            return NO_PASSWORD;
+        } else if (name.equals("driver-jar")) {
+            return "only the command line may name a driver; use --driver-jar";
+        }
+        String hint = NearestName.hint(name, keys);
+        return "unknown key "
+                + name
+                + (hint.isEmpty() ? "; allowed: " + String.join(", ", keys) : hint);
+    }
+
+    private static StartupException refusal(String place, String message) {
+        return new StartupException(StartupException.EXIT_USAGE, place + ": " + message);
+    }
+}
