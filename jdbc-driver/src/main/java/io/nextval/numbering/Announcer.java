@@ -185,8 +185,9 @@ final class Announcer {
                             (account, row) -> {
                                 NumberRef number = account.keyRef();
                                 failed.remove(number);
-                                if (!isUnderWay(number) && !settled.contains(number)) {
-                                    add(new Item(row, number, Reason.FOUND));
+                                Item item = new Item(row, number, Reason.FOUND);
+                                if (!isUnderWay(item) && !settled.contains(number)) {
+                                    add(item);
                                 }
                             });
             if (calls != null) {
@@ -207,12 +208,12 @@ final class Announcer {
         }
     }
 
-    private boolean isUnderWay(NumberRef number) {
-        if (calls != null && calls.has(number)) {
+    private boolean isUnderWay(Item item) {
+        if (calls != null && calls.has(item)) {
             return true;
         }
         synchronized (this) {
-            return announced.containsKey(number);
+            return announced.containsKey(item.number());
         }
     }
 }

@@ -44,7 +44,14 @@ final class ListenerCalls {
         RESTORED
     }
 
-    record Item(Document row, NumberRef number, Reason reason) {}
+    record Item(Document row, NumberRef number, Reason reason) {
+        /** The key alone does not tell: once it is summarized, it can get another number. */
+        boolean announcesSameAs(@Nullable Item other) {
+            return other != null
+                    && number.equals(other.number)
+                    && Objects.equals(row.number(), other.row.number());
+        }
+    }
 
     private final class Caller {
         final Scheduler.Task task = scheduler.task(() -> callNext(this));
@@ -67,15 +74,16 @@ final class ListenerCalls {
 
     /** Beyond the limit, a document is dropped, and a later search finds its number open. */
     synchronized void add(Item item) {
-        if (queued.size() < Backlog.SIZE_MAX && !has(item.number)) {
+        if (queued.size() < Backlog.SIZE_MAX && !has(item)) {
             failed.remove(item.number);
             queued.put(item.number, item);
             wake();
         }
     }
 
-    synchronized boolean has(NumberRef number) {
-        return queued.containsKey(number) || calls().anyMatch(item -> item.number.equals(number));
+    synchronized boolean has(Item item) {
+        return item.announcesSameAs(queued.get(item.number))
+                || calls().anyMatch(item::announcesSameAs);
     }
 
     /** The numbers whose calls have failed. */

@@ -11,6 +11,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -58,6 +60,12 @@ final class KeyedSimulationTest {
                             "voided by the operator",
                             "gap: its document was lost or changed");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {840_513_638, 91_651_210})
+    void passesWithASeedThatHasFailed(long seed) {
+        run(seed, happenings(seed), table -> table);
     }
 
     @Test
