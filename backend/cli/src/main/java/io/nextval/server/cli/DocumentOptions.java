@@ -7,6 +7,7 @@ import io.nextval.server.cli.documents.DocumentSources;
 import io.nextval.server.cli.documents.SheetSelection;
 import io.nextval.server.cli.documents.States;
 import io.nextval.server.cli.tables.InvoiceTable;
+import io.nextval.server.cli.tables.TableSettings;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.StartupException;
 import io.nextval.sql.QualifiedName;
@@ -147,6 +148,16 @@ final class DocumentOptions {
                     "name one sequence, with --sequence NAME or --documents NAME=SOURCE, and give only its tables");
         }
         return names.iterator().next();
+    }
+
+    /** Whether any documents or tables were named. */
+    boolean isGiven() {
+        return !documents.isEmpty() || tables.isGiven();
+    }
+
+    /** Returns the login to the application's databases. */
+    TableSettings.Login login(Streams streams, Map<String, String> environment) {
+        return database.login(streams, environment);
     }
 
     /** The value of an option, and the sequence that it may begin with. */

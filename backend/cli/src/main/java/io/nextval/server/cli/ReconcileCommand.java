@@ -9,6 +9,8 @@ import io.nextval.server.cli.documents.DocumentMerge;
 import io.nextval.server.cli.documents.DocumentSources;
 import io.nextval.server.cli.documents.MergeSummary;
 import io.nextval.server.cli.documents.Purpose;
+import io.nextval.server.cli.ids.IdColumns;
+import io.nextval.server.cli.ids.IdRepair;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.command.AccountBatch;
 import io.nextval.server.config.StartupException;
@@ -32,7 +34,8 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 
 /**
- * {@code nextval reconcile}: loads the idempotency keys of an application's table into a sequence.
+ * {@code nextval reconcile}: loads the idempotency keys of an application's table into a sequence,
+ * or moves sequences past their stored ids.
  */
 @Command(
         name = "reconcile",
@@ -42,11 +45,12 @@ import java.util.concurrent.Callable;
                     + " number for each key, and the account of that number is settled, unless"
                     + " its row has another state, or the numbering after the commit must announce it. If any"
                     + " pair conflicts, nothing is loaded. Loading the same file again changes"
-                    + " nothing. Requires a superuser."
+                    + " nothing. Requires a superuser.",
+            "With --id-file, it instead moves sequences forward, past the ids that the application has stored."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:All pairs were loaded, or --dry-run found no conflict.",
+            "0:All pairs were loaded, all sequences are past their ids, or --dry-run found no conflict.",
             "1:There are conflicts or doubts, or a request to the cluster failed.",
             "2:Invalid arguments, an unknown sequence, or an invalid file.",
             ConnectionOptions.EXIT_HELP
@@ -63,7 +67,7 @@ final class ReconcileCommand implements Callable<Integer> {
             names = "--sequence",
             paramLabel = "NAME",
             description =
-                    "Name of the sequence, in SQL syntax. Required unless --documents or a table has it.")
+                    "Name of the sequence, in SQL syntax. Required unless --documents, a table or --id-file has it.")
     private @Nullable String sequence;
 
     /** The released spelling of {@code --documents}. */
@@ -71,6 +75,7 @@ final class ReconcileCommand implements Callable<Integer> {
     private List<String> from = new ArrayList<>();
 
     @Mixin private DocumentOptions documents = new DocumentOptions();
+    @Mixin private IdFileOption idFiles = new IdFileOption();
     @Mixin private AcceptOption accept = new AcceptOption();
 
     @Option(names = "--dry-run", description = "Check for conflicts without writing anything.")
@@ -85,6 +90,28 @@ final class ReconcileCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         from.forEach(documents::add);
         String password = passwords.get("Password: ", streams, environment);
+        return idFiles.isGiven() ? reconcileIds(password) : reconcileKeys(password);
+    }
+
+    private int reconcileIds(@Nullable String password) throws IOException {
+        if (sequence != null || documents.isGiven()) {
+            throw DatabaseOptions.usage(
+                    "--id-file names its own sequences and columns; reconcile a table or keys in a separate command");
+        }
+        try (IdColumns ids = idFiles.read(documents.login(streams, environment));
+                Connection cluster = connection.connect(password, environment)) {
+            boolean proven = new IdRepair(cluster, ids).run(dryRun, streams::report);
+            return proven ? 0 : StartupException.EXIT_FAILURE;
+        } catch (SQLException e) {
+            throw new StartupException(
+                    StartupException.EXIT_FAILURE,
+                    "not all sequences were moved: %s (%s); correct the cause, and run the command again"
+                            .formatted(e.getMessage(), e.getSQLState()),
+                    e);
+        }
+    }
+
+    private int reconcileKeys(@Nullable String password) throws IOException {
         try (Connection cluster = connection.connect(password, environment)) {
             QualifiedName name = documents.only(sequence, cluster.getSchema());
             DocumentSources sources =

@@ -121,6 +121,10 @@ final class TableOptions {
             @Nullable String series,
             @Nullable String date) {}
 
+    boolean isGiven() {
+        return table != null || !files.isEmpty();
+    }
+
     /** Whether {@code --table} was given, so that the column options have a table to describe. */
     boolean hasTableOption() {
         return table != null;
