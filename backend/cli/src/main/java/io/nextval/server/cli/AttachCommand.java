@@ -51,34 +51,7 @@ final class AttachCommand implements Callable<Integer> {
     @Mixin private ConnectionOptions connection = new ConnectionOptions();
     @Mixin private PasswordOptions passwords = new PasswordOptions();
     @Mixin private TableOptions tables = new TableOptions();
-
-    @Option(names = "--sequence", paramLabel = "NAME", description = "Sequence of --table.")
-    private @Nullable String sequence;
-
-    @Option(
-            names = "--key-column",
-            paramLabel = "COLUMN",
-            description =
-                    "Column of --table for each row's UUID. It may be the id, and is added if it is missing. Default: nextval_key.")
-    private @Nullable String key;
-
-    @Option(
-            names = "--number-column",
-            paramLabel = "COLUMN",
-            description = "Column of --table with the number.")
-    private @Nullable String number;
-
-    @Option(
-            names = "--series-column",
-            paramLabel = "COLUMN",
-            description = "Column of --table with the series, such as the tenant.")
-    private @Nullable String series;
-
-    @Option(
-            names = "--date-column",
-            paramLabel = "COLUMN",
-            description = "Column of --table with the document's date.")
-    private @Nullable String date;
+    @Mixin private ColumnOptions columns = new ColumnOptions();
 
     @Mixin private DatabaseLoginOptions login = new DatabaseLoginOptions();
 
@@ -181,11 +154,8 @@ final class AttachCommand implements Callable<Integer> {
         } else if (tableFile != null && !applies) {
             throw DatabaseOptions.usage(
                     "--write-table-file requires --apply, because the file names the key column");
-        } else if (!tables.hasTableOption()
-                && (key != null || number != null || series != null || date != null)) {
-            throw DatabaseOptions.usage(
-                    "the column options apply only to --table; add that option, or write their keys into the table file");
         }
+        columns.check(tables);
         requireWritable(migrationFile, "--migration-file");
         requireWritable(tableFile, "--write-table-file");
         if (tableFile != null && Files.exists(tableFile)) {
@@ -228,12 +198,9 @@ final class AttachCommand implements Callable<Integer> {
     private InvoiceTable describedTable(String schema) {
         TableSettings.Login usual = login.login(streams, environment);
         List<InvoiceTable> described =
-                tables.tables(
-                        sequence == null
-                                ? null
-                                : DatabaseOptions.sequence(sequence, schema, "--sequence"),
+                columns.tables(
+                        tables,
                         schema,
-                        name -> new TableOptions.Columns(key, number, series, date),
                         (url, user, own) -> {
                             passwordFile =
                                     own != null

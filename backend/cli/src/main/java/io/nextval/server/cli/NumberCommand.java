@@ -58,35 +58,7 @@ final class NumberCommand implements Callable<Integer> {
     @Mixin private ConnectionOptions connection = new ConnectionOptions();
     @Mixin private PasswordOptions passwords = new PasswordOptions();
     @Mixin private TableOptions tables = new TableOptions();
-
-    @Option(names = "--sequence", paramLabel = "NAME", description = "Sequence of --table.")
-    private @Nullable String sequence;
-
-    @Option(
-            names = "--key-column",
-            paramLabel = "COLUMN",
-            description =
-                    "Column of --table with the UUID that says which document a row is. It may be the id.")
-    private @Nullable String key;
-
-    @Option(
-            names = "--number-column",
-            paramLabel = "COLUMN",
-            description =
-                    "Column of --table that gets the number: the formatted text, or the bare number if it is an integer.")
-    private @Nullable String number;
-
-    @Option(
-            names = "--series-column",
-            paramLabel = "COLUMN",
-            description = "Column of --table with the series, for a sequence WITH SERIES.")
-    private @Nullable String series;
-
-    @Option(
-            names = "--date-column",
-            paramLabel = "COLUMN",
-            description = "DATE column of --table that selects the period and fills the format.")
-    private @Nullable String date;
+    @Mixin private ColumnOptions columns = new ColumnOptions();
 
     @Mixin private DatabaseLoginOptions login = new DatabaseLoginOptions();
 
@@ -200,19 +172,9 @@ final class NumberCommand implements Callable<Integer> {
     }
 
     private List<InvoiceTable> describedTables(String schema) {
-        if (!tables.hasTableOption()
-                && (key != null || number != null || series != null || date != null)) {
-            throw DatabaseOptions.usage(
-                    "the column options apply only to --table; add that option, or write their keys into the table file");
-        }
+        columns.check(tables);
         List<InvoiceTable> described =
-                tables.tables(
-                        sequence == null
-                                ? null
-                                : DatabaseOptions.sequence(sequence, schema, "--sequence"),
-                        schema,
-                        name -> new TableOptions.Columns(key, number, series, date),
-                        login.login(streams, environment));
+                columns.tables(tables, schema, login.login(streams, environment));
         if (described.isEmpty()) {
             throw DatabaseOptions.usage(
                     "describe a table, with --table-file FILE or --table SEQUENCE=TABLE; see docs/develop/number.md");
