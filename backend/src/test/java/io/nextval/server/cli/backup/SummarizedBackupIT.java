@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.nextval.server.command.AccountEntry;
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.command.PackedKeys;
+import io.nextval.server.fault.OperatingPage;
 import io.nextval.server.state.value.KeyId;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.statement.AddKeys;
@@ -35,6 +36,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
@@ -203,6 +206,46 @@ final class SummarizedBackupIT {
             case "import" ->
                     Run.of("import", "--from", dump(), "--to", TARGET, "--margin=0").done();
             default -> Run.of("import", "--from", SOURCE, "--to", TARGET, "--margin=0").done();
+        }
+    }
+
+    /** The first file of changes stands for the years that have passed since the dump. */
+    @Test
+    void theManualReadsAnArchivedDumpWithoutSummarizingIt() throws Exception {
+        Matcher documented =
+                Pattern.compile("echo '(.+)' > keep.sql\nnextval restore .*--changes keep.sql")
+                        .matcher(
+                                Files.readString(
+                                        OperatingPage.DOCS.resolve("operate/summarize.md")));
+        assertThat(documented.find()).isTrue();
+        String settled = "SELECT * FROM nextval.numbers WHERE state = 'settled'";
+        Sql.execute(SOURCE, "CREATE SEQUENCE s WITH ACCOUNTS SUMMARIZE AFTER '400 days'");
+        draw(1, 3);
+        Sql.execute(SOURCE, "SELECT settle('s', 1, 2, 3)");
+        Run.of("dump", SOURCE, "-o", dump()).done();
+        String aged =
+                "--changes="
+                        + Files.writeString(
+                                directory.resolve("aged.sql"),
+                                "ALTER SEQUENCE s KEEP KEYS '1 second' SUMMARIZE AFTER '1 second'");
+        String keep =
+                "--changes="
+                        + Files.writeString(
+                                directory.resolve("keep.sql"),
+                                documented.group(1).replace("invoices", "s"));
+
+        Run.of("restore", TARGET, "--dump", dump(), aged, keep).done();
+
+        // The same node summarizes a copy that is restored later, without the documented step.
+        Sql.execute(TARGET, "ALTER SEQUENCE s RENAME TO archived");
+        try {
+            Run.of("restore", TARGET, "--dump", dump(), aged).done();
+            await().atMost(Duration.ofSeconds(60))
+                    .until(() -> Sql.rows(TARGET, settled + " AND sequence_name = 's'").isEmpty());
+            String details = settled.replace("*", "number, key, drawn_by, drawn_at");
+            assertThat(Sql.rows(TARGET, details)).hasSize(3).isEqualTo(Sql.rows(SOURCE, details));
+        } finally {
+            Sql.execute(TARGET, "DROP SEQUENCE archived");
         }
     }
 

@@ -62,7 +62,7 @@ final class IdRuleTest {
         for (int increment : List.of(1, 2, 7, -1, -2, -7)) {
             int sign = Integer.signum(increment);
             String size = " " + Math.abs(increment);
-            IdRule rule = rule("INCREMENT " + increment, "", 3 * sign, false);
+            IdRule rule = rule("INCREMENT " + increment, "", 3L * sign, false);
             for (long distance = 3; distance < 40; distance++) {
                 long id = distance * sign;
                 long last = rule.after(ids(id, id), null, List.of()).lastValue();
@@ -73,7 +73,7 @@ final class IdRuleTest {
                     assertThat(each.lowest(next).longValue() * sign).isGreaterThan(distance);
                     assertThat(each.highest(next).longValue() * sign).isGreaterThan(distance);
                 }
-                assertThat((last - 3 * sign) % increment).isZero();
+                assertThat((last - 3L * sign) % increment).isZero();
                 assertThat((last - increment) * sign).isLessThan(distance);
             }
         }
