@@ -229,38 +229,10 @@ public final class Client {
             List<List<@Nullable Object>> parameters,
             ZoneId zone,
             Deadline deadline) {
-        List<KeyCall> calls = new ArrayList<>();
-        List<KeyOutcome> outcomes = new ArrayList<>();
-        ClientException unsent = null;
-        try {
-            try {
-                for (int i = 0; i < prepared.size() && (i == 0 || !deadline.isOver()); i++) {
-                    KeyCall call = keyCall(prepared.get(i), parameters.get(i), zone, deadline);
-                    call.enqueue();
-                    calls.add(call);
-                }
-            } catch (ClientException e) {
-                unsent = e;
-            }
-            calls.forEach(KeyCall::flush);
-            for (KeyCall call : calls) {
-                outcomes.add(outcome(call, deadline));
-            }
-        } finally {
-            calls.subList(outcomes.size(), calls.size()).forEach(KeyCall::abandon);
-        }
-        if (unsent != null) {
-            outcomes.add(new KeyOutcome.Failed(unsent));
-        }
-        return outcomes;
-    }
-
-    private static KeyOutcome outcome(KeyCall call, Deadline deadline) {
-        try {
-            return new KeyOutcome.Answered(deadline.isOver() ? call.collect() : call.await());
-        } catch (ClientException e) {
-            return new KeyOutcome.Failed(e);
-        }
+        return new KeyBatch(cluster, identities, deadline)
+                .run(
+                        prepared.size(),
+                        i -> keyCall(prepared.get(i), parameters.get(i), zone, deadline));
     }
 
     /**

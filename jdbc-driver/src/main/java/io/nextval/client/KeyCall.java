@@ -1,6 +1,8 @@
 package io.nextval.client;
 
+import io.nextval.client.IdentityLookup.Names;
 import io.nextval.client.connection.Exchange;
+import io.nextval.wire.Compile;
 import io.nextval.wire.Execute;
 import io.nextval.wire.Failure;
 import io.nextval.wire.Frame;
@@ -25,8 +27,8 @@ import java.util.Set;
  * <p>A plain {@code number_for} is sent as a {@link NumberFor} frame, and follows its slot to
  * another group. Any other statement is sent as text, which the node routes.
  *
- * <p>To pipeline calls, {@link #enqueue} all of them, then {@link #flush} all, then {@link #await},
- * {@link #collect} or {@link #abandon} each.
+ * <p>A single call retries by itself, in {@link #await}. A {@link KeyBatch} takes its calls through
+ * the same steps together: {@link #enqueue}, {@link #awaitAttempt} and {@link #conclude}.
  *
  * <p><b>A call draws from at most one sequence, or reports an unknown outcome.</b> A key
  * deduplicates retries only within one sequence, but the request contains a name, which a rename or
@@ -70,6 +72,11 @@ public final class KeyCall {
     private final @Nullable String key;
     private final Deadline deadline;
     private RetryingCall call;
+    private @Nullable GroupRoute routedTo;
+
+    /** The definite response, between {@link #awaitAttempt} and {@link #conclude}. */
+    private @Nullable Frame response;
+
     private boolean pinned;
     private long pinnedId = SequenceIdentity.UNKNOWN;
 
@@ -93,10 +100,27 @@ public final class KeyCall {
         deadline.count();
     }
 
-    /** Queues the request. If necessary, it first connects and looks up the sequence's id. */
-    public void enqueue() throws ClientException {
+    /**
+     * Queues an attempt. If necessary, it first connects and looks up the sequence's id. A retry
+     * must follow {@link #conclude}.
+     *
+     * @param previous the call whose link this one must use, or null to choose a node
+     */
+    void enqueue(@Nullable KeyCall previous) throws ClientException {
         pin();
-        call.enqueue(deadline);
+        if (routedTo != owner()) {
+            movedInDoubt = isInDoubt();
+            call = toOwner();
+        }
+        try {
+            if (previous == null) {
+                call.enqueue(deadline);
+            } else {
+                call.follow(previous.call, deadline);
+            }
+        } catch (ClientException e) {
+            throw withDoubt(e);
+        }
     }
 
     /** Queues the request if that needs no waiting; returns null otherwise. */
@@ -111,13 +135,7 @@ public final class KeyCall {
     /** As {@link #await}, for a call that may share a log entry with those of other callers. */
     Result awaitCombined() throws ClientException {
         pin();
-        return FirstAttempt.combine(
-                cluster.groupOf(prepared.program().slot()), this::offer, deadline, this::await);
-    }
-
-    /** Sends the queued request, together with the others that are queued for its node. */
-    public void flush() {
-        call.flush();
+        return FirstAttempt.combine(owner(), this::offer, deadline, this::await);
     }
 
     /**
@@ -128,23 +146,86 @@ public final class KeyCall {
      */
     public Result await() throws ClientException {
         pin();
+        return result(retry(), this::lookUp);
+    }
+
+    private Frame retry() throws ClientException {
         Backoff backoff = new Backoff();
         Frame reply = drive();
-        while (reply instanceof Redirect redirect && redirect.reason() == RedirectReason.MOVED) {
+        while (isMoved(reply)) {
             movedInDoubt = isInDoubt();
             cluster.discovery().refresh(null, deadline);
             if (!backoff.pause(deadline)) {
-                throw timedOut("redirected: " + redirect.reason(), movedInDoubt);
+                throw timedOut("redirected: " + RedirectReason.MOVED, movedInDoubt);
             }
             call = toOwner();
             reply = drive();
         }
-        return result(reply);
+        return reply;
     }
 
-    /** As {@link #await} after the deadline: uses a reply that has arrived, and does not retry. */
-    Result collect() throws ClientException {
-        return result(lastReply());
+    private static boolean isMoved(@Nullable Frame reply) {
+        return reply instanceof Redirect redirect && redirect.reason() == RedirectReason.MOVED;
+    }
+
+    /** Retries until there is a definite response, and keeps it for {@link #conclude}. */
+    void retryAlone() throws ClientException {
+        enqueue(null);
+        call.flush();
+        response = retry();
+        call.presumeLeader();
+    }
+
+    /** Waits until the current attempt has ended, and returns whether the slot has moved. */
+    boolean awaitAttempt() throws ClientException {
+        if (response != null || deadline.isOver()) {
+            return false;
+        }
+        try {
+            Frame reply = call.drive(deadline, false);
+            response = isMoved(reply) ? null : reply;
+            return isMoved(reply);
+        } catch (ClientException e) {
+            throw withDoubt(e);
+        }
+    }
+
+    /** Returns whether {@link #conclude} needs the identity of {@link #name}. */
+    boolean needsLookup() {
+        return comparesIds() && !(response instanceof Granted && key != null);
+    }
+
+    /**
+     * Returns the result as {@link #await} does, or null if the call may make another attempt.
+     * After the deadline, it uses a reply that has arrived.
+     *
+     * @param names must have been looked up after the attempt ended
+     */
+    @Nullable Result conclude(Names names) throws ClientException {
+        if (response != null) {
+            return result(response, names);
+        } else if (deadline.isOver()) {
+            return result(lastReply(), names);
+        }
+        checkNameIfInDoubt(names);
+        return null;
+    }
+
+    RetryingCall request() {
+        return call;
+    }
+
+    SequenceRef name() {
+        return prepared.program().sequences().get(0);
+    }
+
+    @Nullable GroupRoute owner() {
+        return cluster.groupOf(prepared.program().slot());
+    }
+
+    /** Returns the request that makes a node parse the statement; null if no text is sent. */
+    @Nullable Compile parsing() {
+        return key != null ? null : new Compile(text.schema(), text.sql(), prepared.names());
     }
 
     /** Stops waiting for the reply. The key may still get its number. */
@@ -158,13 +239,16 @@ public final class KeyCall {
         }
         pinnedId = sequence.recentId();
         if (pinnedId == SequenceIdentity.UNKNOWN) {
-            pinnedId = lookUpId();
+            pinnedId = idOf(lookUp(name()));
         }
         pinned = true;
     }
 
-    private long lookUpId() throws ClientException {
-        SequenceIdentity now = identities.of(prepared.program().sequences().get(0), deadline);
+    private @Nullable SequenceIdentity lookUp(SequenceRef name) throws ClientException {
+        return identities.of(name, deadline);
+    }
+
+    private long idOf(@Nullable SequenceIdentity now) {
         if (now == null) {
             return SequenceIdentity.UNKNOWN;
         }
@@ -176,12 +260,20 @@ public final class KeyCall {
         return movedInDoubt || call.earlierAttemptUnknown();
     }
 
+    private boolean comparesIds() {
+        return isInDoubt() && pinnedId != SequenceIdentity.UNKNOWN;
+    }
+
+    private ClientException withDoubt(ClientException e) {
+        return isInDoubt() && e.retry() != Retry.UNKNOWN ? retryFailed(e) : e;
+    }
+
     private Frame drive() throws ClientException {
         Frame reply;
         try {
             reply = call.drive(deadline);
         } catch (ClientException e) {
-            throw isInDoubt() && e.retry() != Retry.UNKNOWN ? retryFailed(e) : e;
+            throw withDoubt(e);
         }
         return reply != null ? reply : lastReply();
     }
@@ -198,7 +290,7 @@ public final class KeyCall {
                 : timedOut(call.reason(), unknown);
     }
 
-    private Result result(Frame reply) throws ClientException {
+    private Result result(Frame reply, Names names) throws ClientException {
         if (reply instanceof Granted granted && key != null) {
             sequence.setRecentId(granted.sequenceId());
             if (isInDoubt()) {
@@ -216,7 +308,7 @@ public final class KeyCall {
                             ? List.of(Execute.NEW_KEY)
                             : List.of());
         }
-        checkNameIfInDoubt();
+        checkNameIfInDoubt(names);
         if (reply instanceof Result result) {
             return key == null
                     ? result
@@ -227,15 +319,15 @@ public final class KeyCall {
         throw isInDoubt() && !definite ? retryFailed(failure) : failure;
     }
 
-    private void checkNameIfInDoubt() throws ClientException {
-        if (!isInDoubt() || pinnedId == SequenceIdentity.UNKNOWN) {
+    private void checkNameIfInDoubt(Names names) throws ClientException {
+        if (!comparesIds()) {
             return;
         } else if (deadline.isOver()) {
             throw timedOut(call.reason(), true);
         }
         long id;
         try {
-            id = lookUpId();
+            id = idOf(names.of(name()));
         } catch (ClientException e) {
             throw deadline.isOver()
                     ? timedOut(
@@ -283,12 +375,14 @@ public final class KeyCall {
     }
 
     private RetryingCall toOwner() {
-        GroupRoute owner = cluster.groupOf(prepared.program().slot());
+        GroupRoute owner = owner();
+        routedTo = owner;
+        RetryingCall.Guard guard = () -> checkNameIfInDoubt(this::lookUp);
         if (key == null || owner == null) {
-            return RetryingCall.ofKey(cluster, owner, text, null, this::checkNameIfInDoubt);
+            return RetryingCall.ofKey(cluster, owner, text, null, guard);
         }
-        SequenceRef name = prepared.program().sequences().get(0);
+        SequenceRef name = name();
         NumberFor request = new NumberFor(owner.number(), name.schema(), name.name(), key);
-        return RetryingCall.ofKey(cluster, owner, request, text, this::checkNameIfInDoubt);
+        return RetryingCall.ofKey(cluster, owner, request, text, guard);
     }
 }

@@ -100,6 +100,21 @@ final class Node {
         silentUntilNanos = nanos;
     }
 
+    /**
+     * Closes a link to this node and returns true if a ping has been unanswered for too long. Sends
+     * a ping if none is in flight.
+     */
+    boolean closeIfSilent(Link used) {
+        long timeout = cluster.answerTimeoutNanos();
+        long now = System.nanoTime();
+        if (now - used.pingedSince(now) < timeout / 2) {
+            return false;
+        }
+        silentUntil(now + timeout);
+        used.close(new IOException("has not answered a ping for " + timeout / 2_000_000 + " ms"));
+        return true;
+    }
+
     /** Returns whether the node is marked as unresponsive, or connecting to it takes too long. */
     boolean isSilent() {
         long now = System.nanoTime();

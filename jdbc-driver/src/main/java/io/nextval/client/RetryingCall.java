@@ -202,6 +202,45 @@ final class RetryingCall {
         Exchange unused = send(deadline, true);
     }
 
+    /**
+     * As {@link #enqueue}, on the link of another call, so that the node reads the two requests in
+     * order. Sends nothing if that call's request was not sent. Never connects.
+     */
+    void follow(RetryingCall previous, Deadline deadline) {
+        Exchange before = previous.exchange;
+        node = previous.node;
+        reason = previous.reason;
+        if (before != null && before.lost() == null) {
+            attempts = Math.max(attempts, 1);
+            Exchange attempt = attemptOn(before.link);
+            attempt.away = true;
+            exchange = attempt;
+            before.link.enqueue(attempt, deadline);
+        }
+    }
+
+    @Nullable Exchange attempt() {
+        return exchange;
+    }
+
+    /** Stops waiting for the current attempt, unless it has ended. Its outcome is then unknown. */
+    void withdraw() {
+        Exchange sent = exchange;
+        if (sent != null && sent.link.abandon(sent)) {
+            abandoned++;
+            uncertain = true;
+            reason = node + " has not replied";
+            exchange = null;
+        }
+    }
+
+    /** Takes the node that has responded for the group's leader, unless a leader is known. */
+    void presumeLeader() {
+        if (group != null && group.leader() == null) {
+            group.leader(node);
+        }
+    }
+
     void flush() {
         Exchange sent = exchange;
         if (sent != null) {
@@ -214,10 +253,17 @@ final class RetryingCall {
      * then be called again.
      */
     @Nullable Frame drive(Deadline deadline) throws ClientException {
+        return drive(deadline, true);
+    }
+
+    /** Without {@code retries}, this makes no attempt, and returns null if it would need one. */
+    @Nullable Frame drive(Deadline deadline, boolean retries) throws ClientException {
         deadline.count();
         while (true) {
             failIfDown();
-            if (exchange == null && guard != null) {
+            if (exchange == null && !retries) {
+                return null;
+            } else if (exchange == null && guard != null) {
                 guard.beforeAttempt();
             }
             Exchange sent = exchange != null ? exchange : send(deadline, false);
@@ -231,7 +277,7 @@ final class RetryingCall {
                 if (reply == null && lost == null) {
                     suspect();
                     if (deadline.isOver()) {
-                        boolean unused = closeIfSilent(sent, System.nanoTime());
+                        boolean unused = node != null && node.closeIfSilent(sent.link);
                         return null;
                     }
                     watch(sent, deadline);
@@ -250,7 +296,7 @@ final class RetryingCall {
                 }
             }
             suspect();
-            if (!backoff.pause(deadline)) {
+            if (!retries || !backoff.pause(deadline)) {
                 return null;
             }
         }
@@ -528,10 +574,7 @@ final class RetryingCall {
         long timeout = cluster.answerTimeoutNanos();
         long now = System.nanoTime();
         Node at = node;
-        if (at == null || now - sent.sentNanos < timeout / 2) {
-            return;
-        }
-        if (closeIfSilent(sent, now)) {
+        if (at == null || now - sent.sentNanos < timeout / 2 || at.closeIfSilent(sent.link)) {
             return;
         }
         boolean elsewhere = now - sent.sentNanos >= timeout << Math.min(abandoned, DOUBLINGS_MAX);
@@ -542,27 +585,8 @@ final class RetryingCall {
             Node leader = group.leader();
             elsewhere = leader != null && leader != at;
         }
-        if (elsewhere && sent.link.abandon(sent)) {
-            abandoned++;
-            uncertain = true;
-            reason = at + " has not replied";
-            exchange = null;
+        if (elsewhere) {
+            withdraw();
         }
-    }
-
-    /**
-     * Closes the link and returns true if a ping has been unanswered for too long. Sends a ping if
-     * none is in flight.
-     */
-    private boolean closeIfSilent(Exchange sent, long now) {
-        long timeout = cluster.answerTimeoutNanos();
-        Node at = node;
-        if (at == null || now - sent.link.pingedSince(now) < timeout / 2) {
-            return false;
-        }
-        at.silentUntil(now + timeout);
-        sent.link.close(
-                new IOException("has not answered a ping for " + timeout / 2_000_000 + " ms"));
-        return true;
     }
 }
