@@ -22,6 +22,9 @@ import java.util.stream.Stream;
 
 /** Selects rows as {@link Document}s. Thread-safe. */
 public final class RowQueries {
+    /** Begins the problem of a row whose other columns were read. */
+    public static final String UNREADABLE_DATE = "its date cannot be read: ";
+
     private static final int DRAFT = 0;
     private static final int HIDDEN = 2;
 
@@ -151,7 +154,7 @@ public final class RowQueries {
         try {
             date = dates == null ? null : dates.read(row, 4);
         } catch (SQLException | RuntimeException e) {
-            problem = state == DRAFT ? null : "its date cannot be read: " + e.getMessage();
+            problem = state == DRAFT ? null : UNREADABLE_DATE + e.getMessage();
         }
         if (id == null) {
             id = new InvalidId(row.getString(1));

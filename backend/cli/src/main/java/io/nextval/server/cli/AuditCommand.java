@@ -3,6 +3,7 @@ package io.nextval.server.cli;
 import static java.util.Objects.requireNonNull;
 
 import io.nextval.server.cli.audit.Audit;
+import io.nextval.server.cli.audit.KeyOptions;
 import io.nextval.server.cli.backup.Definitions;
 import io.nextval.server.cli.backup.PrivateFile;
 import io.nextval.server.cli.documents.DocumentSource;
@@ -37,6 +38,7 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -57,7 +59,7 @@ import java.util.concurrent.Callable;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:Every document in the scope was checked, and there is no discrepancy.",
-            "1:There are discrepancies or unchecked documents, or a request to the cluster failed.",
+            "1:There are discrepancies, the audit could not decide something in the scope, or a request to the cluster failed.",
             "2:Invalid arguments, an unknown sequence, or unreadable documents.",
             ConnectionOptions.EXIT_HELP
         })
@@ -132,6 +134,19 @@ final class AuditCommand implements Callable<Integer> {
                             + " seconds; with 0, at once. Default: 120.")
     private int waitingSeconds = 120;
 
+    @Option(
+            names = "--ignore-keys",
+            description =
+                    "Compare no keys and no ids, for rows that have got new ones on purpose. The verdict says so.")
+    private boolean ignoreKeys;
+
+    @Option(
+            names = "--key-prefix",
+            paramLabel = "TEXT",
+            description =
+                    "What precedes a row's id in the keys of summarized numbers, as in invoice.code@shop, if no account shows it any more. Repeatable.")
+    private List<String> keyPrefixes = new ArrayList<>();
+
     AuditCommand(Streams streams, Map<String, String> environment) {
         this.streams = streams;
         this.environment = environment;
@@ -170,12 +185,10 @@ final class AuditCommand implements Callable<Integer> {
                             Duration.ofMinutes(openMinutes),
                             Duration.ofSeconds(waitingSeconds),
                             streams)) {
-                AuditReport report = audit.run(given);
+                AuditReport report = audit.run(given, new KeyOptions(ignoreKeys, keyPrefixes));
                 write(report, audit.now());
                 if (!report.passed()) {
                     streams.warn("nextval: " + report.findings());
-                } else if (!report.summaries().leftOut().isEmpty()) {
-                    streams.warn("nextval: warning: " + report.summaries().leftOut());
                 }
                 return report.passed() ? 0 : StartupException.EXIT_FAILURE;
             }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import static java.util.Objects.requireNonNull;
 
 import io.nextval.server.cli.audit.Audit;
+import io.nextval.server.cli.audit.KeyOptions;
 import io.nextval.server.cli.documents.DocumentColumns;
 import io.nextval.server.cli.documents.DocumentSource;
 import io.nextval.server.cli.documents.DocumentSources;
@@ -201,7 +202,7 @@ final class SummarizedAuditIT {
                 .lines()
                 .filter(line -> line.startsWith("discrepancy"))
                 .map(line -> line.split(",", -1))
-                .map(cells -> cells[3] + " " + cells[5])
+                .map(cells -> (cells[3] + " " + cells[5]).strip())
                 .sorted()
                 .toList();
     }
@@ -233,8 +234,8 @@ final class SummarizedAuditIT {
                 "k15~ | k15~26-15,2026-03-16,other~ | duplicate 15 | has number 15 too",
                 "15,2026-03-15 | 15,2026-03-16 | different date 15 | dated 2026-03-16, but the number was drawn for 2026-03-15",
                 "15,2026-03-15 | 15,2026-07-01 | different date 15 | dated 2026-07-01, but the number was drawn for 2026-03-15",
-                "15,k15~26-16,2026-03-16 | 16,k15~26-16,2026-03-15 | different date 11 | digest of the summarized numbers 11 to 30",
-                "k15~ | other~ | different key 11 | digest of the summarized numbers 11 to 30",
+                "15,k15~26-16,2026-03-16 | 16,k15~26-16,2026-03-15 | different date | digest of the summarized numbers 11 to 30",
+                "k15~ | other~ | different key | digest of the summarized numbers 11 to 30",
                 "k60~ | other~ | different key 60 | drawn with the key k60"
             })
     void findsEachKindOfDiscrepancy(String part, String instead, String problem, String detail)
@@ -282,8 +283,12 @@ final class SummarizedAuditIT {
                                     row(number),
                                     List.of(row(number), "", changed, changed).get(i % 4));
             LocalDate from = date(1).plusDays(random.nextInt(50));
+            // A missing document hides the keys of its range, even if it is outside the scope.
             String[] options = {
-                "--format=csv", "--from=" + from, "--to=" + from.plusDays(random.nextInt(40))
+                "--format=csv",
+                "--from=" + from,
+                "--to=" + from.plusDays(random.nextInt(40)),
+                "--ignore-keys=" + (i % 4 == 1)
             };
             Run whole = audit("whole", documents, options);
             Run summarized = audit("inv", documents, options);
@@ -295,9 +300,12 @@ final class SummarizedAuditIT {
     }
 
     @Test
-    void aMonthNeedsNoDocumentThatIsDatedBackIntoAnother() throws IOException {
+    void aMonthNeedsADocumentThatIsDatedBackIntoAnotherOnlyForTheKeys() throws IOException {
         String april = rows(31, 60).replace(row(40), "");
-        assertThat(audit("inv", april, "--from=2026-04-01").done().out())
+        Run run = audit("inv", april, "--from=2026-04-01");
+        assertThat(run.exitCode()).isOne();
+        assertThat(run.out()).contains("keys not compared", "--from 2026-03-30 --to 2026-04-30");
+        assertThat(audit("inv", april, "--from=2026-04-01", "--ignore-keys").done().out())
                 .contains("No gaps: 29 settled. " + AGREE);
         assertThat(
                         discrepancies(
@@ -310,22 +318,22 @@ final class SummarizedAuditIT {
     }
 
     @Test
-    void numbersThatMayLieOutsideTheScopeAreLeftOutAndNothingAgrees() throws IOException {
+    void numbersThatMayLieOutsideTheScopeFailTheAudit() throws IOException {
         Run run =
                 audit(
-                                "inv",
-                                rows(11, 20).replace(row(15), ""),
-                                "--from=2026-03-11",
-                                "--to=2026-03-20")
-                        .done();
+                        "inv",
+                        rows(11, 20).replace(row(15), ""),
+                        "--from=2026-03-11",
+                        "--to=2026-03-20");
+        assertThat(run.exitCode()).isOne();
         assertThat(words(run))
                 .contains(
-                        "Not every number is accounted for: 20 settled. The counts include 20 summarized numbers, of which some may lie outside the scope.",
-                        "without a document were left out: 11.",
+                        "The audit has failed; discrepancies: 0; summarized numbers that are undecided: 11.",
+                        "--from 2026-03-11 --to 2026-03-30",
                         "no document 15 15 1 may lie outside",
                         "no document 21 30 10 may lie outside")
                 .doesNotContain(AGREE);
-        assertThat(run.err()).contains("warning", "left out: 11");
+        assertThat(run.err()).contains("undecided: 11");
     }
 
     @Test
@@ -338,6 +346,21 @@ final class SummarizedAuditIT {
                                         "--to=2026-03-09",
                                         "--format=csv")))
                 .containsExactly("settled number without a document 5");
+    }
+
+    @Test
+    void keysThatTheAccountsLackFailWithAndWithoutSummaries() throws Exception {
+        run("CREATE SEQUENCE keyless WITH ACCOUNTS KEEP KEYS '1 second'");
+        run("SELECT nextval('keyless')");
+        run("SELECT settle('keyless', 1)");
+        assertThat(discrepancies(audit("keyless", "number,key\n1,k1\n", "--format=csv")))
+                .containsExactly("unknown key 1");
+
+        run("ALTER SEQUENCE keyless SUMMARIZE AFTER '1 second'");
+        awaitSummaries("keyless");
+
+        assertThat(discrepancies(audit("keyless", "number,key\n1,k1\n", "--format=csv")))
+                .containsExactly("unknown key 1");
     }
 
     @Test
@@ -455,7 +478,7 @@ final class SummarizedAuditIT {
                             }
                         });
         assertThat(report)
-                .contains("discrepancies: 0.", "left out: 1.", "run it again")
+                .contains("discrepancies: 0;", "undecided: 1.", "run it again")
                 .doesNotContain(AGREE);
     }
 
@@ -525,7 +548,8 @@ final class SummarizedAuditIT {
                                             new DocumentSource.File(
                                                     Path.of(file(documents)), null)),
                                     DocumentColumns.USUAL,
-                                    Set.of()));
+                                    Set.of()),
+                            KeyOptions.USUAL);
             StringWriter text = new StringWriter();
             report.write(ReportFormat.TEXT, audit.now(), text);
             return text.toString();

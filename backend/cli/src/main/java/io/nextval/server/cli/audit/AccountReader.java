@@ -3,6 +3,7 @@ package io.nextval.server.cli.audit;
 import static java.util.Objects.requireNonNull;
 
 import io.nextval.server.cli.backup.DumpPages;
+import io.nextval.server.cli.documents.FirstAccounts;
 import io.nextval.server.command.Summary;
 import io.nextval.server.monitoring.report.ReportScope;
 import io.nextval.server.monitoring.report.ReportedAccount;
@@ -11,6 +12,7 @@ import io.nextval.server.state.view.Account;
 import io.nextval.sql.Days;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SqlState;
+import io.nextval.sql.statement.AdvanceCounters.Position;
 
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +53,7 @@ final class AccountReader {
     private final DumpPages pages;
     private final SequenceDefinition definition;
     private final ReportScope scope;
+    private final FirstAccounts first;
     private final Consumer<ReportedAccount> to;
 
     /** The last number whose account was forgotten, for the counters that have one. */
@@ -71,17 +74,25 @@ final class AccountReader {
         List<ReportedAccount> run() throws SQLException;
     }
 
-    private record Counter(String series, long accounts, @Nullable Long forgotten) {}
+    private record Counter(
+            String series, long accounts, @Nullable Long forgotten, long value, boolean called) {}
 
+    /**
+     * Creates a reader.
+     *
+     * @param first gets the positions of the counters, and learns which have forgotten accounts
+     */
     AccountReader(
             Connection cluster,
             SequenceDefinition definition,
             ReportScope scope,
+            FirstAccounts first,
             Consumer<ReportedAccount> to) {
         this.cluster = cluster;
         this.pages = new DumpPages(cluster);
         this.definition = definition;
         this.scope = scope;
+        this.first = first;
         this.to = to;
     }
 
@@ -93,7 +104,7 @@ final class AccountReader {
                     query(
                             "SELECT forgotten_up_to FROM nextval.sequence_usage WHERE schema = ? AND name = ?",
                             row -> Optional.ofNullable(row.getObject(1, Long.class)))) {
-                upTo.ifPresent(number -> forgotten.put(List.of("", Days.NONE), number));
+                upTo.ifPresent(number -> addForgotten("", Days.NONE, number));
             }
             return;
         }
@@ -131,8 +142,12 @@ final class AccountReader {
         return forgotten.containsKey(List.of(series, period));
     }
 
-    boolean hasForgotten() {
-        return !forgotten.isEmpty();
+    boolean hasForgotten(ReportScope within) {
+        return forgotten.keySet().stream()
+                .anyMatch(
+                        counter ->
+                                within.includesCounter(
+                                        (String) counter.get(0), (Integer) counter.get(1)));
     }
 
     private boolean isClosed(int period) {
@@ -142,7 +157,7 @@ final class AccountReader {
     private void readPeriod(int period) throws SQLException {
         boolean all = definition.numbering().series() && scope.series().isEmpty();
         String sql =
-                "SELECT series, accounts, forgotten_up_to FROM nextval.series"
+                "SELECT series, accounts, forgotten_up_to, last_value, is_called FROM nextval.series"
                         + OF_SEQUENCE
                         + inPeriod(period)
                         + (all ? " AND series > ?" : isSeries(scope.series()))
@@ -157,7 +172,9 @@ final class AccountReader {
                                     new Counter(
                                             text(row, 1),
                                             row.getLong(2),
-                                            row.getObject(3, Long.class)),
+                                            row.getObject(3, Long.class),
+                                            row.getLong(4),
+                                            row.getBoolean(5)),
                             all || !after.isEmpty() ? arguments(after) : arguments());
             readCounters(page, period);
             after = page.isEmpty() ? "" : page.get(page.size() - 1).series();
@@ -180,9 +197,17 @@ final class AccountReader {
             }
             Long upTo = counters.get(i).forgotten();
             if (upTo != null) {
-                forgotten.put(List.of(counters.get(i).series(), period), upTo);
+                addForgotten(counters.get(i).series(), period, upTo);
             }
+            Counter counter = counters.get(i);
+            first.addCounter(
+                    new Position(counter.series(), period, counter.value(), counter.called()));
         }
+    }
+
+    private void addForgotten(String series, int period, long upTo) {
+        forgotten.put(List.of(series, period), upTo);
+        first.addForgotten(series, period);
     }
 
     private void readTogether(List<Counter> counters, int period) throws SQLException {

@@ -9,12 +9,12 @@ import io.nextval.server.cli.documents.DocumentJoin;
 import io.nextval.server.cli.documents.DocumentSource;
 import io.nextval.server.cli.documents.DocumentSources;
 import io.nextval.server.cli.documents.Documents;
+import io.nextval.server.cli.documents.FirstAccounts;
 import io.nextval.server.cli.documents.KnownNames;
 import io.nextval.server.cli.documents.Purpose;
 import io.nextval.server.cli.spill.Codec;
 import io.nextval.server.cli.spill.SpillFile;
 import io.nextval.server.cli.terminal.Streams;
-import io.nextval.server.command.Summary;
 import io.nextval.server.config.ServerVersion;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.monitoring.report.AuditReport;
@@ -125,7 +125,8 @@ public final class Audit implements Closeable {
      * Builds the report, which is valid until this object is closed. Without sources, it compares
      * nothing.
      */
-    public AuditReport run(DocumentSources.Given given) throws SQLException, IOException {
+    public AuditReport run(DocumentSources.Given given, KeyOptions keyOptions)
+            throws SQLException, IOException {
         long beganMillis = now().toEpochMilli();
         SourceProofs proofs = new SourceProofs();
         List<DocumentSource> sources = new ArrayList<>();
@@ -145,70 +146,89 @@ public final class Audit implements Closeable {
         List<String> read = proofs.describe();
         WaitingRows waiting = new WaitingRows(report, scope, waitingLimit, streams);
         waiting.check(documents.unnumbered());
-        TableRows tableRows = new TableRows(definition, scope, documents.unnumbered());
+        FirstAccounts first = new FirstAccounts(definition);
         KnownNames known = new KnownNames();
-        ProgressBar bar = bar("accounts");
-        AccountReader reader =
-                new AccountReader(
-                        cluster,
-                        definition,
-                        scope,
-                        account -> {
-                            join.add(account);
-                            if (tableRows.hasTables()) {
-                                tableRows.add(account);
-                            }
-                            Summary summary = account.summary();
-                            known.add(
-                                    account.series(),
-                                    summary == null ? account.key() : summary.lastKey());
-                            bar.update(++accounts);
-                        });
-        try {
-            reader.read();
-        } finally {
-            bar.clear();
-        }
+        AccountReader reader = readAccounts(first, known);
         if (!definition.equals(Definitions.of(cluster, scope.sequence()))) {
             throw new StartupException(
                     StartupException.EXIT_FAILURE,
                     "the sequence was renamed, altered or dropped during the audit; run the command again");
         }
+        TableRows tableRows = new TableRows(documents.unnumbered());
+        KeyComparison keys = new KeyComparison(tableRows, known, keyOptions);
         Comparison comparison =
                 new Comparison(
                         report,
                         scope,
                         join,
                         reader,
+                        keys,
                         tableRows,
                         waiting,
                         beganMillis,
                         openLimit.toMillis());
-        OldNumbers old = new OldNumbers(comparison, report, scope, definition, reader, tableRows);
-        try (RowFilter filter = new RowFilter(comparison)) {
+        OldNumbers old =
+                new OldNumbers(
+                        comparison,
+                        report,
+                        scope,
+                        definition,
+                        reader,
+                        first,
+                        tableRows.hasTables());
+        try (RowFilter filter = new RowFilter(comparison, old, first, known)) {
             documents.resolve(known, filter);
             visit(old, !sources.isEmpty());
-            filter.finish(old, report, scope);
+            filter.finish(report, scope);
         }
         old.endCounter();
         tableRows.addUnreadable(report);
+        keys.addUnchecked(report);
         if (!sources.isEmpty()) {
             comparison.describe(
                     sources.stream().map(DocumentSource::name).collect(Collectors.joining(", ")),
                     documents);
             old.describe();
-            tableRows.describe(report);
+            keys.describe(report);
             read.forEach(report::note);
             Stream.concat(join.remarks().stream(), documents.remarks().stream())
                     .forEach(remark -> report.note(remark + "."));
         }
-        if (reader.hasForgotten()) {
+        if (reader.hasForgotten(scope)) {
             if (!sources.isEmpty()) {
                 report.notCompared("the numbers whose accounts forget() has deleted");
             }
             report.note("Accounts that were deleted with forget() are not reported.");
         }
         return report;
+    }
+
+    /**
+     * Beside a described table, this reads the accounts outside the scope too. They show which of
+     * its rows are old, and under which names its numbers were drawn.
+     */
+    private AccountReader readAccounts(FirstAccounts first, KnownNames known) throws SQLException {
+        ProgressBar bar = bar("accounts");
+        AccountReader reader =
+                new AccountReader(
+                        cluster,
+                        definition,
+                        documents.unnumbered().isEmpty() ? scope : scope.unlimited(),
+                        first,
+                        account -> {
+                            first.add(account);
+                            known.add(account);
+                            if (scope.includesCounter(account.series(), account.period())) {
+                                join.add(account);
+                                bar.update(++accounts);
+                            }
+                        });
+        try {
+            reader.read();
+        } finally {
+            bar.clear();
+        }
+        return reader;
     }
 
     private void visit(DocumentJoin.Visitor comparison, boolean hasSources) {

@@ -3,6 +3,7 @@ package io.nextval.server.cli.audit;
 import io.nextval.server.cli.documents.Document;
 import io.nextval.server.cli.documents.DocumentJoin;
 import io.nextval.server.cli.documents.Documents;
+import io.nextval.server.cli.documents.SummarizedRange;
 import io.nextval.server.instruments.LogText;
 import io.nextval.server.monitoring.report.AuditReport;
 import io.nextval.server.monitoring.report.AuditReport.Finding;
@@ -25,6 +26,7 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
     static final String NO_DOCUMENT = "settled number without a document";
     static final String DIFFERENT_DATE = "different date";
     static final String DIFFERENT_KEY = "different key";
+    static final String UNKNOWN_KEY = "unknown key";
 
     private static final String NOT_DRAWN =
             "the number was not drawn since the sequence keeps accounts";
@@ -35,7 +37,7 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
     private final AccountReader reader;
     private final TableRows tableRows;
     private final WaitingRows waiting;
-    private final KeyedRanges keyedRanges = new KeyedRanges();
+    private final KeyComparison keyComparison;
 
     private final long beganMillis;
     private final OpenNumbers open;
@@ -45,7 +47,7 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
     private boolean documentIsVoid;
 
     /** The summarized range whose documents are arriving. */
-    private @Nullable RangeDocuments range;
+    private @Nullable SummarizedRange range;
 
     private @Nullable Document previous;
     private long wrongDocuments;
@@ -61,6 +63,7 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
             ReportScope scope,
             DocumentJoin join,
             AccountReader reader,
+            KeyComparison keyComparison,
             TableRows tableRows,
             WaitingRows waiting,
             long beganMillis,
@@ -69,6 +72,7 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
         this.scope = scope;
         this.join = join;
         this.reader = reader;
+        this.keyComparison = keyComparison;
         this.tableRows = tableRows;
         this.waiting = waiting;
         this.beganMillis = beganMillis;
@@ -116,7 +120,7 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
     @Override
     public void account(ReportedAccount account, boolean hasDocument) {
         open.pass(account);
-        keyedRanges.pass(account);
+
         if (account.summary() != null) {
             compare(range(account));
             range = null;
@@ -151,14 +155,14 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
         }
     }
 
-    private RangeDocuments range(ReportedAccount account) {
+    private SummarizedRange range(ReportedAccount account) {
         if (range == null) {
-            range = new RangeDocuments(account);
+            range = new SummarizedRange(scope.numbering(), account);
         }
         return range;
     }
 
-    private void compare(RangeDocuments summarized) {
+    private void compare(SummarizedRange summarized) {
         if (scope.includes(summarized.account())
                 || summarized
                         .documents()
@@ -166,7 +170,9 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
                                 document ->
                                         document.statedDay() != Days.NONE
                                                 && scope.includes(document.statedDay()))) {
-            new RangeComparison(this, keyedRanges, report, scope, summarized, beganMillis).run();
+            new RangeComparison(
+                            this, keyComparison, tableRows, report, scope, summarized, beganMillis)
+                    .run();
         } else {
             report.add(summarized.account());
             countOutside(summarized.documents().count());
@@ -250,10 +256,8 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
         boolean whole = account.state() != Account.State.SUMMARIZED;
         texts += document.code().isEmpty() || (!whole && account.code().isEmpty()) ? 0 : 1;
         dates += document.hasDateToCompare(account) ? 1 : 0;
-        boolean keyCompared =
-                whole
-                        && (!document.keyOrId().isEmpty()
-                                || tableRows.comparesKey(document, account));
+        KeyComparison.Match key = keyComparison.compare(document, account);
+        boolean keyCompared = whole && key != KeyComparison.Match.NOT_COMPARED;
         keys += keyCompared ? 1 : 0;
         notCompared.add(document, account, keyCompared);
         if (account.state() == Account.State.SKIPPED) {
@@ -281,14 +285,11 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
                     "settled number on a void document",
                     document,
                     "settled" + report.at(account.endedMillis(), account.endedBy()));
-        } else if (document.hasOtherKeyThan(account) || tableRows.hasOtherKey(document, account)) {
+        } else if (key == KeyComparison.Match.DIFFERENT) {
             add(DIFFERENT_KEY, document, "the number was drawn with the key " + account.key());
-        } else if (whole
-                && !document.key().isEmpty()
-                && account.key().isEmpty()
-                && !documentIsVoid) {
+        } else if (whole && key == KeyComparison.Match.UNKNOWN_TO_ACCOUNT && !documentIsVoid) {
             add(
-                    "unknown key",
+                    UNKNOWN_KEY,
                     document,
                     "the account has no key, so a retry would get a second number; nextval reconcile adds it");
         } else if (tableRows.lacksDate(document, account)) {
@@ -369,7 +370,7 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
                         scope.numbering().needsDate() ? "" : " (the sequence records none)",
                         keys));
         notCompared.describe(report, sources, join.declaredLineItems());
-        keyedRanges.describe(report);
+
         open.describe();
         if (previous != null) {
             report.note(

@@ -3,8 +3,11 @@ package io.nextval.server.cli.audit;
 import io.nextval.numbering.RowKey;
 import io.nextval.server.cli.documents.Document;
 import io.nextval.server.cli.documents.DocumentJoin;
+import io.nextval.server.cli.documents.FirstAccounts;
+import io.nextval.server.cli.documents.FirstAccounts.Age;
 import io.nextval.server.cli.documents.ForeignRow;
 import io.nextval.server.cli.documents.Takeover;
+import io.nextval.server.command.Summary;
 import io.nextval.server.instruments.LogText;
 import io.nextval.server.monitoring.report.AuditReport;
 import io.nextval.server.monitoring.report.AuditReport.Finding;
@@ -24,11 +27,11 @@ import java.util.Objects;
  * Nextval continues their numbers. It shows their gaps and duplicates, which are no discrepancies.
  * One thread.
  *
- * <p>A counter's old numbers lie before its first account, or in an <i>old range</i>: a skipped
- * range that {@code nextval attach} has recorded, or one before the first draw. The <i>seam</i> is
- * the last old number. It must be on a row if the counter has old rows, or if {@code nextval
- * attach} has seen some. A margin is no old range, and neither is a range that has a user's reason
- * and no rows, because both explain their numbers.
+ * <p>{@link FirstAccounts} says which rows are old. A counter's old numbers lie before its first
+ * account, or in an <i>old range</i>: a skipped range that {@code nextval attach} has recorded, or
+ * one before the first draw. The <i>seam</i> is the last old number. It must be on a row if the
+ * counter has old rows, or if {@code nextval attach} has seen some. A margin is no old range, and
+ * neither is a range that has a user's reason and no rows, because both explain their numbers.
  */
 final class OldNumbers implements DocumentJoin.Visitor {
     private static final String GAP = "gap at the takeover";
@@ -38,7 +41,8 @@ final class OldNumbers implements DocumentJoin.Visitor {
     private final ReportScope scope;
     private final SequenceDefinition definition;
     private final AccountReader reader;
-    private final TableRows tableRows;
+    private final FirstAccounts firstAccounts;
+    private final boolean hasTables;
     private final Examples rows = new Examples();
     private final Examples gaps = new Examples();
     private final Examples duplicates = new Examples();
@@ -49,6 +53,9 @@ final class OldNumbers implements DocumentJoin.Visitor {
     private @Nullable ReportedAccount ofLatest;
 
     private boolean latestIsOld;
+
+    /** The date of the document that has the first number of the next account. */
+    private int dayOfFirst = Days.NONE;
 
     /** What has been seen of one counter. */
     private static final class Counter {
@@ -74,21 +81,45 @@ final class OldNumbers implements DocumentJoin.Visitor {
             ReportScope scope,
             SequenceDefinition definition,
             AccountReader reader,
-            TableRows tableRows) {
+            FirstAccounts firstAccounts,
+            boolean hasTables) {
         this.to = to;
         this.report = report;
         this.scope = scope;
         this.definition = definition;
         this.reader = reader;
-        this.tableRows = tableRows;
+        this.firstAccounts = firstAccounts;
+        this.hasTables = hasTables;
     }
 
-    /** Counts a row with a foreign text if it is old, and returns whether it is. */
-    boolean leavesOut(ForeignRow row) {
-        boolean isOld = tableRows.isOld(row);
-        if (isOld) {
+    /** Takes a row with a foreign text unless it is certainly new, and returns whether it has. */
+    boolean takes(ForeignRow row) {
+        Age age = firstAccounts.ageOf(row);
+        if (age == Age.UNKNOWN && firstAccounts.hasIssued()) {
+            report.addUnchecked(
+                    new Finding(
+                            "row of unknown age",
+                            row.series(),
+                            Days.NONE,
+                            null,
+                            row.code(),
+                            row.rowKey(),
+                            row.where()
+                                    + ": "
+                                    + LogText.quoted(row.code())
+                                    + " does not fit the sequence's format, and nothing shows that the row is older than Nextval; if it is, exclude it with where in the table's description"));
+        } else if (age != Age.NEW) {
             rows.add(row.where());
             foreign.add(row.where() + " has " + LogText.quoted(row.code()));
+        }
+        return age != Age.NEW;
+    }
+
+    /** Takes a row that lacks its date or its series if it is old, and returns whether it is. */
+    boolean takesUnplaced(ForeignRow row) {
+        boolean isOld = firstAccounts.ageOf(row) == Age.OLD;
+        if (isOld) {
+            rows.add(row.where());
         }
         return isOld;
     }
@@ -97,7 +128,10 @@ final class OldNumbers implements DocumentJoin.Visitor {
     public void document(Document document, @Nullable ReportedAccount account) {
         Counter counter = counter(document);
         ofLatest = account;
-        latestIsOld = isOld(counter, document, account);
+        latestIsOld = isOld(document, account);
+        if (account != null && document.number() == account.number()) {
+            dayOfFirst = document.statedDay();
+        }
         if (!latestIsOld) {
             to.document(document, account);
             return;
@@ -116,7 +150,7 @@ final class OldNumbers implements DocumentJoin.Visitor {
 
     @Override
     public void duplicate(Document document, Document first) {
-        boolean isOld = isOld(counter(document), document, ofLatest);
+        boolean isOld = isOld(document, ofLatest);
         if (isOld) {
             rows.add(document.where());
             duplicates.add(shown(document) + " and " + first.where());
@@ -128,24 +162,14 @@ final class OldNumbers implements DocumentJoin.Visitor {
         }
     }
 
-    private boolean isOld(Counter counter, Document document, @Nullable ReportedAccount account) {
-        if (account == null) {
-            // The report lists a forgotten account, which also precedes the first one.
-            return !reader.isForgotten(counter.series, counter.period, document.number())
-                    && (tableRows.isOld(document) || endsTakeover(counter, document));
+    /** The user selects the rows of an export, so only a recorded takeover excuses one. */
+    private boolean isOld(Document document, @Nullable ReportedAccount account) {
+        if (account != null && account.state() != Account.State.SKIPPED) {
+            return false;
         }
-        return Takeover.isRecordedIn(account)
-                || (document.table() != Document.EXPORT && mayBeOld(counter, account));
-    }
-
-    /**
-     * A range ends at a step of the sequence, and the last old number may lie before the next step.
-     */
-    private boolean endsTakeover(Counter counter, Document document) {
-        ReportedAccount range = counter.range;
-        return range != null
-                && Takeover.isRecordedIn(range)
-                && isBefore(document.number(), range.last() + definition.increment());
+        return document.table() == Document.EXPORT
+                ? firstAccounts.isTakenOver(document)
+                : firstAccounts.isOld(document) || firstAccounts.seemsOld(document);
     }
 
     private static boolean mayBeOld(Counter counter, ReportedAccount account) {
@@ -163,15 +187,24 @@ final class OldNumbers implements DocumentJoin.Visitor {
             counter.range = account;
         } else {
             if (!explainsOldNumber(account)) {
-                if (scope.includes(account)) {
-                    checkSeam(counter, account);
+                int day = account.summary() == null ? account.day() : firstDay(account.summary());
+                if (scope.includes(account) && scope.includes(day)) {
+                    checkSeam(counter, account, day);
                 }
                 counter.precedesDraws = false;
             }
             counter.range = null;
         }
         counter.hasAccounts = true;
+        dayOfFirst = Days.NONE;
         to.account(account, hasDocument);
+    }
+
+    /** The date of a range's first number. Its earliest date may be that of a later one. */
+    private int firstDay(Summary range) {
+        return dayOfFirst >= range.firstDay() && dayOfFirst <= range.lastDay()
+                ? dayOfFirst
+                : range.firstDay();
     }
 
     /** Whether a user has settled or voided a number that the numbering has not drawn. */
@@ -181,18 +214,23 @@ final class OldNumbers implements DocumentJoin.Visitor {
                 && RowKey.parse(account.key()) == null;
     }
 
-    private void checkSeam(Counter counter, ReportedAccount first) {
+    private void checkSeam(Counter counter, ReportedAccount first, int day) {
         ReportedAccount range = counter.range;
         if (range != null && (counter.lastOld != null || Takeover.isRecordedIn(range))) {
-            requireRow(counter, range.last());
+            requireRow(counter, range.last(), day);
         } else if (!counter.hasAccounts && counter.lastOld != null) {
-            requireRow(counter, first.number() - definition.increment());
+            requireRow(counter, first.number() - definition.increment(), day);
         }
     }
 
-    private void requireRow(Counter counter, long seam) {
+    /**
+     * Reports a seam that is on no row.
+     *
+     * @param day that of Nextval's first number, if there is one
+     */
+    private void requireRow(Counter counter, long seam, int day) {
         Document last = counter.lastOld;
-        if (!tableRows.hasTables() || (last != null && !isBefore(last.number(), seam))) {
+        if (!hasTables || (last != null && !isBefore(last.number(), seam))) {
             return;
         }
         String code =
@@ -209,7 +247,15 @@ final class OldNumbers implements DocumentJoin.Visitor {
                                 + (last == null
                                         ? "no row has it"
                                         : "the old numbers end with " + shown(last))
-                                + "; give the audit the table that has it. If no document has it, "
+                                + ". If that row was archived, give the archive with "
+                                + (counter.range != null && Takeover.isRecordedIn(counter.range)
+                                        ? "--documents or "
+                                        : "")
+                                + "--table-file"
+                                + (day == Days.NONE
+                                        ? ""
+                                        : ", or audit --from " + Days.text(day + 1))
+                                + ". If no document has it, "
                                 + (counter.range == null
                                         ? "insert a cancelled document with this number"
                                         : "void it with a reason")));
@@ -236,7 +282,7 @@ final class OldNumbers implements DocumentJoin.Visitor {
     void endCounter() {
         Counter counter = current;
         if (counter != null && counter.range != null && counter.lastOld != null) {
-            requireRow(counter, counter.range.last());
+            requireRow(counter, counter.range.last(), Days.NONE);
         }
         current = null;
     }

@@ -1,6 +1,8 @@
 package io.nextval.server.cli.audit;
 
 import io.nextval.server.cli.documents.Document;
+import io.nextval.server.cli.documents.RangeDates;
+import io.nextval.server.cli.documents.SummarizedRange;
 import io.nextval.server.command.Summary;
 import io.nextval.server.monitoring.report.AuditReport;
 import io.nextval.server.monitoring.report.AuditReport.Finding;
@@ -13,7 +15,6 @@ import io.nextval.sql.Days;
 import org.jspecify.annotations.Nullable;
 
 import java.util.IntSummaryStatistics;
-import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 
@@ -23,17 +24,19 @@ import java.util.stream.IntStream;
  * <p>It rebuilds an account for each number from what the summary proves, so that {@link
  * Comparison} applies the rules of whole accounts. A number without a document is a discrepancy
  * only if it is certainly in the scope and was settled before the audit began. If the summary
- * cannot tell, the report lists the number as left out, and does not say that the documents agree.
+ * cannot tell, the number is undecided: the audit fails, and names what would decide it. So a
+ * summary never makes an audit pass.
  */
 final class RangeComparison {
     /** The limit on the dates that are tried for the text of a document without a date. */
     private static final int TEXT_DAYS_MAX = 366;
 
     private final Comparison comparison;
-    private final KeyedRanges keyedRanges;
+    private final KeyComparison keys;
+    private final TableRows tableRows;
     private final AuditReport report;
     private final ReportScope scope;
-    private final RangeDocuments range;
+    private final SummarizedRange range;
     private final ReportedAccount account;
     private final Summary summary;
     private final RangeDates dates;
@@ -46,21 +49,26 @@ final class RangeComparison {
     /** The documents in the scope. */
     private long compared;
 
+    /** Whether a missing or wrong document of this range already fails the audit. */
+    private boolean hasFailed;
+
     RangeComparison(
             Comparison comparison,
-            KeyedRanges keyedRanges,
+            KeyComparison keys,
+            TableRows tableRows,
             AuditReport report,
             ReportScope scope,
-            RangeDocuments range,
+            SummarizedRange range,
             long beganMillis) {
         this.comparison = comparison;
-        this.keyedRanges = keyedRanges;
+        this.keys = keys;
+        this.tableRows = tableRows;
         this.report = report;
         this.scope = scope;
         this.range = range;
         account = range.account();
         summary = range.summary();
-        dates = new RangeDates(scope.numbering(), range);
+        dates = range.compareDates();
         overlaps = scope.includes(account);
         cut = scope.cuts(account);
         recent = account.endedMillis() >= beganMillis;
@@ -82,7 +90,8 @@ final class RangeComparison {
                 comparison.countOutside(1);
             }
         }
-        if (overlaps) {
+        if (overlaps
+                && IntStream.range(0, range.size()).anyMatch(i -> scope.includes(dates.day(i)))) {
             findMissing();
             compareDates();
             compareKeys();
@@ -138,10 +147,21 @@ final class RangeComparison {
     private void compare(int index, Document document) {
         compared++;
         ReportedAccount single = single(index);
-        if (!comparison.agrees(document, single) || single.day() != Days.NONE) {
-            return;
+        if (!comparison.agrees(document, single)) {
+            hasFailed = true;
+        } else if (single.day() == Days.NONE) {
+            compareWithRange(document, single);
         }
-        if (dates.excludes(document)) {
+    }
+
+    /** Compares a document whose number has no known date with the dates of the whole range. */
+    private void compareWithRange(Document document, ReportedAccount single) {
+        if (tableRows.lacksDate(document, account)) {
+            comparison.add(
+                    Comparison.DIFFERENT_DATE,
+                    document,
+                    "it has no date, but " + range.name() + " were drawn for " + account.dates());
+        } else if (dates.excludes(document)) {
             comparison.add(
                     Comparison.DIFFERENT_DATE,
                     document,
@@ -159,7 +179,10 @@ final class RangeComparison {
                             + range.name()
                             + ", which were drawn for "
                             + account.dates());
+        } else {
+            return;
         }
+        hasFailed = true;
     }
 
     private boolean hasPossibleText(Document document) {
@@ -173,36 +196,36 @@ final class RangeComparison {
 
     private void findMissing() {
         IntSummaryStatistics certain = certainlyInScope();
-        int firstLeftOut = -1;
+        int firstUndecided = -1;
         for (int i = 0; i <= range.size(); i++) {
-            boolean leftOut = false;
+            boolean isUndecided = false;
             if (i < range.size() && range.document(i) == null && scope.includes(dates.day(i))) {
-                leftOut =
+                hasFailed = true;
+                isUndecided =
                         recent
                                 || (dates.day(i) == Days.NONE
                                         && (i < certain.getMin() || i > certain.getMax()));
-                if (!leftOut) {
+                if (!isUndecided) {
                     comparison.add(
                             Comparison.NO_DOCUMENT,
                             single(i),
                             "settled; it is among " + range.name());
                 }
             }
-            if (leftOut && firstLeftOut < 0) {
-                firstLeftOut = i;
-            } else if (!leftOut && firstLeftOut >= 0) {
+            if (isUndecided && firstUndecided < 0) {
+                firstUndecided = i;
+            } else if (!isUndecided && firstUndecided >= 0) {
                 report.summaries()
-                        .leaveOut(
+                        .addUndecided(
+                                "no document",
                                 account,
-                                range.number(firstLeftOut),
+                                range.number(firstUndecided),
                                 range.number(i - 1),
-                                i - firstLeftOut,
+                                i - firstUndecided,
                                 recent
                                         ? "may have been settled after the audit began; run it again"
-                                        : "may lie outside the scope; give the documents of "
-                                                + range.name()
-                                                + ", or widen the scope");
-                firstLeftOut = -1;
+                                        : "may lie outside the scope; " + howToWiden());
+                firstUndecided = -1;
             }
         }
     }
@@ -236,78 +259,131 @@ final class RangeComparison {
         if (!summary.hasDates()) {
             return;
         }
-        long undated =
-                range.documents().filter(document -> document.statedDay() == Days.NONE).count();
+        long dated =
+                range.documents().filter(document -> document.statedDay() != Days.NONE).count();
+        long undated = range.documents().count() - dated;
         if (dates.outcome() == RangeDates.Outcome.DIFFERENT) {
             comparison.countDates(Math.max(0, compared - undated));
-            addRange(Comparison.DIFFERENT_DATE, "dates");
+            addRange(Comparison.DIFFERENT_DATE, differ("dates"));
         } else if (dates.outcome() == RangeDates.Outcome.UNKNOWN) {
+            boolean isComplete = dated + undated == range.size();
             report.summaries()
                     .add(
                             undated > 0
                                     ? Uncompared.NO_DATES
-                                    : !range.isComplete()
-                                            ? Uncompared.DATES_OF_MISSING
-                                            : Uncompared.WRONG_DATES,
+                                    : isComplete
+                                            ? Uncompared.WRONG_DATES
+                                            : Uncompared.DATES_OF_MISSING,
                             account);
+            if (dated > 0) {
+                addUndecided(
+                        "dates not compared",
+                        undated > 0
+                                ? "the digest needs the date of each document; give all of them their dates"
+                                : "documents have dates that the range cannot have, so a difference may lie outside the scope; "
+                                        + howToWiden());
+            }
         } else if (undated == range.size()) {
             report.summaries().add(Uncompared.NO_DATES, account);
         }
     }
 
     private void compareKeys() {
-        Long digest = summary.keyDigest();
-        List<Document> keyed =
-                range.documents().filter(document -> !key(document).isEmpty()).toList();
-        if (digest == null) {
-            if (!keyed.isEmpty()) {
-                report.summaries().add(Uncompared.DRAWN_WITHOUT_KEYS, account);
+        if (keys.isIgnored()) {
+            if (summary.keyDigest() != null) {
+                report.summaries().add(Uncompared.IGNORED_KEYS, account);
             }
-        } else if (keyed.size() < range.size()) {
-            report.summaries()
-                    .add(
-                            keyed.size() < range.documents().count()
-                                    ? Uncompared.NO_KEYS
-                                    : Uncompared.KEYS_OF_MISSING,
-                            account);
-        } else if (keyed.stream().mapToLong(this::keyTerm).sum() == digest) {
-            comparison.countKeys(compared);
-            keyedRanges.agrees(range);
-        } else if (keyed.stream().allMatch(document -> document.rowKey().isEmpty())
-                || keyedRanges.mustAgree(range)) {
-            comparison.countKeys(compared);
-            addRange(Comparison.DIFFERENT_KEY, "keys");
+            return;
+        }
+        switch (keys.compare(range)) {
+            case SAME -> comparison.countKeys(compared);
+            case DIFFERENT -> {
+                comparison.countKeys(compared);
+                addRange(Comparison.DIFFERENT_KEY, differ("keys") + ". " + keys.advice(range));
+            }
+            case UNKNOWN_NAME ->
+                    addUndecided(
+                            "keys not compared",
+                            "the ids of the documents do not give the digest under any known prefix"
+                                    + (cut
+                                            ? ", and a difference may lie outside the scope; the range needs "
+                                                    + scope.optionsAround(account)
+                                            : "")
+                                    + ". "
+                                    + keys.advice(range));
+            case NOT_GIVEN -> report.summaries().add(Uncompared.NO_KEYS, account);
+            case PARTLY_GIVEN -> {
+                report.summaries().add(Uncompared.NO_KEYS, account);
+                addUndecided(
+                        "keys not compared",
+                        "the digest needs the key of each document; give all of them their keys, or add --ignore-keys");
+            }
+            case INCOMPLETE -> {
+                report.summaries().add(Uncompared.KEYS_OF_MISSING, account);
+                addUndecided(
+                        "keys not compared",
+                        "the digest needs documents that are missing, and lie outside the scope; "
+                                + howToWiden()
+                                + ", or add --ignore-keys");
+            }
+            case DRAWN_WITHOUT_KEYS -> checkUnknownKeys();
         }
     }
 
-    private static String key(Document document) {
-        return document.key().isEmpty() ? document.rowKey() : document.key();
+    /** Reports what the whole accounts would, although a summarized number takes no key. */
+    private void checkUnknownKeys() {
+        for (int i = 0; i < range.size(); i++) {
+            Document document = range.document(i);
+            if (document != null && !document.key().isEmpty() && isInScope(i, document)) {
+                comparison.add(
+                        Comparison.UNKNOWN_KEY,
+                        document,
+                        range.name()
+                                + " were drawn without keys; leave the keys out, or add --ignore-keys");
+            }
+        }
     }
 
-    /** The last key may be known. It was then compared directly, and is not reported twice. */
-    private long keyTerm(Document document) {
-        boolean known =
-                document.number() == account.last()
-                        && !summary.lastKey().isEmpty()
-                        && (document.rowKey().isEmpty()
-                                || !Document.rowKeyOf(summary.lastKey()).isEmpty());
-        return Summary.hashOfKey(document.number(), known ? summary.lastKey() : key(document));
+    private String differ(String what) {
+        return "the "
+                + what
+                + " of the documents do not give the digest of "
+                + range.name()
+                + ", so at least one of them differs"
+                + (cut
+                        ? ". It may lie outside the scope; the range needs "
+                                + scope.optionsAround(account)
+                        : "");
     }
 
-    private void addRange(String problem, String what) {
+    private String howToWiden() {
+        return "give the documents of "
+                + range.name()
+                + ", which need "
+                + scope.optionsAround(account);
+    }
+
+    /** Fails the audit for the whole range, unless a more exact finding already does. */
+    private void addUndecided(String problem, String detail) {
+        if (!hasFailed) {
+            hasFailed = true;
+            report.summaries()
+                    .addUndecided(
+                            problem,
+                            account,
+                            account.number(),
+                            account.last(),
+                            account.count(),
+                            detail);
+        }
+    }
+
+    /**
+     * The finding has no number, because the range's first document is no more suspect than any.
+     */
+    private void addRange(String problem, String detail) {
+        hasFailed = true;
         report.addDiscrepancy(
-                new Finding(
-                        problem,
-                        account.series(),
-                        account.period(),
-                        account.number(),
-                        account.firstCode(scope.numbering()),
-                        "",
-                        "the "
-                                + what
-                                + " of the documents do not give the digest of "
-                                + range.name()
-                                + ", so at least one of them differs"
-                                + (cut ? "; it may lie outside the scope" : "")));
+                new Finding(problem, account.series(), account.period(), null, "", "", detail));
     }
 }

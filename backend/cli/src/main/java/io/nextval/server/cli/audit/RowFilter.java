@@ -2,10 +2,13 @@ package io.nextval.server.cli.audit;
 
 import io.nextval.server.cli.documents.Document;
 import io.nextval.server.cli.documents.Documents;
+import io.nextval.server.cli.documents.FirstAccounts;
 import io.nextval.server.cli.documents.ForeignRow;
+import io.nextval.server.cli.documents.KnownNames;
 import io.nextval.server.cli.spill.Codec;
 import io.nextval.server.cli.spill.SpillFile;
 import io.nextval.server.monitoring.report.AuditReport;
+import io.nextval.server.monitoring.report.Counts;
 import io.nextval.server.monitoring.report.ReportScope;
 
 import java.io.Closeable;
@@ -28,6 +31,7 @@ final class RowFilter implements Documents.Sink, Closeable {
                     Codec.writeText(out, row.id());
                     Codec.writeText(out, row.rowKey());
                     out.put((byte) (row.lacksKey() ? 1 : 0));
+                    out.putInt(row.table());
                 }
 
                 @Override
@@ -39,15 +43,23 @@ final class RowFilter implements Documents.Sink, Closeable {
                             Codec.readText(in),
                             Codec.readText(in),
                             Codec.readText(in),
-                            in.get() != 0);
+                            in.get() != 0,
+                            in.getInt());
                 }
             };
 
     private final Comparison to;
+    private final OldNumbers old;
+    private final FirstAccounts first;
+    private final KnownNames known;
     private final RepeatedKeys keys = new RepeatedKeys();
     private final SpillFile<ForeignRow> foreign = new SpillFile<>(CODEC);
+    private long ofOtherSequences;
 
-    RowFilter(Comparison to) {
+    RowFilter(Comparison to, OldNumbers old, FirstAccounts first, KnownNames known) {
+        this.known = known;
+        this.old = old;
+        this.first = first;
         this.to = to;
     }
 
@@ -57,6 +69,8 @@ final class RowFilter implements Documents.Sink, Closeable {
             String number = row.code().isEmpty() ? Long.toString(row.number()) : row.code();
             keys.add(row.rowKey(), row.where(), row.series(), number, row.statedDay());
         }
+        first.addRow(row);
+        known.addGiven(row);
         to.document(row);
     }
 
@@ -70,18 +84,36 @@ final class RowFilter implements Documents.Sink, Closeable {
         if (!row.rowKey().isEmpty()) {
             keys.add(row.rowKey(), row.where(), row.series(), row.code(), row.day());
         }
+        first.addRow(row);
         foreign.add(row);
         return true;
     }
 
+    @Override
+    public boolean leavesOutUnplaced(ForeignRow row) {
+        return old.takesUnplaced(row);
+    }
+
+    @Override
+    public boolean leavesOutOfOtherSequence(ForeignRow row) {
+        ofOtherSequences++;
+        return true;
+    }
+
     /** Judges what it has collected, after the comparison has seen all accounts. */
-    void finish(OldNumbers old, AuditReport report, ReportScope scope) {
+    void finish(AuditReport report, ReportScope scope) {
         for (ForeignRow row : foreign) {
-            if (!scope.includes(row.series(), row.day()) || !old.leavesOut(row)) {
+            if (!scope.includes(row.series(), row.day()) || !old.takes(row)) {
                 boolean unused = to.foreignRow(row);
             }
         }
         keys.check(report, scope);
+        if (ofOtherSequences > 0) {
+            report.notCompared(
+                    Counts.of(ofOtherSequences, "row")
+                            + (ofOtherSequences == 1 ? " that fits" : " that fit")
+                            + " neither when nor the format");
+        }
     }
 
     @Override

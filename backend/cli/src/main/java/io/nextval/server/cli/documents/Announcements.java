@@ -116,9 +116,8 @@ final class Announcements implements Closeable {
         return document;
     }
 
-    /** A takeover has recorded every counter that has old rows, so any other counter is new. */
     private Document withOwnKey(Document document, boolean ofUnknownCounter, boolean isClosed) {
-        boolean seemsOld = ofUnknownCounter && !first.hasTakeover() && first.seemsOld(document);
+        boolean seemsOld = ofUnknownCounter && first.seemsOld(document);
         if (seemsOld || isClosed) {
             file.add(document, seemsOld ? PROBABLY_OLD : CLOSED);
             return document.as(keyed.newKey(document), Account.State.SETTLED);

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 
@@ -108,6 +109,11 @@ public final class DescribedTable implements DocumentSource {
         } catch (SQLException e) {
             return null;
         }
+    }
+
+    /** Returns the names that the keys of its rows may have, if no account shows one. */
+    public List<String> possibleNames() throws IOException {
+        return TableKeys.freshNames(this);
     }
 
     private static Connections lent(Connection connection) {

@@ -142,7 +142,10 @@ public record Document(
                 + " has number "
                 + number
                 + " too"
-                + RepeatedNumbers.explain(this, first);
+                + RepeatedNumbers.explain(this, first)
+                + (table != EXPORT && table == first.table
+                        ? "; if several sequences number this table, select the rows of each with where in its description"
+                        : "");
     }
 
     public boolean dateContradictsText() {
@@ -154,15 +157,22 @@ public record Document(
         return key.isEmpty() && table == EXPORT ? id : key;
     }
 
-    /** The bare id of a row matches the key that the driver's numbering has for that row. */
+    /** Whether an export has an integer for its key, which cannot be the UUID of a key column. */
+    public boolean hasSerialIdAsKey() {
+        return table == EXPORT && IdRange.isInteger(keyOrId().strip());
+    }
+
     public boolean hasOtherKeyThan(ReportedAccount account) {
+        return hasOtherKeyThan(account.key());
+    }
+
+    /** The bare id of a row matches the key that the driver's numbering has for that row. */
+    boolean hasOtherKeyThan(String drawn) {
         String given = keyOrId();
-        if (given.isEmpty()
-                || account.key().isEmpty()
-                || KeyedDraws.Call.isAttemptOf(given, account.key())) {
+        if (given.isEmpty() || drawn.isEmpty() || KeyedDraws.Call.isAttemptOf(given, drawn)) {
             return false;
         }
-        RowKey ofRow = RowKey.parse(account.key());
+        RowKey ofRow = RowKey.parse(drawn);
         return ofRow == null || !KnownNames.isSameId(ofRow.id(), given);
     }
 

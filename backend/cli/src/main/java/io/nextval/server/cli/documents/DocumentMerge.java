@@ -122,7 +122,7 @@ public final class DocumentMerge implements RecordSink, Closeable {
         counter.position = at;
         counter.latestDay = at.day();
         known.add(at.series(), "");
-        firstAccounts.addCounter(at.day());
+        firstAccounts.addCounter(at);
     }
 
     private CounterChoice choice(String series, int day) {
@@ -139,7 +139,9 @@ public final class DocumentMerge implements RecordSink, Closeable {
             accounts.add(of, entry);
         }
         Summary range = entry.summary();
-        firstAccounts.add(of, entry, known.addText(range == null ? entry.key() : range.lastKey()));
+        String key = range == null ? entry.key() : range.lastKey();
+        firstAccounts.add(
+                of, entry, known.addText(of.series(), numbering.periodStart(of.day()), key));
         if (range != null && range.keyDigest() != null) {
             summary.hasKeys = true;
             known.add(of.series(), range.lastKey());
@@ -155,7 +157,7 @@ public final class DocumentMerge implements RecordSink, Closeable {
     public MergeSummary merge(DocumentSources.Given given, PositionRule rule) throws IOException {
         try (Documents documents = new Documents()) {
             documents.read(given, definition, purpose, () -> {});
-            OldRows old = new OldRows(firstAccounts, this::isPassed, moves, join::add);
+            OldRows old = new OldRows(firstAccounts, definition, moves, join::add);
             documents.resolve(known, old);
             accounts.flush();
             announcements.survey(documents.unnumbered(), given.sources().size(), join);
@@ -197,20 +199,6 @@ public final class DocumentMerge implements RecordSink, Closeable {
         return summary;
     }
 
-    /** Whether the records have an account for every number that was drawn up to a document's. */
-    private boolean isPassed(Document document) {
-        CounterFacts counter = counters.get(choice(document.series(), document.day()));
-        return definition.accounts()
-                && (counter == null
-                        ? firstAccounts.precedesStart(document)
-                                || (!moves && firstAccounts.seemsOld(document))
-                        : counter.forgotten == null
-                                && CounterPositions.hasPassed(
-                                        counter.position,
-                                        document.number(),
-                                        definition.increment()));
-    }
-
     private String advice(Document ahead) {
         return "lies ahead, so the sequence would issue this number again; if it is right, first run SELECT advance("
                 + literal(name.toSql())
@@ -236,10 +224,11 @@ public final class DocumentMerge implements RecordSink, Closeable {
 
         private int firstDay = Integer.MAX_VALUE;
 
-        /** The range whose documents are being visited, and whether their dates gave its period. */
+        /** The range whose documents are being visited. */
         private @Nullable SummarizedRange range;
 
-        private boolean datesSelectPeriod;
+        private @Nullable Long documentBeforeRange;
+        private boolean hasOtherRows;
 
         Merger(PositionRule rule) {
             this.rule = rule;
@@ -270,54 +259,83 @@ public final class DocumentMerge implements RecordSink, Closeable {
             }
         }
 
+        private SummarizedRange range(CounterFacts counter, ReportedAccount account) {
+            if (range == null) {
+                range = new SummarizedRange(numbering, account);
+                documentBeforeRange = counter.lastDocument;
+            }
+            return range;
+        }
+
         private void addToRange(CounterFacts counter, Document document, ReportedAccount account) {
-            range = range == null ? new SummarizedRange(account) : range;
-            if (!range.has(document.number())) {
-                conflict(document, "lies between two steps of " + range.numbers());
-                return;
+            if (!range(counter, account).add(document)) {
+                conflict(document, "lies between two steps of " + range(counter, account).name());
             } else if (document.state() == Account.State.VOID) {
                 conflict(document, "is settled in the sequence, and void here");
             }
-            Long expected = range.next();
-            if (expected != null && expected != document.number()) {
-                counter.lacks(expected);
-            }
-            if (range.excludesDateOf(document)) {
-                summary.misdated++;
-                counter.doubtDate(evidence.misdated(document, range.dates()));
-            }
-            datesSelectPeriod |= evidence.dateSelectsPeriod(document);
-            range.add(document);
         }
 
         private void endRange(CounterFacts counter, ReportedAccount account) {
-            SummarizedRange ended = range == null ? new SummarizedRange(account) : range;
-            summary.settledWithoutDocument += ended.missing();
-            Long next = ended.next();
-            if (next != null) {
-                counter.lacks(next);
+            SummarizedRange ended = range(counter, account);
+            range = null;
+            summary.settledWithoutDocument += ended.missing().count();
+            counter.lastDocument = documentBeforeRange;
+            for (int i = 0; i < ended.size(); i++) {
+                Document document = ended.document(i);
+                if (document == null) {
+                    counter.lacks(ended.number(i));
+                } else {
+                    counter.lastDocument = document.number();
+                }
             }
-            if (ended.hasOtherKeys()) {
-                objections.conflict(
-                        shown(ended, account)
-                                + " were drawn with other keys than their documents have; at least one key differs");
+            if (ended.missing().count() < ended.size()) {
+                compareKeys(ended);
+                compareDates(counter, ended);
             }
-            if (ended.hasOtherDates()) {
+        }
+
+        /** As with a whole account, a row with another id or key is no reason to stop. */
+        private void compareKeys(SummarizedRange ended) {
+            Document last = ended.document(ended.size() - 1);
+            if (ended.compareKeys(known) != RangeKeys.Outcome.DIFFERENT
+                    && (last == null || !last.hasOtherKeyThan(ended.summary().lastKey()))) {
+                return;
+            }
+            String problem = shown(ended) + " were drawn with other keys than their documents have";
+            if (ended.documents()
+                            .allMatch(
+                                    document ->
+                                            !document.key().isEmpty()
+                                                    && !document.hasSerialIdAsKey())
+                    || !known.hasRowKeys()) {
+                objections.conflict(problem + "; at least one key differs");
+            } else if (!hasOtherRows) {
+                hasOtherRows = true;
+                summary.remarks.add("warning: run nextval audit, because " + problem);
+            }
+        }
+
+        private void compareDates(CounterFacts counter, SummarizedRange ended) {
+            RangeDates dates = ended.compareDates();
+            for (Document document : ended.documents().filter(dates::excludes).toList()) {
                 summary.misdated++;
-                if (datesSelectPeriod) {
+                counter.doubtDate(evidence.misdated(document, ended.dates()));
+            }
+            if (dates.hasHiddenDifference()) {
+                summary.misdated++;
+                if (ended.documents().anyMatch(evidence::dateSelectsPeriod)) {
                     counter.doubtDate(
                             new Doubt(
                                     Doubt.Kind.DATES,
-                                    shown(ended, account)
+                                    shown(ended)
                                             + " were drawn for other dates than their documents have; at least one date differs"));
                 }
             }
-            range = null;
-            datesSelectPeriod = false;
         }
 
-        private String shown(SummarizedRange numbers, ReportedAccount account) {
-            return numbers.numbers()
+        private String shown(SummarizedRange numbers) {
+            ReportedAccount account = numbers.account();
+            return numbers.name()
                     + " of "
                     + evidence.shown(choice(account.series(), account.period()));
         }

@@ -31,6 +31,23 @@ public final class Documents implements Closeable {
         default boolean foreignRow(ForeignRow row) {
             return foreignCode(row.where(), row.series(), row.day(), row.code(), "");
         }
+
+        /**
+         * Takes a numbered row of a {@link DescribedTable} that lacks its date or its series, after
+         * the table's other rows.
+         *
+         * @return true if it is an old row, which then does not count as unreadable
+         */
+        default boolean leavesOutUnplaced(ForeignRow row) {
+            return false;
+        }
+
+        /**
+         * As {@link #leavesOutUnplaced}, for a row that seems to have another sequence's number.
+         */
+        default boolean leavesOutOfOtherSequence(ForeignRow row) {
+            return false;
+        }
     }
 
     /**
@@ -65,7 +82,11 @@ public final class Documents implements Closeable {
         int described = 0;
         for (int i = 0; i < tables.size(); i++) {
             DocumentTable table = tables.get(i);
-            table.resolve(i, known, table.unnumbered() == null ? to : new RowIds(++described, to));
+            UnnumberedRows others = table.unnumbered();
+            table.resolve(i, known, others == null ? to : new RowIds(++described, to));
+            if (others != null) {
+                others.offerTo(to, described, table::addUnreadable);
+            }
         }
     }
 

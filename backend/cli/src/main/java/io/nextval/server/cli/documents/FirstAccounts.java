@@ -4,254 +4,298 @@ import io.nextval.numbering.RowKey;
 import io.nextval.server.command.AccountEntry;
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.command.Summary;
+import io.nextval.server.monitoring.report.ReportedAccount;
+import io.nextval.server.state.view.Account;
 import io.nextval.sql.Days;
 import io.nextval.sql.Numbering;
 import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.statement.AdvanceCounters.Position;
 
 import org.jspecify.annotations.Nullable;
 
-import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
+import java.util.HashSet;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
 
 /**
- * Knows where the accounts of a sequence begin, and so tells the rows that were numbered before
- * that, by hand or by an earlier system. The caller passes all counters and accounts first. One
- * thread.
+ * Decides for every command which rows are <i>old</i>: numbered before Nextval, by hand or by an
+ * earlier system. The caller first passes all counters and accounts, in any order. One thread.
+ *
+ * <p>A row with a number of the sequence is old if its counter shows that, see {@link
+ * #isOld(Document)}. A row that no counter can place is old if its key shows that, see {@link
+ * #ageOf}. Dates and ids count only where neither a key column nor the record of {@code nextval
+ * attach} decides.
  */
 public final class FirstAccounts {
     /** Until so many days after its end, a period commonly gets back-dated documents. */
     private static final int BACKDATED_DAYS_MAX = 90;
 
+    private static final int NEVER = Integer.MAX_VALUE;
+
     private final SequenceDefinition definition;
     private final Numbering numbering;
-    private final Map<Counter, First> counters = new HashMap<>();
-    private final int today = Days.of(LocalDate.now(ZoneOffset.UTC));
-    private @Nullable Integer latestPeriod;
-    private @Nullable Integer firstDay;
-    private long firstDrawMillis = Long.MAX_VALUE;
-    private long leastId = Long.MAX_VALUE;
-    private long greatestId = Long.MIN_VALUE;
-    private long greatestKeyedId = Long.MIN_VALUE;
+    private final Map<Counter, CounterStart> counters = new HashMap<>();
+
+    /** The earliest date among the accounts of each counter. */
+    private final Map<Counter, Integer> earliestDays = new HashMap<>();
+
+    /** The ids in the keys of the accounts. */
+    private final IdRange drawnIds = new IdRange();
+
+    /** The ids of the rows that Nextval has numbered, by {@link Document#table}. */
+    private final Map<Integer, IdRange> numberedIds = new HashMap<>();
+
+    private final Set<Integer> tablesWithKeylessRows = new HashSet<>();
+    private int earliestDay = NEVER;
+    private int firstDrawDay = NEVER;
+    private int takeoverDay = NEVER;
+    private int latestPeriod = Integer.MIN_VALUE;
+    private boolean hasIssued;
     private boolean hasInferredKeys;
 
-    /** When {@code nextval attach} first took over a counter; null if it has not. */
-    private @Nullable Integer takeoverDay;
+    /** What is known about a row that no counter can place. */
+    public enum Age {
+        OLD,
+        NEW,
+        UNKNOWN
+    }
 
     private record Counter(String series, int period) {}
-
-    /** The first number of a counter that has an account, and the earliest date of any. */
-    private static final class First {
-        long number;
-        @Nullable Integer day;
-
-        /** The skipped ranges that may have been taken over. */
-        final List<AccountEntry> ranges = new ArrayList<>(0);
-
-        First(long number) {
-            this.number = number;
-        }
-    }
 
     public FirstAccounts(SequenceDefinition definition) {
         this.definition = definition;
         this.numbering = definition.numbering();
     }
 
-    /** Takes the date of a counter, which may have no accounts. */
-    public void addCounter(int day) {
-        int period = numbering.periodStart(day);
-        latestPeriod = latestPeriod == null ? period : Math.max(latestPeriod, period);
+    /** Takes the position of a counter, which may have no accounts. */
+    public void addCounter(Position at) {
+        start(counter(at.series(), at.day())).setPosition(at);
     }
 
-    /**
-     * Takes an account, or the beginning of a range.
-     *
-     * @param counterDay any date of its counter
-     * @param day that of its document; {@link Days#NONE} if it has none
-     * @param drawnMillis 0 if it is unknown
-     * @param key null if the numbering has not drawn it
-     */
-    public void add(
-            String series,
-            int counterDay,
+    /** Notes that {@code forget} has deleted the first accounts of a counter. */
+    public void addForgotten(String series, int day) {
+        start(counter(series, day)).addForgotten();
+        hasIssued = true;
+    }
+
+    /** Takes an account of a cluster. */
+    public void add(ReportedAccount account) {
+        Counter counter = counter(account.series(), account.period());
+        Summary range = account.summary();
+        if (account.state() == Account.State.SKIPPED) {
+            long millis = Math.max(account.drawnMillis(), account.endedMillis());
+            addSkipped(counter, account.number(), account.last(), account.reason(), millis);
+        } else {
+            int day = range == null ? account.day() : range.firstDay();
+            RowKey key = RowKey.parse(range == null ? account.key() : range.lastKey());
+            addNumber(
+                    counter,
+                    account.number(),
+                    day,
+                    account.drawnMillis(),
+                    account.endedMillis(),
+                    key);
+        }
+    }
+
+    /** Takes an entry of a dump. Its margin begins where the accounts end, and so shows nothing. */
+    void add(CounterChoice of, AccountEntry entry, @Nullable RowKey key) {
+        Counter counter = counter(of.series(), of.day());
+        Summary range = entry.summary();
+        if (entry.kind() == AccountEntry.Kind.FORGOTTEN) {
+            addForgotten(of.series(), of.day());
+        } else if (entry.kind() == AccountEntry.Kind.SKIPPED) {
+            long millis = Math.max(entry.drawnMillis(), entry.endedMillis());
+            addSkipped(counter, entry.number(), entry.last(), entry.reason(), millis);
+        } else if (entry.kind() != AccountEntry.Kind.MARGIN) {
+            int day = range == null ? entry.day() : range.firstDay();
+            addNumber(counter, entry.number(), day, entry.drawnMillis(), entry.endedMillis(), key);
+        }
+    }
+
+    private void addSkipped(Counter counter, long first, long last, String reason, long millis) {
+        start(counter).addSkipped(first, last, reason);
+        if (reason.equals(Takeover.REASON)) {
+            takeoverDay = Math.min(takeoverDay, Days.ofMillis(millis));
+        }
+    }
+
+    private void addNumber(
+            Counter counter,
             long number,
             int day,
             long drawnMillis,
+            long endedMillis,
             @Nullable RowKey key) {
-        addCounter(counterDay);
-        First first =
-                counters.computeIfAbsent(counter(series, counterDay), any -> new First(number));
-        first.number = isBefore(number, first.number) ? number : first.number;
+        boolean isOldNumberThatAUserHasEnded = drawnMillis == 0 && endedMillis != 0 && key == null;
+        start(counter).addAccount(number, !isOldNumberThatAUserHasEnded);
+        hasIssued = true;
         if (day != Days.NONE) {
-            first.day = first.day == null ? day : Math.min(first.day, day);
-            firstDay = firstDay == null ? day : Math.min(firstDay, day);
+            earliestDays.merge(counter, day, Math::min);
+            earliestDay = Math.min(earliestDay, day);
         }
         if (drawnMillis != 0) {
-            firstDrawMillis = Math.min(firstDrawMillis, drawnMillis);
+            firstDrawDay = Math.min(firstDrawDay, Days.ofMillis(drawnMillis));
         }
-        hasInferredKeys |= key != null && !key.name().equals(RowKey.KEYED);
-        Long integer = key == null ? null : integer(key.id());
-        if (integer != null) {
-            leastId = Math.min(leastId, integer);
-            greatestId = Math.max(greatestId, integer);
+        if (key != null && !key.name().equals(RowKey.KEYED)) {
+            hasInferredKeys = true;
+            drawnIds.add(key.id());
         }
     }
 
-    /** Takes the time of a range that {@code nextval attach} has skipped. */
-    public void addTakeover(long millis) {
-        takeoverDay = takeoverDay == null ? dayOf(millis) : Math.min(takeoverDay, dayOf(millis));
+    /** Takes a row after all accounts, as evidence about the other rows of its table. */
+    public void addRow(Document row) {
+        if (row.table() == Document.EXPORT) {
+            return;
+        }
+        boolean isOld = isOld(row);
+        if (isOld && row.rowKey().isEmpty()) {
+            tablesWithKeylessRows.add(row.table());
+        } else if (!isOld && start(row).hasAccounts()) {
+            numberedIds.computeIfAbsent(row.table(), table -> new IdRange()).add(row.id());
+        }
     }
 
-    /** Takes the id of a row that was numbered under its own key, which does not contain the id. */
-    public void addKeyedId(String id) {
-        Long integer = integer(id);
-        greatestKeyedId = integer == null ? greatestKeyedId : Math.max(greatestKeyedId, integer);
+    /** As the other, for a row with a foreign text. */
+    public void addRow(ForeignRow row) {
+        if (row.lacksKey()) {
+            tablesWithKeylessRows.add(row.table());
+        }
     }
 
-    /** Takes an entry of a dump or a cluster. A margin begins where the accounts end. */
-    void add(CounterChoice counter, AccountEntry entry, @Nullable RowKey key) {
-        Summary range = entry.summary();
-        if (entry.kind() != AccountEntry.Kind.MARGIN) {
-            int day = range == null ? entry.day() : range.firstDay();
-            long drawnMillis = entry.kind() == AccountEntry.Kind.SKIPPED ? 0 : entry.drawnMillis();
-            add(counter.series(), counter.day(), entry.number(), day, drawnMillis, key);
+    /** Whether any number has an account, or has had one, other than as a skipped number. */
+    public boolean hasIssued() {
+        return hasIssued;
+    }
+
+    boolean knowsCounterOf(Document document) {
+        return counters.containsKey(counter(document.series(), document.day()));
+    }
+
+    /** Whether {@code nextval attach} has recorded a document's number as old. */
+    public boolean isTakenOver(Document document) {
+        return start(document).isTakenOver(document.number());
+    }
+
+    /** Whether a document's counter had passed its number before the counter's first account. */
+    boolean precedesAccounts(Document document) {
+        return start(document).precedesAccounts(document.number());
+    }
+
+    /**
+     * Whether a document's counter shows that it is old: {@code nextval attach} has taken over its
+     * number, or the counter had passed the number before its first draw.
+     */
+    public boolean isOld(Document document) {
+        return isTakenOver(document)
+                || precedesAccounts(document)
+                || start(document).wasSkippedBeforeFirstDraw(document.number());
+    }
+
+    /**
+     * Whether a document of a counter without accounts is probably old. It may also be new and
+     * back-dated, so the caller must not rely on that for a position. After a takeover it is new,
+     * because {@code nextval attach} records every counter that has old rows.
+     */
+    public boolean seemsOld(Document document) {
+        int day = document.statedDay() != Days.NONE ? document.statedDay() : document.day();
+        IdRange ids = numberedIds.getOrDefault(document.table(), drawnIds);
+        if (takeoverDay != NEVER || start(document).hasAccounts()) {
+            return false;
+        } else if (day == Days.NONE) {
+            return ids.beginsAfter(document.id());
+        } else if (earliestDay == NEVER) {
+            int today = Days.of(LocalDate.now(ZoneOffset.UTC));
+            return numbering.per() != Numbering.Per.NONE
+                    && numbering.periodEnd(numbering.periodStart(day)) < today - BACKDATED_DAYS_MAX;
         }
-        boolean isRecorded = entry.reason().equals(Takeover.REASON);
-        if (entry.kind() == AccountEntry.Kind.SKIPPED
-                && (isRecorded || Takeover.isUnexplained(entry.reason()))) {
-            Objects.requireNonNull(counters.get(counter(counter.series(), counter.day())))
-                    .ranges
-                    .add(entry);
-            if (isRecorded) {
-                addTakeover(Math.max(entry.drawnMillis(), entry.endedMillis()));
-            }
+        return day < earliestDay && !ids.endsBefore(document.id());
+    }
+
+    /**
+     * The age of a described table's row that no counter can place. A row that is dated before the
+     * numbering began may be new and back-dated, so it is old only if its id allows that.
+     */
+    public Age ageOf(ForeignRow row) {
+        IdRange ids = numberedIds.getOrDefault(row.table(), drawnIds);
+        int begin = beginning(row.series(), row.day());
+        boolean isOld;
+        if (predatesKeys(row) && (takeoverDay != NEVER || firstDrawDay == NEVER)) {
+            return Age.OLD;
+        } else if (!row.rowKey().isEmpty() && tablesWithKeylessRows.contains(row.table())) {
+            return Age.NEW; // nextval attach gives no key to a row that already has a number
+        } else if (row.day() == Days.NONE) {
+            isOld = predatesKeys(row) ? !ids.endsBefore(row.id()) : ids.beginsAfter(row.id());
+        } else if (row.day() > begin && isAfterFirstDraw(row.day())) {
+            return Age.NEW;
+        } else if (row.day() < begin || predatesKeys(row)) {
+            isOld = !ids.endsBefore(row.id());
+        } else {
+            isOld = !ids.beginsBefore(row.id());
         }
+        return isOld ? Age.OLD : Age.UNKNOWN;
+    }
+
+    /** Unless the numbering has inferred keys, it has numbered no row that lacks one. */
+    private boolean predatesKeys(ForeignRow row) {
+        return row.lacksKey() && !hasInferredKeys;
+    }
+
+    private boolean isAfterFirstDraw(int day) {
+        return firstDrawDay != NEVER
+                ? day > firstDrawDay
+                : takeoverDay == NEVER || day >= takeoverDay;
+    }
+
+    /**
+     * Whether a restore can leave out a row with a foreign text. It must not if the text may have a
+     * format that is newer than the records, because that number would be issued again.
+     */
+    boolean canLeaveOut(ForeignRow row) {
+        Age age = ageOf(row);
+        if (row.day() == Days.NONE) {
+            return age == Age.OLD
+                    || (!mayHaveNewerFormat(Days.NONE) && !drawnIds.endsBefore(row.id()));
+        }
+        return age != Age.NEW && (predatesKeys(row) || !mayHaveNewerFormat(row.day()));
+    }
+
+    /**
+     * Whether a row of an export, whose text fits no known format, is old. The text may be damaged,
+     * so the row must be dated before the day of its counter's first account.
+     */
+    boolean isOldText(String series, int day) {
+        int begin = beginning(series, day);
+        return day != Days.NONE && !mayHaveNewerFormat(day) && begin != NEVER && day < begin;
+    }
+
+    /** A new format begins only after the last period that has a counter, and after a takeover. */
+    boolean mayHaveNewerFormat(int day) {
+        return numbering.per() != Numbering.Per.NONE
+                && (day == Days.NONE
+                        || (numbering.periodStart(day) > latestPeriod
+                                && (takeoverDay == NEVER || day >= takeoverDay)));
+    }
+
+    /** The earliest date among the accounts of a counter, or else of the sequence. */
+    private int beginning(String series, int day) {
+        return earliestDays.getOrDefault(counter(series, day), earliestDay);
     }
 
     private Counter counter(String series, int day) {
         return new Counter(numbering.series() ? series : "", numbering.periodStart(day));
     }
 
-    private boolean isBefore(long number, long other) {
-        return definition.increment() > 0 ? number < other : number > other;
+    private CounterStart start(Counter counter) {
+        latestPeriod = Math.max(latestPeriod, counter.period);
+        return counters.computeIfAbsent(counter, first -> new CounterStart(definition));
     }
 
-    private static @Nullable Long integer(String id) {
-        return id.isEmpty() || id.length() > 18 || !id.chars().allMatch(c -> c >= '0' && c <= '9')
-                ? null
-                : (Long) Long.parseLong(id);
-    }
-
-    public boolean hasAccounts(Document document) {
-        return counters.containsKey(counter(document.series(), document.day()));
-    }
-
-    /** Whether no account of a document's counter has its number, or an earlier one. */
-    public boolean precedesAccounts(Document document) {
-        First first = counters.get(counter(document.series(), document.day()));
-        return first == null || isBefore(document.number(), first.number);
-    }
-
-    /** Whether {@code nextval attach} has taken over any counter. */
-    boolean hasTakeover() {
-        return takeoverDay != null;
-    }
-
-    /**
-     * Whether a document's number lies in a range that {@code nextval attach} has skipped.
-     *
-     * @param orAdvanced whether a range without a reason counts too, if the counter begins with it
-     */
-    boolean isTakenOver(Document document, boolean orAdvanced) {
-        First first = counters.get(counter(document.series(), document.day()));
-        if (first == null) {
-            return false;
-        }
-        for (AccountEntry range : first.ranges) {
-            if (!isBefore(document.number(), range.number())
-                    && !isBefore(range.last(), document.number())) {
-                return range.reason().equals(Takeover.REASON)
-                        || (orAdvanced && range.number() == first.number);
-            }
-        }
-        return false;
-    }
-
-    /** Whether a number is one that the sequence never reaches, such as the placeholder 0. */
-    public boolean precedesStart(Document document) {
-        return isBefore(document.number(), definition.start());
-    }
-
-    /**
-     * Whether a document of an unknown counter is probably older than all accounts. It may also be
-     * new and back-dated, so the caller must not rely on it for a position.
-     */
-    public boolean seemsOld(Document document) {
-        Long id = integer(document.id());
-        int day = document.statedDay() != Days.NONE ? document.statedDay() : document.day();
-        boolean hasIds = id != null && leastId <= greatestId;
-        if (day == Days.NONE) {
-            return id != null && hasIds && id < leastId;
-        } else if (firstDay == null) {
-            return numbering.per() != Numbering.Per.NONE
-                    && numbering.periodEnd(numbering.periodStart(day)) < today - BACKDATED_DAYS_MAX;
-        }
-        return day < firstDay && !(id != null && hasIds && id > greatestId);
-    }
-
-    /**
-     * Whether a row of an export, whose text fits no known format, is older than the accounts. The
-     * text may be damaged, so the row must be dated before the day of its counter's first account.
-     */
-    boolean isOldText(String series, int day) {
-        Integer begin = beginning(series, day);
-        return day != Days.NONE && !mayHaveNewerFormat(day) && begin != null && day < begin;
-    }
-
-    /**
-     * As {@link #isOldText}, for a row of a described table. Nothing has damaged its text, so it
-     * may be dated up to the day on which the numbering began. A row without a key is older than
-     * the key column, and so than any number that was drawn with a key.
-     *
-     * @param isCurrent whether these are all accounts of a running cluster, so that no format is
-     *     missing
-     */
-    public boolean isOldRow(ForeignRow row, boolean isCurrent) {
-        int day = row.day();
-        boolean hasDraws = firstDrawMillis != Long.MAX_VALUE;
-        if (row.lacksKey() && !hasInferredKeys && (takeoverDay != null || !hasDraws)) {
-            return true;
-        } else if (day == Days.NONE) {
-            Long id = integer(row.id());
-            long greatest = Math.max(greatestId, greatestKeyedId);
-            return (numbering.per() == Numbering.Per.NONE || takeoverDay != null)
-                    && (id == null || greatest == Long.MIN_VALUE || id < greatest);
-        } else if (takeoverDay != null && day < takeoverDay) {
-            return true;
-        }
-        Integer begin = beginning(row.series(), day);
-        return (isCurrent || !mayHaveNewerFormat(day))
-                && (begin == null || day <= begin || (hasDraws && day <= dayOf(firstDrawMillis)));
-    }
-
-    private static int dayOf(long millis) {
-        return Days.of(LocalDate.ofInstant(Instant.ofEpochMilli(millis), ZoneOffset.UTC));
-    }
-
-    private @Nullable Integer beginning(String series, int day) {
-        First first = counters.get(counter(series, day));
-        return first != null && first.day != null ? first.day : firstDay;
-    }
-
-    /** A new format begins only after the last period that has a counter. */
-    private boolean mayHaveNewerFormat(int day) {
-        return numbering.per() != Numbering.Per.NONE
-                && (latestPeriod == null || numbering.periodStart(day) > latestPeriod);
+    private CounterStart start(Document document) {
+        CounterStart start = counters.get(counter(document.series(), document.day()));
+        return start != null ? start : new CounterStart(definition);
     }
 }

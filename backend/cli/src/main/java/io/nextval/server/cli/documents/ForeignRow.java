@@ -1,12 +1,14 @@
 package io.nextval.server.cli.documents;
 
 /**
- * A row of a {@link DescribedTable} whose text the sequence gives to no number.
+ * A row of a {@link DescribedTable} that no counter can place, because the sequence gives its text
+ * to no number, or because it lacks its date or its series.
  *
  * @param where the row, as messages name it
  * @param day see {@code Days}; {@code Days.NONE} if it has no date
  * @param rowKey see {@link Document#rowKey}
  * @param lacksKey whether its table has a key column, and the row has nothing in it
+ * @param table see {@link Document#table}
  */
 public record ForeignRow(
         String where,
@@ -15,4 +17,21 @@ public record ForeignRow(
         String code,
         String id,
         String rowKey,
-        boolean lacksKey) {}
+        boolean lacksKey,
+        int table) {
+    /** A row whose table is set later. */
+    ForeignRow(
+            String where,
+            String series,
+            int day,
+            String code,
+            String id,
+            String rowKey,
+            boolean lacksKey) {
+        this(where, series, day, code, id, rowKey, lacksKey, Document.EXPORT);
+    }
+
+    ForeignRow inTable(int position) {
+        return new ForeignRow(where, series, day, code, id, rowKey, lacksKey, position);
+    }
+}

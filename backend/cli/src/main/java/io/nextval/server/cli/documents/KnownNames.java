@@ -1,19 +1,29 @@
 package io.nextval.server.cli.documents;
 
 import io.nextval.numbering.RowKey;
+import io.nextval.server.command.Summary;
+import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.server.state.value.CounterKeys;
 import io.nextval.server.state.value.KeyId;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 
-/** The series of a sequence and a sample of its keys, for {@link Spelling}. One thread. */
+/**
+ * The series of a sequence and a sample of its keys, for {@link Spelling} and {@link RangeKeys}.
+ * One thread.
+ */
 public final class KnownNames {
 
     private static final int KEYS_MAX = 50_000;
+    private static final int NAMES_MAX = 8;
 
     private final Set<String> series = new HashSet<>();
     private final Set<KeyId> keys = new HashSet<>();
@@ -21,7 +31,22 @@ public final class KnownNames {
     /** A sample of the ids in the keys of the driver's numbering. */
     private final Set<String> rowIds = new HashSet<>();
 
+    /** A sample of the names in those keys, for each series and for the whole sequence. */
+    private final Map<String, Set<String>> namesBySeries = new HashMap<>();
+
+    private final Set<String> names = new LinkedHashSet<>();
+    private final Set<List<Object>> countersWithRowKeys = new HashSet<>();
+    private final Set<String> sourcesWithUuids = new HashSet<>();
+    private boolean hasTableName;
     private boolean hasOtherKeys;
+
+    /** Adds the series of an account, and its key or the last key of its range. */
+    public void add(ReportedAccount account) {
+        Summary range = account.summary();
+        String key = range == null ? account.key() : range.lastKey();
+        add(account.series(), key);
+        addText(account.series(), account.period(), key);
+    }
 
     /** Adds a series with one of its keys, which may be empty. */
     public void add(String ofSeries, String key) {
@@ -29,17 +54,66 @@ public final class KnownNames {
         if (!key.isEmpty() && keys.size() < KEYS_MAX) {
             keys.add(CounterKeys.keyId(ofSeries, key));
         }
-        addText(key);
     }
 
     /** Notes the form of a key, and returns its parts; null unless the numbering made it. */
-    @Nullable RowKey addText(String key) {
+    @Nullable RowKey addText(String ofSeries, int period, String key) {
         RowKey ofRow = key.isEmpty() ? null : RowKey.parse(key);
         hasOtherKeys |= ofRow == null && !key.isEmpty();
         if (ofRow != null && rowIds.size() < KEYS_MAX) {
             rowIds.add(folded(ofRow.id()));
         }
+        if (ofRow != null) {
+            countersWithRowKeys.add(List.of(ofSeries, period));
+            hasTableName |= !ofRow.name().equals(RowKey.KEYED);
+            sample(names, ofRow.name());
+            sample(
+                    namesBySeries.computeIfAbsent(ofSeries, first -> new LinkedHashSet<>()),
+                    ofRow.name());
+        }
         return ofRow;
+    }
+
+    private static void sample(Set<String> sample, String name) {
+        if (sample.size() < NAMES_MAX) {
+            sample.add(name);
+        }
+    }
+
+    /** Adds a name that the keys of a table's rows may have, although no account shows it. */
+    public void addPossibleName(String name) {
+        names.add(name);
+    }
+
+    /** Whether an account shows the name of a table without a key column. */
+    boolean hasTableName() {
+        return hasTableName;
+    }
+
+    /** Takes each document of an export, before {@link #hasIdForUuid}. */
+    public void addGiven(Document document) {
+        if (document.table() == Document.EXPORT
+                && !sourcesWithUuids.contains(document.source())
+                && RowKey.isUuid(document.keyOrId().strip())) {
+            sourcesWithUuids.add(document.source());
+        }
+    }
+
+    /** Whether a document is of an export that has serial ids, and not a key column's UUIDs. */
+    public boolean hasIdForUuid(Document document) {
+        return document.hasSerialIdAsKey() && !sourcesWithUuids.contains(document.source());
+    }
+
+    /** The names under which the numbering may have drawn the numbers of a series. */
+    Set<String> rowKeyNames(String ofSeries) {
+        Set<String> all = new LinkedHashSet<>(namesBySeries.getOrDefault(ofSeries, Set.of()));
+        all.addAll(names);
+        return all;
+    }
+
+    /** Whether the driver's numbering has drawn numbers in the counter of an account. */
+    boolean hasRowKeys(ReportedAccount account) {
+        return countersWithRowKeys.contains(List.of(account.series(), account.period()));
     }
 
     /** Whether the driver's numbering has drawn numbers. */
@@ -61,7 +135,7 @@ public final class KnownNames {
         return one.equals(other) || folded(one).equals(folded(other));
     }
 
-    private static String folded(String id) {
+    static String folded(String id) {
         String text = id.stripTrailing();
         return RowKey.isUuid(text) ? text.toLowerCase(Locale.ROOT) : text;
     }

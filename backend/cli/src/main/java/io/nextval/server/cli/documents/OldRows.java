@@ -1,9 +1,10 @@
 package io.nextval.server.cli.documents;
 
+import io.nextval.sql.SequenceDefinition;
+
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /**
  * Keeps the rows that are older than a sequence's accounts out of a {@link DocumentMerge}. None of
@@ -11,7 +12,7 @@ import java.util.function.Predicate;
  */
 final class OldRows implements Documents.Sink {
     private final FirstAccounts first;
-    private final Predicate<Document> isPassed;
+    private final SequenceDefinition definition;
     private final boolean moves;
     private final Consumer<Document> to;
     private long count;
@@ -20,17 +21,16 @@ final class OldRows implements Documents.Sink {
     /**
      * Creates the filter.
      *
-     * @param isPassed whether a counter with accounts has left a document's number behind
      * @param moves false for a reconciliation, which gives accounts to the rows of any skipped
      *     range that {@code nextval attach} has not recorded
      */
     OldRows(
             FirstAccounts first,
-            Predicate<Document> isPassed,
+            SequenceDefinition definition,
             boolean moves,
             Consumer<Document> to) {
         this.first = first;
-        this.isPassed = isPassed;
+        this.definition = definition;
         this.moves = moves;
         this.to = to;
     }
@@ -38,13 +38,20 @@ final class OldRows implements Documents.Sink {
     /** The old document of an export passes, because it brings its key back. */
     @Override
     public void document(Document document) {
-        if (document.table() != Document.EXPORT
-                && (first.isTakenOver(document, moves)
-                        || (first.precedesAccounts(document) && isPassed.test(document)))) {
+        if (document.table() != Document.EXPORT && definition.accounts() && isOld(document)) {
             add(document.where());
         } else {
             to.accept(document);
         }
+    }
+
+    /** A restore moves a counter without accounts past a row that merely seems old. */
+    private boolean isOld(Document row) {
+        return moves
+                ? first.isOld(row)
+                : first.isTakenOver(row)
+                        || first.precedesAccounts(row)
+                        || (!first.knowsCounterOf(row) && first.seemsOld(row));
     }
 
     @Override
@@ -54,7 +61,17 @@ final class OldRows implements Documents.Sink {
 
     @Override
     public boolean foreignRow(ForeignRow row) {
-        return addIf(first.isOldRow(row, false), row.where());
+        return addIf(first.canLeaveOut(row), row.where());
+    }
+
+    @Override
+    public boolean leavesOutUnplaced(ForeignRow row) {
+        return addIf(first.ageOf(row) == FirstAccounts.Age.OLD, row.where());
+    }
+
+    @Override
+    public boolean leavesOutOfOtherSequence(ForeignRow row) {
+        return !first.mayHaveNewerFormat(row.day()) || first.canLeaveOut(row);
     }
 
     private boolean addIf(boolean isOld, String where) {

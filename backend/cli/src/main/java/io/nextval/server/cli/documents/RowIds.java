@@ -18,6 +18,6 @@ record RowIds(int table, Documents.Sink to) implements Documents.Sink {
 
     @Override
     public boolean foreignRow(ForeignRow row) {
-        return to.foreignRow(row);
+        return to.foreignRow(row.inTable(table));
     }
 }

@@ -4,112 +4,115 @@ import static java.util.Objects.requireNonNull;
 
 import io.nextval.server.command.Summary;
 import io.nextval.server.monitoring.report.ReportedAccount;
-import io.nextval.server.state.value.Grid;
 import io.nextval.sql.Days;
+import io.nextval.sql.Numbering;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
 /**
- * Compares one summarized range with its documents, which come in the order of the sequence, for a
- * {@link DocumentMerge}. A digest can be compared only if every number has a document with a date,
- * or with a key. One thread.
+ * A summarized range with the first document of each of its numbers, of which there are at most
+ * {@link Summary#NUMBERS_MAX}. Every command compares a summary through this class, {@link
+ * RangeDates} and {@link RangeKeys}. The numbers have the indexes 0 to {@code size() - 1}. One
+ * thread.
  */
-final class SummarizedRange {
+public final class SummarizedRange {
+    private final Numbering numbering;
     private final ReportedAccount account;
-    private final Summary summary;
+    private final @Nullable Document[] documents;
+
+    /** The sequence's increment when the range was summarized. */
     private final long step;
 
-    /** The number after the last document; null at the end of the range. */
-    private @Nullable Long next;
-
-    private long documents;
-    private long dates;
-    private long dateDigest;
-    private long keys;
-    private long keyDigest;
-
-    SummarizedRange(ReportedAccount account) {
+    public SummarizedRange(Numbering numbering, ReportedAccount account) {
+        this.numbering = numbering;
         this.account = account;
-        this.summary = requireNonNull(account.summary());
-        this.next = account.number();
-        long steps = account.count() - 1;
+        documents = new @Nullable Document[Math.toIntExact(account.count())];
         long distance = account.last() - account.number();
-        if (steps == 0) {
-            this.step = 1;
-        } else {
-            this.step =
-                    account.last() > account.number()
-                            ? Long.divideUnsigned(distance, steps)
-                            : -Long.divideUnsigned(-distance, steps);
+        step =
+                size() == 1
+                        ? 1
+                        : account.last() > account.number()
+                                ? Long.divideUnsigned(distance, size() - 1L)
+                                : -Long.divideUnsigned(-distance, size() - 1L);
+    }
+
+    public ReportedAccount account() {
+        return account;
+    }
+
+    public Summary summary() {
+        return requireNonNull(account.summary());
+    }
+
+    public int size() {
+        return documents.length;
+    }
+
+    public long number(int index) {
+        return account.number() + index * step;
+    }
+
+    /** Takes a document from within the range; false if it lies between two of its numbers. */
+    public boolean add(Document document) {
+        long distance = document.number() - account.number();
+        int index =
+                (int)
+                        (step > 0
+                                ? Long.divideUnsigned(distance, step)
+                                : Long.divideUnsigned(-distance, -step));
+        if (number(index) != document.number()) {
+            return false;
         }
+        documents[index] = document;
+        return true;
     }
 
-    /** False if a number within the range lies between two of its steps. */
-    boolean has(long number) {
-        return new Grid(account.number(), step).has(number);
+    /** Null if the number has no document. */
+    public @Nullable Document document(int index) {
+        return documents[index];
     }
 
-    /** The first number after the documents so far; null if there is none. */
-    @Nullable Long next() {
-        return next;
+    public Stream<Document> documents() {
+        return Arrays.stream(documents).filter(Objects::nonNull);
     }
 
-    /** Takes the document of a number that the range {@link #has}. */
-    void add(Document document) {
-        long number = document.number();
-        next = number == account.last() ? null : (Long) (number + step);
-        documents++;
-        if (document.statedDay() != Days.NONE && !excludesDateOf(document)) {
-            dates++;
-            dateDigest += Summary.hashOfDate(number, document.statedDay());
-        }
-        if (!document.key().isEmpty()) {
-            keys++;
-            keyDigest += Summary.hashOfKey(number, document.key());
-        }
+    /** The indexes of the numbers without a document. */
+    public IntStream missing() {
+        return IntStream.range(0, size()).filter(index -> documents[index] == null);
     }
 
-    /** How many numbers have no document so far. */
-    long missing() {
-        return account.count() - documents;
+    /** Compares the dates, after the last document. */
+    public RangeDates compareDates() {
+        return new RangeDates(numbering, this);
     }
 
-    /** Whether the document's date lies outside those of the range. */
-    boolean excludesDateOf(Document document) {
-        int day = document.statedDay();
-        return hasExactDates()
-                && day != Days.NONE
-                && (day < summary.firstDay() || day > summary.lastDay());
+    /** Compares the keys, after the last document. */
+    public RangeKeys.Outcome compareKeys(KnownNames known) {
+        return new RangeKeys(this, known).compare();
     }
 
-    /** Whether a date differs, although {@link #excludesDateOf} found none. */
-    boolean hasOtherDates() {
-        return hasExactDates() && dates == account.count() && dateDigest != summary.dateDigest();
+    /** Whether a date lies between the earliest and the latest date of the range. */
+    public boolean spans(int day) {
+        return summary().hasDates() && day >= summary().firstDay() && day <= summary().lastDay();
     }
 
-    boolean hasOtherKeys() {
-        Long known = summary.keyDigest();
-        return known != null && keys == account.count() && keyDigest != known;
+    /** The range in a sentence, as in "the summarized numbers 1 to 500". */
+    public String name() {
+        return size() == 1
+                ? "the summarized number " + account.number()
+                : "the summarized numbers " + account.number() + " to " + account.last();
     }
 
-    /** Accounts that were restored from bare texts have only the first day that fits. */
-    private boolean hasExactDates() {
-        return summary.hasDates()
-                && (account.drawnMillis() != 0
-                        || (summary.firstDay() != account.period()
-                                && Days.date(summary.firstDay()).getDayOfMonth() != 1));
-    }
-
-    /** The numbers, as messages name them. */
-    String numbers() {
-        return "the summarized numbers " + account.number() + " to " + account.last();
-    }
-
-    /** The dates, as messages name them. */
+    /** The dates in a sentence. */
     String dates() {
         return "a date from "
-                + Days.text(summary.firstDay())
+                + Days.text(summary().firstDay())
                 + " to "
-                + Days.text(summary.lastDay());
+                + Days.text(summary().lastDay());
     }
 }

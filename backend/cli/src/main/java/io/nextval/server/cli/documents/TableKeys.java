@@ -192,6 +192,14 @@ final class TableKeys implements DocumentJoin.Visitor {
         return RowKey.withGeneration(fresh, generation);
     }
 
+    /** Returns the names that the numbering or a restore gives a table without numbers. */
+    static List<String> freshNames(DescribedTable table) throws IOException {
+        Origin origin = table.origin();
+        return origin == null
+                ? List.of(madeUp(table.table()))
+                : List.of(origin.fresh(), madeUp(table.table()));
+    }
+
     /** The digest in a name identifies the table, however a mapping spells the rest. */
     private static boolean isAt(Origin origin, String name) {
         return RowKey.withoutGeneration(name).equals(origin.fresh())

@@ -3,12 +3,14 @@ package io.nextval.server.cli.documents;
 import io.nextval.server.cli.spill.Codec;
 import io.nextval.server.cli.spill.SpillFile;
 import io.nextval.server.text.PlainText;
+import io.nextval.sql.Days;
 
 import java.io.Closeable;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The rows of a {@link DescribedTable} that give no document. One thread. */
@@ -39,6 +41,8 @@ public final class UnnumberedRows implements Closeable {
     private final SpillFile<Row> waiting = new SpillFile<>(CODEC);
     private final SpillFile<Row> blank = new SpillFile<>(CODEC);
     private final SpillFile<Row> unreadable = new SpillFile<>(CODEC);
+    private final SpillFile<Row> unplaced = new SpillFile<>(CODEC);
+    private final SpillFile<Row> ofOtherSequences = new SpillFile<>(CODEC);
     private long drafts;
 
     /**
@@ -64,6 +68,36 @@ public final class UnnumberedRows implements Closeable {
 
     void addUnreadable(Row row) {
         unreadable.add(row);
+    }
+
+    /** Takes a numbered row that lacks the date or the series which selects its counter. */
+    void addUnplaced(Row row) {
+        unplaced.add(row);
+    }
+
+    /** Takes a numbered row that fits neither the table's condition nor the sequence's format. */
+    void addOfOtherSequence(Row row) {
+        ofOtherSequences.add(row);
+    }
+
+    /** Offers the rows of the two methods above to a sink, and passes on those that it refuses. */
+    void offerTo(Documents.Sink sink, int table, Consumer<Row> refused) {
+        for (Row row : unplaced) {
+            if (!sink.leavesOutUnplaced(foreign(row, Days.NONE, table))) {
+                refused.accept(row);
+            }
+        }
+        for (Row row : ofOtherSequences) {
+            if (!sink.leavesOutOfOtherSequence(foreign(row, row.day(), table))) {
+                refused.accept(row);
+            }
+        }
+    }
+
+    private ForeignRow foreign(Row row, int day, int table) {
+        boolean lacksKey = source.hasKeyColumn() && row.rowKey().isEmpty();
+        return new ForeignRow(
+                where(row), row.series(), day, "", row.id(), row.rowKey(), lacksKey, table);
     }
 
     void addDraft() {
@@ -110,6 +144,12 @@ public final class UnnumberedRows implements Closeable {
         if (waiting.size() > 0) {
             lines.add(remark("final rows that wait for their numbers", waiting.size()));
         }
+        if (ofOtherSequences.size() > 0) {
+            lines.add(
+                    remark(
+                            "rows that fit neither when nor the format, left out",
+                            ofOtherSequences.size()));
+        }
         if (drafts > 0) {
             lines.add(remark("drafts, left out", drafts));
         }
@@ -138,5 +178,7 @@ public final class UnnumberedRows implements Closeable {
         waiting.close();
         blank.close();
         unreadable.close();
+        unplaced.close();
+        ofOtherSequences.close();
     }
 }

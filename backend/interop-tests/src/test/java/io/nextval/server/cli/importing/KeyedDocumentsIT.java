@@ -79,9 +79,9 @@ final class KeyedDocumentsIT extends InvoiceDrill {
         drill.dump();
         describe("invoice");
 
-        assertThat(drill.audit(0))
+        assertThat(drill.audit(1))
                 .contains("Not compared: the keys of 1 document", "add key-column")
-                .doesNotContain("another id");
+                .doesNotContain("different key");
         assertThat(drill.restore(0)).contains("add key-column");
     }
 
@@ -221,7 +221,7 @@ final class KeyedDocumentsIT extends InvoiceDrill {
             }
         }
         summarize();
-        assertThat(drill.audit(0)).contains("keys: 6", "digest has other keys: 1 to 3");
+        assertThat(drill.audit(0)).contains("keys: 9", AGREE);
 
         db("UPDATE invoice SET token = '" + token(70) + "' WHERE id = 7");
         assertThat(drill.audit(1))

@@ -148,11 +148,13 @@ final class TableAuditIT {
     }
 
     @Test
-    void saysThatANumberWasDrawnForAnotherRow() throws SQLException {
+    void aNumberThatWasDrawnForAnotherRowIsADiscrepancy() throws SQLException {
         Sql.execute(database, "UPDATE invoice SET id = 40");
 
-        assertThat(run(0, "audit"))
-                .contains("drawn for a row with another id", "(id=40) has the number of id 11")
+        assertThat(run(1, "audit"))
+                .contains("(id=40): the number was drawn with the key invoice.code@shop:11");
+        assertThat(run(0, "audit", "--ignore-keys"))
+                .contains("Not compared: the keys of 1 document")
                 .doesNotContain(AGREE);
     }
 

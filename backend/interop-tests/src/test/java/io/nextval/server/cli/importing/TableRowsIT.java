@@ -49,6 +49,59 @@ final class TableRowsIT extends InvoiceDrill {
         }
     }
 
+    /** Describes the invoices and the credit notes of one table by their conditions alone. */
+    private String describeKindsByWhen(String invoiceFormat, String creditFormat) throws Exception {
+        String invoices = "";
+        for (String kind : List.of("credit", "invoice")) {
+            drill.sql(
+                    "CREATE SEQUENCE %s PER YEAR FORMAT '%s' WITH ACCOUNTS"
+                            .formatted(kind, kind.equals("credit") ? creditFormat : invoiceFormat));
+            invoices =
+                    drill.describe(
+                            kind,
+                            "database = " + database,
+                            "sequence = " + kind,
+                            "table = invoice",
+                            "number-column = code",
+                            "date-column = issued",
+                            "when = kind = '" + kind + "'");
+        }
+        insert(1, 2, 3, 4);
+        db("UPDATE invoice SET kind = 'credit' WHERE id = 3");
+        drill.number();
+        drill.dump();
+        return invoices;
+    }
+
+    @Test
+    void aRowThatFitsNeitherWhenNorTheFormatIsOfAnotherSequence() throws Exception {
+        String invoices = describeKindsByWhen("INV-{YYYY}-{N}", "CN-{YYYY}-{N}");
+
+        assertThat(drill.runWith(0, "audit", invoices))
+                .contains("No gaps: 3 settled.", "1 row that fits neither when nor the format");
+        drill.restore(0);
+
+        db("UPDATE invoice SET kind = 'paid' WHERE id = 1"); // so when does not select the sequence
+        assertThat(drill.runWith(1, "audit", invoices, "--waiting-seconds=0")).contains("(id=3)");
+    }
+
+    @Test
+    void aRestoreKeepsSuchARowIfItMayHaveANewerFormat() throws Exception {
+        describeKindsByWhen("INV-{YYYY}-{N}", "CN-{YYYY}-{N}");
+        db(
+                "INSERT INTO invoice (id, kind, issued, code) VALUES (5, 'paid', '2099-01-01', 'NEW/1')");
+
+        assertThat(drill.restore(2)).contains("(id=5)", "with where", "--changes");
+    }
+
+    @Test
+    void oneNumberOnTwoKindsOfRowsNamesWhereAsTheRemedy() throws Exception {
+        String invoices = describeKindsByWhen("{YYYY}-{N}", "{YYYY}-{N}");
+
+        assertThat(drill.runWith(1, "audit", invoices)).contains("duplicate", "with where");
+        assertThat(drill.restore(1)).contains("has number 1 too", "with where");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"", "/", "0"})
     void aFinalRowWithABlankNumberFailsTheAuditUnlessThatIsThePlaceholder(String blank)

@@ -48,7 +48,7 @@ public final class AuditReport {
     private final StringBuilder explanations = new StringBuilder();
     private @Nullable Totals totals;
     private boolean compared;
-    private boolean qualified;
+
     private @Nullable ReportedAccount previous;
     private long unrecorded;
 
@@ -243,12 +243,6 @@ public final class AuditReport {
         explanations.append(' ').append(sentence);
     }
 
-    /** Adds a sentence to the verdict, which then no longer says that the documents agree. */
-    public void qualify(String sentence) {
-        qualified = true;
-        explain(sentence);
-    }
-
     public List<String> notes() {
         return Stream.of(notes, summaries.notes(), restored.notes()).flatMap(List::stream).toList();
     }
@@ -261,7 +255,7 @@ public final class AuditReport {
         discrepancies.add(row(finding));
     }
 
-    /** Adds a document whose account no longer exists. */
+    /** Adds a document that the audit cannot compare with an account. */
     public void addUnchecked(Finding finding) {
         unchecked.add(row(finding));
     }
@@ -277,9 +271,9 @@ public final class AuditReport {
         return row;
     }
 
-    /** Whether every document was checked, and there is no discrepancy. */
+    /** Whether everything in the scope was decided, and there is no discrepancy. */
     public boolean passed() {
-        return discrepancies.size() + unchecked.size() == 0;
+        return discrepancies.size() + unchecked.size() + summaries.undecidedNumbers() == 0;
     }
 
     /** The counts of what is wrong, as in "discrepancies: 2". */
@@ -288,14 +282,15 @@ public final class AuditReport {
                 + discrepancies.size()
                 + (unchecked.size() == 0
                         ? ""
-                        : "; documents that could not be checked: " + unchecked.size());
+                        : "; documents that could not be checked: " + unchecked.size())
+                + (summaries.undecidedNumbers() == 0
+                        ? ""
+                        : "; summarized numbers that are undecided: "
+                                + summaries.undecidedNumbers());
     }
 
     private boolean isPending() {
-        return overall.isEmpty()
-                || unrecorded > 0
-                || overall.containsKey(Account.State.OPEN)
-                || !summaries.leftOut().isEmpty();
+        return overall.isEmpty() || unrecorded > 0 || overall.containsKey(Account.State.OPEN);
     }
 
     private String verdict() {
@@ -341,10 +336,6 @@ public final class AuditReport {
     private String agreement(boolean allCompared) {
         if (!compared) {
             return " No documents were compared.";
-        } else if (!summaries.leftOut().isEmpty()) {
-            return " No discrepancy was found, but " + summaries.leftOut() + ".";
-        } else if (qualified) {
-            return " No discrepancy was found.";
         }
         return " The documents agree with the accounts"
                 + (allCompared ? "." : " as far as they were compared.");
@@ -376,9 +367,7 @@ public final class AuditReport {
         ReportText.Grade grade =
                 !passed()
                         ? ReportText.Grade.FAILED
-                        : isPending() || qualified
-                                ? ReportText.Grade.PENDING
-                                : ReportText.Grade.PASSED;
+                        : isPending() ? ReportText.Grade.PENDING : ReportText.Grade.PASSED;
         format.write(
                 new ReportText(
                         "Audit of sequence " + scope.sequence().toSql(),

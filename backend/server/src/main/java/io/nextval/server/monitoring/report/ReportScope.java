@@ -62,6 +62,11 @@ public record ReportScope(
         return includes(account) && !(includes(firstDay(account)) && includes(lastDay(account)));
     }
 
+    /** The options of the least scope that holds a whole summarized range. */
+    public String optionsAround(ReportedAccount range) {
+        return "--from " + Days.text(firstDay(range)) + " --to " + Days.text(lastDay(range));
+    }
+
     private int firstDay(ReportedAccount account) {
         Summary summary = account.summary();
         if (summary != null && summary.hasDates()) {
@@ -110,6 +115,11 @@ public record ReportScope(
         return account.period() == Days.NONE
                 ? day
                 : Math.max(account.period(), Math.min(day, numbering.periodEnd(account.period())));
+    }
+
+    /** This scope without its limits on series and dates. */
+    public ReportScope unlimited() {
+        return new ReportScope(sequence, numbering, "", Days.NONE, Days.NONE, zone, listsAll);
     }
 
     /** Whether a counter can have numbers in the scope. */

@@ -23,16 +23,16 @@ public final class ReportedSummaries {
     private final Map<Uncompared, Ranges> uncompared = new EnumMap<>(Uncompared.class);
     private long numbers;
     private long cutNumbers;
-    private long leftOut;
+    private long undecidedNumbers;
 
     /** Why a digest was not compared. */
     public enum Uncompared {
         NO_DATES("dates", "documents have no date"),
         DATES_OF_MISSING("dates", "documents are missing"),
         WRONG_DATES("dates", "documents have dates outside the range"),
+        IGNORED_KEYS("keys", "of --ignore-keys"),
         NO_KEYS("keys", "documents have no key"),
-        KEYS_OF_MISSING("keys", "documents are missing"),
-        DRAWN_WITHOUT_KEYS("keys", "the numbers were drawn without keys");
+        KEYS_OF_MISSING("keys", "documents are missing");
 
         private final String what;
         private final String cause;
@@ -59,7 +59,7 @@ public final class ReportedSummaries {
         numbers += range.count();
         if (scope.cuts(range)) {
             cutNumbers += range.count();
-            addUndecided(
+            list(
                     "partly in the scope",
                     range,
                     range.number(),
@@ -72,13 +72,23 @@ public final class ReportedSummaries {
         }
     }
 
-    /** Lists numbers of a range that have no document, and may not need one. */
-    public void leaveOut(ReportedAccount range, long first, long last, long count, String why) {
-        leftOut += count;
-        addUndecided("no document", range, first, last, count, why);
+    /**
+     * Lists numbers of a range about which the audit cannot decide, so that it fails.
+     *
+     * @param detail names what would decide it
+     */
+    public void addUndecided(
+            String problem,
+            ReportedAccount range,
+            long first,
+            long last,
+            long count,
+            String detail) {
+        undecidedNumbers += count;
+        list(problem, range, first, last, count, detail);
     }
 
-    private void addUndecided(
+    private void list(
             String problem,
             ReportedAccount range,
             long first,
@@ -141,14 +151,8 @@ public final class ReportedSummaries {
                         cutNumbers);
     }
 
-    /** How many numbers {@link #leaveOut} has listed, as in "... left out: 2"; empty if none. */
-    public String leftOut() {
-        return leftOut == 0
-                ? ""
-                : String.format(
-                        Locale.ROOT,
-                        "summarized numbers without a document were left out: %,d",
-                        leftOut);
+    long undecidedNumbers() {
+        return undecidedNumbers;
     }
 
     /** What was not compared, as in "the dates of 2 summarized ranges". */

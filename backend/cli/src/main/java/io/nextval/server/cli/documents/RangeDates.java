@@ -1,6 +1,5 @@
-package io.nextval.server.cli.audit;
+package io.nextval.server.cli.documents;
 
-import io.nextval.server.cli.documents.Document;
 import io.nextval.server.command.Summary;
 import io.nextval.sql.CodeReading;
 import io.nextval.sql.Days;
@@ -8,10 +7,12 @@ import io.nextval.sql.Numbering;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -20,22 +21,22 @@ import java.util.stream.IntStream;
  *
  * <p>The digest is a sum with one term for each number. The documents give most terms, and this
  * class tries the dates of the range for the few others: those of missing documents, or of a single
- * changed one. It accepts only dates that give the digest exactly. A wrong guess does that with a
- * probability of 2^-64, so the dates are as reliable as those of whole accounts.
+ * changed one. It accepts only dates that give the digest exactly. A wrong guess practically never
+ * does that, see {@link DigestSearch}, so the dates are as reliable as those of whole accounts.
  */
-final class RangeDates {
-    /** The limit on the guesses of one search. */
+public final class RangeDates {
+    /** The limit on the guesses for a single changed date. */
     private static final int GUESSES_MAX = 1_000_000;
 
     private final Numbering numbering;
-    private final RangeDocuments range;
+    private final SummarizedRange range;
     private final Summary summary;
     private final int width;
     private final int[] days;
     private final Outcome outcome;
 
     /** What the digest says about the dates. */
-    enum Outcome {
+    public enum Outcome {
         /** Each number has its date, which may differ from that of its document. */
         KNOWN,
         /**
@@ -46,7 +47,7 @@ final class RangeDates {
         UNKNOWN
     }
 
-    RangeDates(Numbering numbering, RangeDocuments range) {
+    RangeDates(Numbering numbering, SummarizedRange range) {
         this.numbering = numbering;
         this.range = range;
         summary = range.summary();
@@ -55,17 +56,33 @@ final class RangeDates {
         outcome = summary.hasDates() ? recover() : Outcome.UNKNOWN;
     }
 
-    Outcome outcome() {
+    public Outcome outcome() {
         return outcome;
     }
 
     /** The date of a number; {@link Days#NONE} unless the outcome is {@link Outcome#KNOWN}. */
-    int day(int index) {
+    public int day(int index) {
         return outcome == Outcome.KNOWN ? days[index] : Days.NONE;
     }
 
+    /** Whether a date differs from that of its number, although {@link #excludes} names none. */
+    boolean hasHiddenDifference() {
+        return range.documents().noneMatch(this::excludes)
+                && (outcome == Outcome.DIFFERENT
+                        || IntStream.range(0, days.length).anyMatch(this::differs));
+    }
+
+    private boolean differs(int index) {
+        Document document = range.document(index);
+        return document != null
+                && document.statedDay() != Days.NONE
+                && day(index) != Days.NONE
+                && day(index) != document.statedDay()
+                && day(index) != restoredDay(document);
+    }
+
     /** Whether a document has a date that no number of the range can have. */
-    boolean excludes(Document document) {
+    public boolean excludes(Document document) {
         return summary.hasDates()
                 && document.statedDay() != Days.NONE
                 && !range.spans(document.statedDay())
@@ -89,17 +106,16 @@ final class RangeDates {
         int[] open = IntStream.range(0, days.length).filter(i -> !range.spans(days[i])).toArray();
         if (open.length == 0) {
             return findOneChange(rest) ? Outcome.KNOWN : Outcome.DIFFERENT;
-        } else if (Math.pow(width, open.length) > GUESSES_MAX) {
-            return Outcome.UNKNOWN;
         }
-        long[][] terms = new long[open.length][width];
-        for (int i = 0; i < open.length; i++) {
-            int index = open[i];
+        for (int index : open) {
             rest += term(index, days[index]);
-            Arrays.setAll(terms[i], offset -> term(index, summary.firstDay() + offset));
         }
-        if (findOpen(open, terms, 0, rest)) {
+        // Most documents are dated between their neighbours, which leaves far fewer dates to try.
+        IntFunction<int[]> anyDay = index -> new int[] {summary.firstDay(), summary.lastDay()};
+        if (findOpen(open, betweenNeighbours(), rest) || findOpen(open, anyDay, rest)) {
             return Outcome.KNOWN;
+        } else if (!DigestSearch.isFeasible(lengths(open, anyDay))) {
+            return Outcome.UNKNOWN;
         }
         return allDated
                         || range.documents()
@@ -130,18 +146,47 @@ final class RangeDates {
                 document.series(), range.account().period(), day, document.number());
     }
 
-    /** Tries all dates for the open numbers from the given one on. */
-    private boolean findOpen(int[] open, long[][] terms, int from, long rest) {
-        if (from == open.length) {
-            return rest == 0;
-        }
-        for (int offset = 0; offset < width; offset++) {
-            if (findOpen(open, terms, from + 1, rest - terms[from][offset])) {
-                days[open[from]] = summary.firstDay() + offset;
-                return true;
+    /** The dates of the nearest documents before and after a number, the earlier one first. */
+    private IntFunction<int[]> betweenNeighbours() {
+        int[] before = days.clone();
+        int[] after = days.clone();
+        int last = days.length - 1;
+        for (int i = 0; i <= last; i++) {
+            if (!range.spans(before[i])) {
+                before[i] = i == 0 ? summary.firstDay() : before[i - 1];
+            }
+            if (!range.spans(after[last - i])) {
+                after[last - i] = i == 0 ? summary.lastDay() : after[last - i + 1];
             }
         }
-        return false;
+        return i -> new int[] {Math.min(before[i], after[i]), Math.max(before[i], after[i])};
+    }
+
+    private static int[] lengths(int[] open, IntFunction<int[]> bounds) {
+        return IntStream.of(open).mapToObj(bounds).mapToInt(day -> day[1] - day[0] + 1).toArray();
+    }
+
+    /** Tries, for each open number, all dates from the first to the second of its bounds. */
+    private boolean findOpen(int[] open, IntFunction<int[]> bounds, long rest) {
+        if (!DigestSearch.isFeasible(lengths(open, bounds))) {
+            return false;
+        }
+        List<long[]> terms = new ArrayList<>();
+        int[] firstDays = new int[open.length];
+        for (int i = 0; i < open.length; i++) {
+            int index = open[i];
+            int[] tried = bounds.apply(index);
+            firstDays[i] = tried[0];
+            terms.add(
+                    IntStream.rangeClosed(tried[0], tried[1])
+                            .mapToLong(day -> term(index, day))
+                            .toArray());
+        }
+        int[] offsets = DigestSearch.find(terms, rest);
+        for (int i = 0; offsets != null && i < open.length; i++) {
+            days[open[i]] = firstDays[i] + offsets[i];
+        }
+        return offsets != null;
     }
 
     /**
