@@ -8,6 +8,7 @@ public final class GroupMeters {
     private final LongAdder numbers = new LongAdder();
     private final LongAdder commands = new LongAdder();
     private final LongAdder leaderChanges = new LongAdder();
+    private final LongAdder snapshotFailures = new LongAdder();
     private final SizeHistogram batches = new SizeHistogram();
     private final DurationHistogram commits = new DurationHistogram();
     private final DurationHistogram syncs = new DurationHistogram();
@@ -79,6 +80,15 @@ public final class GroupMeters {
     /** Records a saved snapshot. Called by one thread at a time. */
     public void saved(long bytes, long pauseNanos, long nanos) {
         snapshots = new Snapshots(snapshots.count() + 1, bytes, pauseNanos, nanos);
+    }
+
+    /** Counts a snapshot that could not be saved. */
+    public void snapshotFailed() {
+        snapshotFailures.increment();
+    }
+
+    public long snapshotFailures() {
+        return snapshotFailures.sum();
     }
 
     public Snapshots snapshots() {

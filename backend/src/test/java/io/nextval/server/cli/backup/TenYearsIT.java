@@ -219,6 +219,7 @@ final class TenYearsIT {
         if (SnapshotPolicy.isDue(
                 group.entries() - entriesAtSnapshot,
                 group.logBytes() - logBytesAtSnapshot,
+                0,
                 snapshotBytes,
                 true)) {
             entriesAtSnapshot = group.entries();

@@ -92,9 +92,16 @@ public final class SnapshotWriter {
         try {
             return writeAll(out);
         } finally {
-            keys.end();
-            tags.end();
+            discard();
         }
+    }
+
+    /**
+     * Releases the state. Required if the snapshot is never written, or keys stay copy-on-write.
+     */
+    public void discard() {
+        keys.end();
+        tags.end();
     }
 
     private <E extends Exception> long writeAll(Sink<E> out) throws E {

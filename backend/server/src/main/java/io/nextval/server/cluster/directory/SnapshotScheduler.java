@@ -10,8 +10,9 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Periodically offers every group a snapshot, so that the logs of idle groups are compacted too,
- * and has Ratis purge the logs of busy groups, which save their state unasked. Called by the
- * maintenance thread; blocks while a snapshot is taken.
+ * and has Ratis purge the logs of busy groups, which save their state unasked. It also begins the
+ * snapshots that a group had to postpone. Called by the maintenance thread; blocks while a snapshot
+ * is taken.
  *
  * <p>The first snapshot of a process loads so much code that its group pauses for about 100 ms, and
  * it does so on all nodes at once, because all snapshot a group at the same entry. So soon after it
@@ -61,6 +62,7 @@ public final class SnapshotScheduler {
             warmUp(now);
         }
         for (GroupReplica replica : raft.replicas()) {
+            raft.snapshotIfDue(replica);
             if (raft.replacedEntries(replica) >= PURGED_ENTRIES_MIN) {
                 raft.snapshot(replica, SnapshotRequest.PURGE);
             }

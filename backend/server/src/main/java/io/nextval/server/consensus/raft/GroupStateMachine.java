@@ -10,7 +10,6 @@ import io.nextval.server.consensus.replication.PeerRpcType;
 import io.nextval.server.consensus.replication.ReceivedConfiguration;
 import io.nextval.server.instruments.EntryTimes;
 import io.nextval.server.state.GroupState;
-import io.nextval.server.state.SnapshotWriter;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.view.SequenceInfo;
 
@@ -27,7 +26,6 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
-import org.apache.ratis.statemachine.SnapshotRetentionPolicy;
 import org.apache.ratis.statemachine.StateMachineStorage;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
@@ -47,8 +45,6 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -64,35 +60,19 @@ import java.util.function.Function;
  */
 final class GroupStateMachine extends BaseStateMachine implements LoadHint, Divergence {
     private static final Logger LOG = LoggerFactory.getLogger(GroupStateMachine.class);
-    private static final long SAVE_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(10);
-
-    /** Freeing so many bytes of data weighs as much as one byte of log. */
-    private static final int FREED_BYTES_PER_LOG_BYTE = 4;
 
     /**
-     * The pause after a snapshot, as a multiple of its duration. It limits the cost at full load.
+     * How long at most a replica that has loaded a snapshot leaves the processor to catching up.
      */
-    private static final int PAUSE_FACTOR = 10;
-
-    /** How long a replica that has loaded a snapshot leaves the processor to catching up. */
-    private static final long STARTING_NANOS = TimeUnit.SECONDS.toNanos(30);
-
-    private static final SnapshotRetentionPolicy KEPT =
-            new SnapshotRetentionPolicy() {
-                @Override
-                public int getNumSnapshotsRetained() {
-                    return RaftSettings.SNAPSHOTS_KEPT;
-                }
-            };
+    private static final long CATCH_UP_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
 
     private final SnapshotFiles snapshots = new SnapshotFiles();
     private final SegmentNames segmentNames = new SegmentNames();
-    private final AtomicBoolean saving = new AtomicBoolean();
     private final AtomicReference<@Nullable SnapshotRequest> snapshotRequest =
             new AtomicReference<>();
     private final int group;
     private final GroupReplica replica;
-    private final ExecutorService saver;
+    private final SnapshotSaver saver;
     private final Consumer<StartupException> fatal;
 
     /** Held while an entry is applied, and by {@link #look}. */
@@ -108,45 +88,31 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint, Dive
     /** The log's worker thread only. */
     private @Nullable RaftLog log;
 
-    /**
-     * The index of the last entry in the newest durable snapshot. It never decreases: an installed
-     * snapshot can overtake one that is still being saved, and Ratis closes a group that reports a
-     * smaller index than before.
-     */
-    private final AtomicLong snapshotIndex = new AtomicLong(RaftLog.INVALID_LOG_INDEX);
-
-    /** The length of that snapshot's file, and the number of sequences and the data in it. */
-    private record Saved(long bytes, int sequences, long dataBytes) {}
-
-    private volatile Saved saved = new Saved(0, 0, 0);
-
-    /** The length of the entries since the last snapshot. Apply thread only. */
-    private long unsavedBytes;
-
-    /** Delays the retry of a failed snapshot, which is due again at each entry. */
-    private volatile long saveNotBefore = System.nanoTime();
-
-    /** The end of the pause after a snapshot. Only {@link #requestSnapshot} overrides it. */
-    private volatile long pauseUntil = System.nanoTime();
-
     /** The snapshot index that was last reported to Ratis. */
     private volatile long reportedIndex = RaftLog.INVALID_LOG_INDEX;
 
     /** Set if a configuration exists only in the log, so no snapshot may replace the log. */
     private volatile boolean configurationUnsaved;
 
-    /** Before this time, no entry causes a snapshot. */
-    private long startedNanos = System.nanoTime();
+    /**
+     * The last entry that changed the state. A snapshot that another thread begins must end here:
+     * Ratis counts a later configuration as applied before it has saved it. Guarded by {@link
+     * #changing}.
+     */
+    private @Nullable TermIndex lastChange;
+
+    /** Before this time, only a request causes a snapshot. Guarded by {@link #changing}. */
+    private long catchUpEndNanos = System.nanoTime();
 
     GroupStateMachine(
             int group,
             GroupReplica replica,
-            ExecutorService saver,
+            ExecutorService writer,
             Consumer<StartupException> fatal) {
         this.group = group;
         this.replica = replica;
-        this.saver = saver;
-        this.digests = new StateDigests(saver);
+        this.saver = new SnapshotSaver(snapshots, replica.meters(), writer, System::nanoTime);
+        this.digests = new StateDigests(writer);
         this.fatal = fatal;
         this.times = replica.times();
         this.state = GroupState.empty(group);
@@ -179,11 +145,10 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint, Dive
             setLastAppliedTermIndex(TermIndex.INITIAL_VALUE);
         } else {
             state = loaded.state();
-            saved = new Saved(loaded.bytes(), state.size().sequences(), state.memory().dataBytes());
-            unsavedBytes = 0;
+            saver.loaded(loaded);
             setLastAppliedTermIndex(loaded.at());
-            reportedIndex = snapshotIndex.accumulateAndGet(loaded.at().getIndex(), Math::max);
-            startedNanos = System.nanoTime() + STARTING_NANOS;
+            reportedIndex = saver.index();
+            catchUpEndNanos = System.nanoTime() + CATCH_UP_NANOS_MAX;
         }
     }
 
@@ -309,7 +274,7 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint, Dive
         ByteString data = entry.getStateMachineLogEntry().getLogData();
         try {
             batch = BatchCodec.decode(data.asReadOnlyByteBuffer());
-            answers = apply(entry, batch);
+            answers = apply(entry, batch, from);
         } catch (CommandFormatException e) {
             stop(entry, e, "; start this node with the newer version that wrote it");
             throw e;
@@ -320,10 +285,6 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint, Dive
         }
 
         replica.applied(batch, state);
-        unsavedBytes += data.size();
-        if (isSnapshotDue(entry.getIndex(), false) && System.nanoTime() - startedNanos >= 0) {
-            saveIfPossible(false);
-        }
         if (transaction.getStateMachineContext() instanceof PendingBatch pending) {
             replica.meters().handedOut(state.handedOut() - handedOutBefore);
             recordTimes(entry.getIndex(), pending.times(), from);
@@ -337,21 +298,6 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint, Dive
         return CompletableFuture.completedFuture(PeerRequests.reply(batch, answers));
     }
 
-    /**
-     * Asks {@link SnapshotPolicy} about the log up to this entry. A short entry can be much work to
-     * replay, so each new sequence weighs as much as an entry, and freed data counts too. A state
-     * that has shrunk by much is therefore saved, and a restart does not load the larger one.
-     */
-    private boolean isSnapshotDue(long index, boolean periodic) {
-        Saved last = saved;
-        long created = (long) state.size().sequences() - last.sequences();
-        long freed = last.dataBytes() - state.memory().dataBytes();
-        long work =
-                Math.max(created * SnapshotPolicy.ENTRY_BYTES, freed / FREED_BYTES_PER_LOG_BYTE);
-        return SnapshotPolicy.isDue(
-                index - snapshotIndex.get(), Math.max(unsavedBytes, work), last.bytes(), periodic);
-    }
-
     private void recordTimes(long index, EntryTimes entry, long from) {
         long now = System.nanoTime();
         long committed = times.committed(index, from);
@@ -359,13 +305,18 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint, Dive
         replica.meters().commits().add(now - entry.handedOver());
     }
 
-    private List<Answer> apply(LogEntryProto entry, Batch batch) {
+    private List<Answer> apply(LogEntryProto entry, Batch batch, long fromNanos) {
         changing.lock();
         try {
             long logTimeBefore = state.logTimeMillis();
             List<Answer> answers = state.apply(batch);
             updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
             digests.applied(entry.getIndex(), state, logTimeBefore);
+            saver.applied(
+                    entry.getStateMachineLogEntry().getLogData().size(),
+                    System.nanoTime() - fromNanos);
+            lastChange = TermIndex.valueOf(entry);
+            saveIfDueLocked();
             return answers;
         } finally {
             changing.unlock();
@@ -422,48 +373,62 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint, Dive
      */
     @Override
     public long takeSnapshot() {
-        long durable = snapshotIndex.get();
+        long durable = saver.index();
         boolean unreported = durable > reportedIndex;
         reportedIndex = durable;
         SnapshotRequest request = snapshotRequest.getAndSet(null);
-        if (request == null ? !unreported : isWanted(request)) {
-            saveIfPossible(request != null);
+        changing.lock();
+        try {
+            TermIndex at = getLastAppliedTermIndex();
+            if (at != null && (request == null ? !unreported : isWanted(request, at))) {
+                save(at);
+            }
+        } finally {
+            changing.unlock();
         }
         return durable;
     }
 
-    private boolean isWanted(SnapshotRequest request) {
-        TermIndex at = getLastAppliedTermIndex();
+    private boolean isWanted(SnapshotRequest request, TermIndex at) {
         return switch (request) {
             case ALWAYS -> true;
             case IF_DUE ->
                     RaftSettings.snapshotThreshold() != null
-                            || (at != null && isSnapshotDue(at.getIndex(), true));
+                            || saver.isDue(state, at.getIndex(), true);
             case PURGE -> false;
         };
     }
 
-    private void saveIfPossible(boolean requested) {
-        TermIndex at = getLastAppliedTermIndex();
-        if (at != null
-                && !configurationUnsaved
-                && (requested || System.nanoTime() - pauseUntil >= 0)
-                && at.getIndex() > snapshotIndex.get()
-                && System.nanoTime() - saveNotBefore >= 0
-                && saving.compareAndSet(false, true)) {
-            long from = System.nanoTime();
-            SnapshotWriter snapshot;
-            changing.lock();
+    /**
+     * Begins a snapshot that is due although no entry follows: one that has failed, or had to wait
+     * for the previous one or for catching up. Never blocks.
+     */
+    void saveIfDue() {
+        if (changing.tryLock()) {
             try {
-                snapshot = state.beginSnapshot();
+                if (getLifeCycleState() == LifeCycle.State.RUNNING) {
+                    saveIfDueLocked();
+                }
             } finally {
                 changing.unlock();
             }
-            long pause = System.nanoTime() - from;
-            int sequences = state.size().sequences();
-            long dataBytes = state.memory().dataBytes();
-            unsavedBytes = 0;
-            saver.execute(() -> save(snapshot, at, sequences, dataBytes, from, pause));
+        }
+    }
+
+    private void saveIfDueLocked() {
+        TermIndex at = lastChange;
+        if (at != null && saver.isDue(state, at.getIndex(), false) && !isCatchingUp()) {
+            save(at);
+        }
+    }
+
+    private boolean isCatchingUp() {
+        return System.nanoTime() - catchUpEndNanos < 0 && !replica.keepsUp();
+    }
+
+    private void save(TermIndex at) {
+        if (!configurationUnsaved) {
+            saver.save(state, at);
         }
     }
 
@@ -474,39 +439,12 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint, Dive
 
     /** How many entries a snapshot has replaced that Ratis does not know of yet. */
     long unreportedEntries() {
-        return snapshotIndex.get() - reportedIndex;
+        return saver.index() - reportedIndex;
     }
 
     /** Whether a snapshot is being written. */
     boolean saving() {
-        return saving.get();
-    }
-
-    private void save(
-            SnapshotWriter snapshot,
-            TermIndex at,
-            int sequences,
-            long dataBytes,
-            long from,
-            long pause) {
-        try {
-            long bytes = snapshots.write(snapshot, at);
-            saved = new Saved(bytes, sequences, dataBytes);
-            snapshotIndex.accumulateAndGet(at.getIndex(), Math::max);
-            replica.meters().saved(bytes, pause, System.nanoTime() - from);
-            pauseUntil = System.nanoTime() + PAUSE_FACTOR * (System.nanoTime() - from);
-            snapshots.cleanupOldSnapshots(KEPT);
-            LOG.info("group {}: saved snapshot at log index {}", group, at.getIndex());
-        } catch (IOException e) {
-            saveNotBefore = System.nanoTime() + SAVE_AGAIN_NANOS;
-            LOG.error(
-                    "group {}: cannot save a snapshot ({}), so the log keeps growing; free space"
-                            + " or repair the disk",
-                    group,
-                    e.toString());
-        } finally {
-            saving.set(false);
-        }
+        return saver.saving();
     }
 
     /**

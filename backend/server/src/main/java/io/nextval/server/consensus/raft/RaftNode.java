@@ -328,6 +328,14 @@ public final class RaftNode implements AutoCloseable {
         return machine == null ? 0 : machine.unreportedEntries();
     }
 
+    /** Begins a snapshot of a group if one is due, and no entry has caused it. Never blocks. */
+    public void snapshotIfDue(GroupReplica replica) {
+        GroupStateMachine machine = replica.machine();
+        if (machine != null) {
+            machine.saveIfDue();
+        }
+    }
+
     /** Requests a snapshot of a group now, so that even a slowly growing log is purged. */
     public void snapshot(GroupReplica replica, SnapshotRequest request) {
         GroupStateMachine machine = replica.machine();

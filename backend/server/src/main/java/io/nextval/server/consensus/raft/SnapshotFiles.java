@@ -1,6 +1,7 @@
 package io.nextval.server.consensus.raft;
 
 import io.nextval.server.consensus.replication.Fsync;
+import io.nextval.server.consensus.replication.SnapshotSpace;
 import io.nextval.server.consensus.replication.SpareVote;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.SnapshotWriter;
@@ -33,6 +34,7 @@ import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.Objects;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
@@ -44,6 +46,10 @@ import java.util.stream.Stream;
  * indicate a damaged directory, and the node would refuse to start.
  */
 final class SnapshotFiles extends SimpleStateMachineStorage {
+    /** How much of a snapshot is written between two looks at the free space. */
+    private static final long CHECKED_BYTES = 1 << 20;
+
+    private final ToLongFunction<Path> freeBytes;
     private final ReentrantLock changing = new ReentrantLock();
     private @Nullable Path installed;
     private @Nullable Path received;
@@ -51,6 +57,17 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
 
     /** Whether a snapshot was loaded or written. */
     private volatile boolean known;
+
+    SnapshotFiles() {
+        this(SnapshotSpace::freeBytes);
+    }
+
+    /**
+     * @param freeBytes the free space for a directory
+     */
+    SnapshotFiles(ToLongFunction<Path> freeBytes) {
+        this.freeBytes = freeBytes;
+    }
 
     @Override
     public void init(RaftStorage storage) throws IOException {
@@ -91,14 +108,43 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
         }
     }
 
+    /** Writes a snapshot whose size is unknown. */
+    long write(SnapshotWriter snapshot, TermIndex at) throws IOException {
+        return write(snapshot, at, 0);
+    }
+
     /**
      * Writes the snapshot of the state after {@code at}; durable when this returns.
      *
+     * @param leastBytes a lower estimate of its size; nothing is written unless that much fits
      * @return the snapshot's size in bytes
+     * @throws IOException if it does not {@linkplain SnapshotSpace fit}, or the disk fails; the
+     *     incomplete file is deleted
      */
-    long write(SnapshotWriter snapshot, TermIndex at) throws IOException {
+    long write(SnapshotWriter snapshot, TermIndex at, long leastBytes) throws IOException {
+        Path temporary = Path.of(getSnapshotFile(at.getTerm(), at.getIndex()).getPath() + ".tmp");
+        try {
+            requireSpace(0, leastBytes);
+            return writeThrough(temporary, snapshot, at);
+        } catch (IOException | RuntimeException e) {
+            snapshot.discard();
+            try {
+                Files.deleteIfExists(temporary);
+            } catch (IOException undeleted) {
+                e.addSuppressed(undeleted);
+            }
+            throw e;
+        }
+    }
+
+    private void requireSpace(long writtenBytes, long totalBytes) throws IOException {
+        long free = freeBytes.applyAsLong(Objects.requireNonNull(installed, "not opened"));
+        SnapshotSpace.require(free, writtenBytes, totalBytes);
+    }
+
+    private long writeThrough(Path temporary, SnapshotWriter snapshot, TermIndex at)
+            throws IOException {
         File file = getSnapshotFile(at.getTerm(), at.getIndex());
-        Path temporary = Path.of(file.getPath() + ".tmp");
         MessageDigest md5 = MD5FileUtil.newMD5();
         long bytes;
         try (FileChannel out =
@@ -108,7 +154,15 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
                         StandardOpenOption.TRUNCATE_EXISTING,
                         StandardOpenOption.WRITE)) {
             OutputStream digested = new DigestOutputStream(Channels.newOutputStream(out), md5);
-            bytes = snapshot.writeTo((piece, length) -> digested.write(piece, 0, length));
+            bytes =
+                    snapshot.writeTo(
+                            (piece, length) -> {
+                                long written = out.position();
+                                if ((written + length) / CHECKED_BYTES > written / CHECKED_BYTES) {
+                                    requireSpace(written, written + length);
+                                }
+                                digested.write(piece, 0, length);
+                            });
             out.force(true);
         }
         MD5Hash digest = MD5Hash.newInstance(md5.digest());

@@ -2,9 +2,11 @@ package io.nextval.server.consensus.replication;
 
 import io.nextval.server.consensus.election.Candidacies;
 import io.nextval.server.consensus.internals.RatisInternals;
+import io.nextval.server.security.tls.LogRateLimiter;
 
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -14,8 +16,12 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.IOUtils;
 import org.apache.ratis.util.TimeDuration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 import java.io.IOException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -34,19 +40,27 @@ import java.util.concurrent.TimeUnit;
  *
  * <p><b>The log's worker must be idle.</b> Ratis discards its queue, which may hold that truncation
  * or the creation of a segment, and resets its position under a write that is in progress.
+ *
+ * <p><b>A failed transfer leaves no file.</b> A snapshot that does not {@linkplain SnapshotSpace
+ * fit} is refused before any of it is written, and the leader offers it again.
  */
 public final class IncomingSnapshots {
+    private static final Logger LOG = LoggerFactory.getLogger(IncomingSnapshots.class);
+
     /** After this time the chunk fails, and the leader sends the snapshot again. */
     private static final TimeDuration WRITES_LIMIT = TimeDuration.valueOf(10, TimeUnit.SECONDS);
 
     private final IncomingEntries entries;
     private final Candidacies candidacies;
     private final DiskWatch disk;
+    private final PartialSnapshots partial;
+    private final LogRateLimiter gate = new LogRateLimiter();
 
     public IncomingSnapshots(IncomingEntries entries, Candidacies candidacies, DiskWatch disk) {
         this.entries = entries;
         this.candidacies = candidacies;
         this.disk = disk;
+        this.partial = new PartialSnapshots(entries);
     }
 
     InstallSnapshotReplyProto install(
@@ -57,6 +71,11 @@ public final class IncomingSnapshots {
         }
         return candidacies.asFollower(
                 member, request.getLeaderTerm(), () -> installLocked(member, request));
+    }
+
+    /** See {@link PartialSnapshots#deleteAbandoned}. */
+    void deleteAbandoned(long nowNanos, Executor threads) {
+        partial.deleteAbandoned(nowNanos, threads);
     }
 
     private InstallSnapshotReplyProto installLocked(
@@ -73,6 +92,47 @@ public final class IncomingSnapshots {
             throw new ServerNotReadyException(
                     member.getMemberId() + " is still loading the previous snapshot");
         }
+        try {
+            if (request.getSnapshotChunk().getRequestIndex() == 0) {
+                partial.delete(member);
+            }
+            requireSpace(member, request);
+            partial.continues(member, request.getServerRequest(), System.nanoTime());
+            return write(member, request);
+        } catch (IOException | RuntimeException e) {
+            partial.delete(member);
+            LOG.atLevel(gate.opens("snapshot") ? Level.ERROR : Level.DEBUG)
+                    .log(
+                            "{}: cannot save a snapshot from the leader ({}), so this replica stays"
+                                    + " behind; if this repeats, free space or repair the disk",
+                            member.getMemberId().getGroupId(),
+                            e.getMessage());
+            throw e;
+        }
+    }
+
+    /**
+     * If the snapshot does not fit, Ratis gets an empty chunk, so that it still knows the leader.
+     */
+    private static void requireSpace(
+            RaftServer.Division member, InstallSnapshotRequestProto request) throws IOException {
+        SnapshotChunkProto chunk = request.getSnapshotChunk();
+        long free =
+                SnapshotSpace.freeBytes(member.getRaftStorage().getStorageDir().getRoot().toPath());
+        long written = chunk.getFileChunksCount() == 0 ? 0 : chunk.getFileChunks(0).getOffset();
+        try {
+            SnapshotSpace.require(free, written, chunk.getTotalSize());
+        } catch (IOException full) {
+            SnapshotChunkProto.Builder empty = chunk.toBuilder().clearFileChunks().setDone(false);
+            var unused =
+                    FollowerLog.install(
+                            member, request.toBuilder().setSnapshotChunk(empty).build());
+            throw full;
+        }
+    }
+
+    private InstallSnapshotReplyProto write(
+            RaftServer.Division member, InstallSnapshotRequestProto request) throws IOException {
         if (request.getSnapshotChunk().getDone()) {
             FollowerLog.truncate(member, request.getSnapshotChunk().getTermIndex().getIndex());
             awaitQueuedWrites(member);

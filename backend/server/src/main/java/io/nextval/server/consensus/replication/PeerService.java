@@ -55,6 +55,7 @@ import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -116,6 +117,10 @@ final class PeerService implements RaftServerRpc {
     private final DivergedReplicas diverged;
     private final ReplayingLeaders replaying;
     private final ReplicaAssertions assertions;
+
+    /** They share one timer, so that an idle event loop wakes up once for all of them. */
+    private final List<Runnable> checks = new ArrayList<>();
+
     private volatile @Nullable Channel listener;
 
     PeerService(RaftServer server, RpcType type, ServerTls tls, PeerPort port) {
@@ -204,6 +209,12 @@ final class PeerService implements RaftServerRpc {
             check("diverged replicas", diverged::tick);
             check("replaying leaders", replaying::tick);
             check("invariants", this::checkInvariants);
+            check(
+                    "abandoned snapshots",
+                    () -> snapshots.deleteAbandoned(System.nanoTime(), writing));
+            long period = LeaderSilenceDetector.TICK_MILLIS;
+            Periodic.withDelay(
+                    loops, "checks", period, period, () -> checks.forEach(Runnable::run));
             disk.start();
         } catch (RuntimeException e) {
             throw new IOException("cannot listen on " + port.address(), e);
@@ -219,8 +230,8 @@ final class PeerService implements RaftServerRpc {
                         LOG.debug("the check for {} failed; retrying", name, e);
                     }
                 };
-        long period = LeaderSilenceDetector.TICK_MILLIS;
-        Periodic.withDelay(loops, "check for " + name, period, period, unlessClosing);
+        String task = "check for " + name;
+        checks.add(() -> Periodic.run(loops, task, unlessClosing));
     }
 
     private void checkInvariants() {
@@ -320,6 +331,10 @@ final class PeerService implements RaftServerRpc {
 
     StalledLogs logs() {
         return logs;
+    }
+
+    IncomingSnapshots snapshots() {
+        return snapshots;
     }
 
     IncomingEntries entries() {

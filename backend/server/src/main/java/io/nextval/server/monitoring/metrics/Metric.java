@@ -64,6 +64,10 @@ enum Metric {
             "",
             "Times that this node compared the state of a group with another node's."),
     SNAPSHOTS_TOTAL(Type.COUNTER, "group", "Snapshots taken by this node."),
+    SNAPSHOT_FAILURES_TOTAL(
+            Type.COUNTER,
+            "group",
+            "Snapshots that this node could not save, for example for lack of disk space."),
     SNAPSHOT_SIZE_BYTES(
             Type.GAUGE,
             "group",

@@ -136,6 +136,7 @@ record MetricsCollector(
         families.count(Metric.LEADER_CHANGES_TOTAL, meters.leaderChanges(), group);
         GroupMeters.Snapshots snapshots = meters.snapshots();
         families.count(Metric.SNAPSHOTS_TOTAL, snapshots.count(), group);
+        families.count(Metric.SNAPSHOT_FAILURES_TOTAL, meters.snapshotFailures(), group);
         families.gauge(Metric.SNAPSHOT_SIZE_BYTES, snapshots.bytes(), group);
         families.gauge(Metric.SNAPSHOT_DURATION_SECONDS, snapshots.nanos() / NANOS, group);
         families.gauge(Metric.SNAPSHOT_PAUSE_SECONDS, snapshots.pauseNanos() / NANOS, group);

@@ -145,6 +145,43 @@ class GroupStateMachineTest {
         assertThat(saved).isBetween(entries * 9L / 10, entries + 1L);
     }
 
+    /** The first snapshot is slow, and must not delay the next ones for longer than it takes. */
+    @Test
+    void aBulkLoadLeavesLessThanTwoMegabytesToReplay() throws Exception {
+        Command[] draws = new Command[1_000];
+        Arrays.fill(draws, new NextByNameCommand(new Ticket(1, 1, 1), "public", "s", 1, true));
+        int share = 2_000_000 / BatchCodec.encode(new Batch(1, List.of(draws))).length + 1;
+        CountDownLatch saverIsFree = new CountDownLatch(1);
+        ExecutorService saver = Executors.newSingleThreadExecutor();
+        RaftGroupId id = RaftGroupId.randomId();
+        try (GroupReplica replica =
+                        new GroupReplica(
+                                GROUP, id, List::of, new PeerVersions(List.of()), ServerTls.OFF);
+                RaftStorage storage = storage();
+                GroupStateMachine machine =
+                        new GroupStateMachine(GROUP, replica, saver, failure -> {})) {
+            machine.initialize(noServer(), id, storage);
+            saver.execute(() -> awaitQuietly(saverIsFree));
+            for (int index = 1; index < 3 * share; index++) {
+                apply(machine, index, draws);
+            }
+            saverIsFree.countDown();
+            saver.submit(() -> {}).get();
+            machine.saveIfDue(); // as the timer does, if the load ends here
+            saver.submit(() -> {}).get();
+            assertThat(machine.getLatestSnapshot().getIndex()).isEqualTo(3L * share - 1);
+
+            for (int index = 3 * share; index <= 6 * share; index++) {
+                apply(machine, index, draws);
+                saver.submit(() -> {}).get();
+                assertThat(index - machine.getLatestSnapshot().getIndex()).isLessThan(share);
+            }
+        } finally {
+            saverIsFree.countDown();
+            saver.shutdown();
+        }
+    }
+
     /** The size of the snapshot is also known after a restart. */
     @Test
     void aPeriodicSnapshotWaitsUntilTheLogIsAShareOfTheLastOne() throws Exception {

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,6 +96,18 @@ class SnapshotFilesTest {
         assertThat(reopened().load()).isNull();
         reopened().write(state(), OLDER);
         assertThat(Objects.requireNonNull(reopened().load()).at()).isEqualTo(OLDER);
+    }
+
+    @Test
+    void deletesWhatItHasWrittenOfASnapshotThatFails() throws IOException {
+        SnapshotFiles files = open(RaftStorage.StartupOption.FORMAT);
+        File file = files.getSnapshotFile(OLDER.getTerm(), OLDER.getIndex());
+        Files.createDirectories(
+                MD5FileUtil.getDigestFileForFile(file).toPath().resolve("obstacle"));
+
+        assertThatThrownBy(() -> files.write(state(), OLDER)).isInstanceOf(IOException.class);
+
+        assertThat(Path.of(file + ".tmp")).doesNotExist();
     }
 
     @Test

@@ -203,6 +203,15 @@ public final class LiveFollower implements Closeable {
         return sendChunk(firstChunk(4), null);
     }
 
+    /** Sends the first byte of a snapshot of this size, up to entry 4 of term 1. */
+    public CompletableFuture<InstallSnapshotResult> sendFirstByte(long totalBytes) {
+        FileChunkProto.Builder file =
+                FileChunkProto.newBuilder()
+                        .setFilename("sm/snapshot.1_4")
+                        .setData(ByteString.copyFromUtf8("x"));
+        return sendChunk(firstChunk(4).setTotalSize(totalBytes).addFileChunks(file), null);
+    }
+
     /** Sends a whole snapshot, an empty file, up to this entry of term 1. */
     public CompletableFuture<InstallSnapshotResult> sendSnapshot(long index)
             throws NoSuchAlgorithmException {
