@@ -9,8 +9,10 @@ import io.nextval.server.cluster.planner.BootstrapRules;
 import io.nextval.server.consensus.raft.RaftNode;
 import io.nextval.server.threads.DaemonThreads;
 import io.nextval.server.threads.Periodic;
+import io.nextval.server.threads.WakingTask;
 import io.nextval.wire.SlotRun;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -26,8 +28,11 @@ final class MaintenanceLoop implements AutoCloseable {
     private static final long SINGLE_NODE_PERIOD_MILLIS = 10;
 
     private final RaftNode raft;
-    private final ScheduledExecutorService threads =
-            Executors.newScheduledThreadPool(3, DaemonThreads.named("maintenance"));
+    private final NodeTracker nodes;
+    private final WakingTask tracking;
+
+    /** A shared pool would wake a second thread for each run, to wait for the next. */
+    private final List<ScheduledExecutorService> threads = new ArrayList<>();
 
     /**
      * @param warmsUp whether to take warm-up snapshots, see {@link SnapshotScheduler}
@@ -41,13 +46,16 @@ final class MaintenanceLoop implements AutoCloseable {
             boolean warmsUp,
             Runnable onWarm) {
         this.raft = raft;
+        this.nodes = nodes;
         SequenceChecks checks = new SequenceChecks(raft);
         SnapshotScheduler snapshots =
                 new SnapshotScheduler(raft, this::bootstrapped, warmsUp, onWarm);
         long period = TimeUnit.NANOSECONDS.toMillis(Timing.TICK);
-        Periodic.withDelay(threads, "node tracking", period, period, nodes::tick);
+        tracking = new WakingTask(newThread(), "node tracking", period, this::trackNodes);
+        raft.replicas().get(0).wakes(tracking);
+        tracking.start();
         Periodic.withDelay(
-                threads,
+                newThread(),
                 "group checks",
                 0,
                 period,
@@ -56,7 +64,7 @@ final class MaintenanceLoop implements AutoCloseable {
                     raft.testFollowersIfOverdue();
                 });
         Periodic.selfPaced(
-                threads,
+                newThread(),
                 "maintenance",
                 () -> {
                     registration.tick();
@@ -66,6 +74,19 @@ final class MaintenanceLoop implements AutoCloseable {
                     boolean single = raft.replicas().get(0).members().size() == 1;
                     return single && !bootstrapped() ? SINGLE_NODE_PERIOD_MILLIS : period;
                 });
+    }
+
+    private ScheduledExecutorService newThread() {
+        ScheduledExecutorService thread =
+                Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("maintenance"));
+        threads.add(thread);
+        return thread;
+    }
+
+    private void trackNodes() {
+        if (nodes.tick()) {
+            tracking.wake();
+        }
     }
 
     /** Whether the slot map exists, and every group that this node leads has adopted its slots. */
@@ -82,6 +103,6 @@ final class MaintenanceLoop implements AutoCloseable {
 
     @Override
     public void close() {
-        threads.shutdownNow();
+        threads.forEach(ScheduledExecutorService::shutdownNow);
     }
 }

@@ -186,6 +186,7 @@ public final class NodeGroups implements AutoCloseable {
                 Heartbeat.starting(
                         ClusterVersion.CURRENT, HeapPlan.ofNode(config.embedded()).heapBytes());
         HeartbeatExchange.answer(others, this::heartbeatAddress, () -> heartbeat(starting));
+        port.answerAtOnce(Set.of(PeerStatusExchange.HEARTBEAT));
         port.answerWith(
                 new ControlRequestHandler(
                         () -> nodeIntroduction(incarnation),

@@ -150,7 +150,7 @@ public final class SoleVoterGuard {
                 && !knows.test(catalog, notice.directories().get(0));
     }
 
-    private static boolean isSoleVoter(NodeIdentity identity, GroupReplica catalog) {
+    static boolean isSoleVoter(NodeIdentity identity, GroupReplica catalog) {
         return catalog.peers().voters().equals(List.of(identity.peerId()));
     }
 }

@@ -15,7 +15,7 @@ import io.nextval.server.consensus.raft.RaftNode;
 import io.nextval.server.consensus.transport.PeerPort;
 import io.nextval.server.security.tls.ServerTls;
 import io.nextval.server.threads.DaemonThreads;
-import io.nextval.server.threads.Periodic;
+import io.nextval.server.threads.WakingTask;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,6 +30,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -68,7 +69,7 @@ public final class StaleDataDirectoryGuard implements PeerInquiry.Peers, AutoClo
     private static final String REMOVED = "removed";
     private static final String AT = "at";
     private static final long TICK_MILLIS = 200;
-    private static final int TICKS_PER_SAVE = 10;
+    private static final long SAVE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final NodeIdentity identity;
     private final NodeConfig config;
@@ -86,10 +87,13 @@ public final class StaleDataDirectoryGuard implements PeerInquiry.Peers, AutoClo
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(
                     DaemonThreads.named("stale-directory-check"));
+    private final WakingTask ticks =
+            new WakingTask(thread, "stale directory check", TICK_MILLIS, this::tick);
     private volatile @Nullable RaftNode raft;
+    private volatile @Nullable GroupReplica catalog;
     private boolean running;
     private @Nullable StartupException refusal;
-    private int ticks;
+    private long savedNanos = System.nanoTime();
 
     /**
      * Blocks traffic with the peers until they have answered. A restarting node must call this
@@ -133,6 +137,7 @@ public final class StaleDataDirectoryGuard implements PeerInquiry.Peers, AutoClo
      */
     public void check(RaftNode opened, GroupReplica catalog, BooleanSupplier stopped) {
         raft = opened;
+        this.catalog = catalog;
         peerInquiry.ask();
         // No peer can know an address that the operating system has just chosen.
         if (config.raft().port() != 0) {
@@ -145,12 +150,7 @@ public final class StaleDataDirectoryGuard implements PeerInquiry.Peers, AutoClo
             running = true;
         }
         peerInquiry.admit();
-        Periodic.withDelay(
-                thread,
-                "stale directory check",
-                TICK_MILLIS,
-                TICK_MILLIS,
-                () -> tick(opened, catalog));
+        ticks.start();
     }
 
     private synchronized boolean isRefused() {
@@ -297,14 +297,21 @@ public final class StaleDataDirectoryGuard implements PeerInquiry.Peers, AutoClo
         }
     }
 
-    private void tick(RaftNode raft, GroupReplica catalog) {
+    private void tick() {
+        RaftNode raft = Objects.requireNonNull(this.raft);
+        GroupReplica catalog = Objects.requireNonNull(this.catalog);
         try {
+            raft.replicas().forEach(replica -> replica.wakes(ticks));
+            if (!starts.isReported() || SoleVoterGuard.isSoleVoter(identity, catalog)) {
+                ticks.wake(); // neither a reachable leader nor a notice comes with an entry
+            }
             obey(soleVoter.objection(identity, catalog));
             raft.peerIds().stream()
                     .filter(peer -> !peer.equals(identity.peerId()))
                     .forEach(peerInquiry::include);
             logs.learn(raft.replicas());
-            if (++ticks % TICKS_PER_SAVE == 0) {
+            if (System.nanoTime() - savedNanos >= SAVE_NANOS) {
+                savedNanos = System.nanoTime();
                 logs.save();
             }
             String objection = starts.check(raft);

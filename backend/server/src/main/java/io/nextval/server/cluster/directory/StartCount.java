@@ -87,6 +87,11 @@ public final class StartCount {
         return objection.isEmpty() && due ? report(raft) : objection;
     }
 
+    /** Whether the catalog's leader has answered the report. For the thread of {@link #check}. */
+    public boolean isReported() {
+        return reported;
+    }
+
     /** Reports this start. The leader accepts the command only if all nodes can read it. */
     private String report(RaftNode raft) {
         if (!counted) {

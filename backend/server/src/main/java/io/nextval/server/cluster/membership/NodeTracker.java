@@ -68,10 +68,19 @@ public final class NodeTracker {
         return identity.peers();
     }
 
-    /** Call it several times a second, from one thread. */
-    public void tick() {
-        updateAddresses(raft.replicas().get(0).hasAppliedTerm());
-        stopIfRemoved();
+    /**
+     * Call it periodically, and soon after the catalog has changed, from one thread.
+     *
+     * @return whether it waits for something that no entry of the catalog announces
+     */
+    public boolean tick() {
+        boolean current = raft.replicas().get(0).hasAppliedTerm();
+        updateAddresses(current);
+        boolean maybeRemoved = mayBeRemoved();
+        if (maybeRemoved) {
+            stopIfRemoved();
+        }
+        return !current || maybeRemoved;
     }
 
     /**
@@ -112,16 +121,17 @@ public final class NodeTracker {
     }
 
     /**
-     * Stops this node if it was removed. The groups no longer contact a removed node, so it asks
-     * its peers whenever it is marked as leaving, or a group has no leader or is closed.
+     * Whether this node may have been removed. The groups no longer contact a removed node, so it
+     * asks its peers whenever it is marked as leaving, or a group has no leader or is closed.
      */
+    private boolean mayBeRemoved() {
+        return raft.replicas().get(0).state().knownNodes().stream()
+                        .anyMatch(n -> n.leaving() && PeerIds.of(n).equals(identity.peerId()))
+                || raft.replicas().stream().anyMatch(m -> m.leader().isEmpty());
+    }
+
     private void stopIfRemoved() {
-        boolean asks =
-                raft.replicas().get(0).state().knownNodes().stream()
-                                .anyMatch(
-                                        n -> n.leaving() && PeerIds.of(n).equals(identity.peerId()))
-                        || raft.replicas().stream().anyMatch(m -> m.leader().isEmpty());
-        if (!asks || identity.peers().size() < 2 || System.nanoTime() - askNotBefore < 0) {
+        if (identity.peers().size() < 2 || System.nanoTime() - askNotBefore < 0) {
             return;
         }
         askNotBefore = System.nanoTime() + ASK_NANOS;

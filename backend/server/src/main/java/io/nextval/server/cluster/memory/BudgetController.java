@@ -13,7 +13,7 @@ import io.nextval.server.state.memory.MemoryBudget;
 import io.nextval.server.state.memory.MemoryUsage;
 import io.nextval.server.state.view.KnownNode;
 import io.nextval.server.threads.DaemonThreads;
-import io.nextval.server.threads.Periodic;
+import io.nextval.server.threads.WakingTask;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -41,7 +41,7 @@ import java.util.concurrent.TimeUnit;
 public final class BudgetController implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BudgetController.class);
     private static final long TICK_MILLIS = 100;
-    private static final int TICKS_PER_REPORT = 10;
+    private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** A sweep that frees this many keys, or a sixteenth of all, is followed by another at once. */
     private static final int KEYS_WORTH_SWEEPING = 4_096;
@@ -54,8 +54,9 @@ public final class BudgetController implements AutoCloseable {
     private final MemoryMonitor monitor;
     private final Map<Integer, Proposals> groups = new HashMap<>();
     private final ScheduledExecutorService thread;
+    private final WakingTask ticks;
     private @Nullable SmallestHeap survey;
-    private long ticks;
+    private long reportedNanos = System.nanoTime() - REPORT_NANOS;
     private boolean failed;
 
     /** The state of this node's latest proposal to one group. */
@@ -71,19 +72,27 @@ public final class BudgetController implements AutoCloseable {
         this.monitor = new MemoryMonitor(view.replicas());
 
         thread = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("memory-budget"));
-        Periodic.withDelay(thread, "memory budget", 0, TICK_MILLIS, this::tick);
+        ticks = new WakingTask(thread, "memory budget", TICK_MILLIS, this::tick);
+        thread.execute(this::tick);
+        ticks.start();
     }
 
     private void tick() {
         try {
-            boolean reportDue = ticks++ % TICKS_PER_REPORT == 0;
+            long now = System.nanoTime();
+            boolean reportDue = now - reportedNanos >= REPORT_NANOS;
             long heapBytes = smallestHeap();
+            if (heapBytes == 0) {
+                ticks.wake(); // the first budget waits for heartbeats, not for an entry
+            }
             HeapPlan plan = heapBytes == 0 ? localPlan : new HeapPlan(heapBytes);
             List<GroupReplica> replicas = List.copyOf(view.replicas());
+            replicas.forEach(replica -> replica.wakes(ticks));
             List<Share> shares = replicas.stream().map(BudgetController::share).toList();
             long used = shares.stream().mapToLong(Share::usedBytes).sum();
             view.setFullWithoutBudget(heapBytes == 0 && used >= plan.dataBytes(shares.size()));
             if (reportDue) {
+                reportedNanos = now;
                 view.setMemory(monitor.report(plan, view.capacity()));
             }
             boolean sweeps = reportDue && isWorthSweeping(view.memory());

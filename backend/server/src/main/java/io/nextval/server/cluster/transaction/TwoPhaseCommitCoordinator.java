@@ -6,7 +6,7 @@ import io.nextval.server.state.GroupState;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.view.TaskInfo;
 import io.nextval.server.threads.DaemonThreads;
-import io.nextval.server.threads.Periodic;
+import io.nextval.server.threads.WakingTask;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,14 +36,17 @@ public final class TwoPhaseCommitCoordinator implements Waiter, AutoCloseable {
     private final TwoPhaseCommit steps;
     private final Map<Long, CompletableFuture<Answer>> waiting = new ConcurrentHashMap<>();
     private final ScheduledExecutorService thread;
+    private final WakingTask retries;
 
     public TwoPhaseCommitCoordinator(List<GroupReplica> replicas, ExportCheck exports) {
         this.steps = new TwoPhaseCommit(replicas, this, exports, this::answer);
         this.catalog = replicas.get(GroupState.CATALOG_GROUP);
         this.thread =
                 Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("two-phase-commit"));
-        Periodic.withDelay(
-                thread, "cross-group transactions", PERIOD_MILLIS, PERIOD_MILLIS, this::runSteps);
+        this.retries =
+                new WakingTask(thread, "cross-group transactions", PERIOD_MILLIS, this::runSteps);
+        catalog.wakes(retries);
+        retries.start();
     }
 
     /**
@@ -77,6 +80,9 @@ public final class TwoPhaseCommitCoordinator implements Waiter, AutoCloseable {
     }
 
     private void runSteps() {
+        if (catalog.state().currentTask() != null || !waiting.isEmpty()) {
+            retries.wake();
+        }
         try {
             while (!thread.isShutdown() && steps.step()) {
                 LOG.trace("completed a step of a task");

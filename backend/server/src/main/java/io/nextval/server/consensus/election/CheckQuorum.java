@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
@@ -35,6 +36,9 @@ public final class CheckQuorum {
      * pause of this process proves nothing, because replies may be waiting to be read.
      */
     private final Map<RaftGroupId, Integer> groups = new HashMap<>();
+
+    /** When all followers of a group were last known to respond. */
+    private final Map<RaftGroupId, Long> allHeardNanos = new HashMap<>();
 
     public CheckQuorum(RaftServer server, StepDown stepDown) {
         this.server = server;
@@ -59,12 +63,23 @@ public final class CheckQuorum {
     }
 
     private boolean lacksQuorum(RaftGroupId group) {
+        long now = System.nanoTime();
+        Long allHeard = allHeardNanos.get(group);
+        if (allHeard != null
+                && TimeUnit.NANOSECONDS.toMillis(now - allHeard) < SILENCE_MILLIS / 2) {
+            return false; // no voter can have been silent for long enough, and asking Ratis is
+                          // costly
+        }
         try {
             RaftServer.Division member = server.getDivision(group);
             if (!member.getInfo().isLeader()) {
                 return false;
             }
             RoleInfoProto role = member.getInfo().getRoleInfoProto();
+            if (role.getLeaderInfo().getFollowerInfoList().stream()
+                    .allMatch(f -> f.getLastRpcElapsedTimeMs() < SILENCE_MILLIS / 2)) {
+                allHeardNanos.put(group, now);
+            }
             Collection<RaftPeer> voters = member.getRaftConf().getCurrentPeers();
             Set<String> heard =
                     role.getLeaderInfo().getFollowerInfoList().stream()

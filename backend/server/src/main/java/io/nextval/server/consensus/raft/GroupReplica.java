@@ -11,6 +11,7 @@ import io.nextval.server.security.tls.ServerTls;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.view.NotableSequences;
+import io.nextval.server.threads.WakingTask;
 
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -45,6 +47,7 @@ public final class GroupReplica implements GroupLog, AutoCloseable {
     private static final long LAG_ENTRIES = 64;
 
     private final int group;
+    private final Set<WakingTask> watchers = new CopyOnWriteArraySet<>();
     private final RaftGroupId groupId;
     private volatile RaftServer.@Nullable Division division;
     private final EntrySubmitter entries;
@@ -204,6 +207,7 @@ public final class GroupReplica implements GroupLog, AutoCloseable {
 
     /** Called when another node has become the leader. */
     void ledByOther() {
+        changed();
         try {
             onLoop(leaderWaitQueue::releaseAll); // Ratis holds its lock
         } catch (RejectedExecutionException e) {
@@ -468,6 +472,16 @@ public final class GroupReplica implements GroupLog, AutoCloseable {
             var unused = lastKnown(exportDigests::capture); // Taking a view needs the lock.
         }
         exportReads.applied(batch, state);
+        changed();
+    }
+
+    /** Wakes this task after each entry and change of the leader. A repeated call has no effect. */
+    public void wakes(WakingTask task) {
+        watchers.add(task);
+    }
+
+    private void changed() {
+        watchers.forEach(WakingTask::wake);
     }
 
     void stampWith(InstantSource wallClock) {
@@ -508,6 +522,7 @@ public final class GroupReplica implements GroupLog, AutoCloseable {
         }
         leaderWaitQueue.releaseAll();
         followIfOvertaken();
+        changed();
     }
 
     /**
@@ -525,6 +540,7 @@ public final class GroupReplica implements GroupLog, AutoCloseable {
     void follow() {
         LOG.info("group {}: not leading any more", group);
         proposer.follow();
+        changed();
     }
 
     /** The batch that {@code request} carries; null unless this node's proposer sent it. */

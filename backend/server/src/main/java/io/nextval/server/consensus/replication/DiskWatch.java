@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -52,8 +53,12 @@ public final class DiskWatch {
     private final Path directory;
 
     /** One thread counts ticks while the other may hang in the probe. */
-    private final ScheduledExecutorService threads =
-            Executors.newScheduledThreadPool(2, new DefaultThreadFactory("disk-watch", true));
+    private final ScheduledExecutorService ticker =
+            Executors.newSingleThreadScheduledExecutor(
+                    new DefaultThreadFactory("disk-watch", true));
+
+    private final ExecutorService prober =
+            Executors.newSingleThreadExecutor(new DefaultThreadFactory("disk-probe", true));
 
     private final AtomicBoolean logFlushed = new AtomicBoolean();
     private volatile Consumer<StartupException> fatal = reason -> {};
@@ -115,7 +120,7 @@ public final class DiskWatch {
     }
 
     void start() {
-        Periodic.withDelay(threads, "disk watch", TICK_MILLIS, TICK_MILLIS, this::tick);
+        Periodic.withDelay(ticker, "disk watch", TICK_MILLIS, TICK_MILLIS, this::tick);
     }
 
     /**
@@ -180,7 +185,7 @@ public final class DiskWatch {
             probing = true;
             probeTicks = 1;
             idleTicks = 0;
-            threads.execute(this::probe);
+            prober.execute(this::probe);
         }
     }
 
@@ -219,8 +224,9 @@ public final class DiskWatch {
     void close() {
         if (!closed) {
             closed = true;
-            threads.execute(this::closeProbeFile);
-            threads.shutdown();
+            ticker.shutdown();
+            prober.execute(this::closeProbeFile);
+            prober.shutdown();
         }
     }
 

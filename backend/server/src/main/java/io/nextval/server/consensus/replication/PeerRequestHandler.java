@@ -194,7 +194,12 @@ public final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBu
                     run(context, call, number, () -> StringValue.of(port.list().toText()));
             case QUESTION -> {
                 String question = StringValue.parseFrom(message).getValue();
-                run(context, call, number, () -> StringValue.of(answerTo(question)));
+                Executor thread = port.answersAtOnce(question) ? Runnable::run : blocking;
+                answer(
+                        context,
+                        call,
+                        number,
+                        submit(thread, () -> StringValue.of(answerTo(question))));
             }
         }
     }

@@ -370,9 +370,20 @@ final class PipelinedAppender extends LogAppenderBase {
                 logFailure("entries", e);
             }
 
-            long wait = Math.min(getHeartbeatWaitTimeMs(), WAIT_MILLIS_MAX);
+            long wait = Math.min(getHeartbeatWaitTimeMs(), waitMillis());
             getEventAwaitForSignal().await(Math.max(1, wait), TimeUnit.MILLISECONDS);
         }
+    }
+
+    /** With nothing to send or retry, the thread skips the wake-ups before the next heartbeat. */
+    private synchronized long waitMillis() {
+        boolean idle = !probing && !hasAppendEntries() && !hasUnanswered(WAIT_MILLIS_MAX);
+        long left = 3 * WAIT_MILLIS_MAX - getFollower().getLastRpcSendTime().elapsedTimeMs();
+        return idle ? Math.max(left, WAIT_MILLIS_MAX) : WAIT_MILLIS_MAX;
+    }
+
+    private synchronized boolean hasUnanswered(long millis) {
+        return !pending.isEmpty() && pending.element().sent.elapsedTimeMs() > millis;
     }
 
     private void sendWhatIsDue() throws IOException {
@@ -401,11 +412,7 @@ final class PipelinedAppender extends LogAppenderBase {
 
     /** Resets the connection, which all groups share, if a request has had no reply in time. */
     private void resetIfUnresponsive() {
-        @Nullable Pending oldest;
-        synchronized (this) {
-            oldest = pending.peek();
-        }
-        if (oldest != null && oldest.sent.elapsedTimeMs() > timeoutMillis) {
+        if (hasUnanswered(timeoutMillis)) {
             connection.reset("no answer within " + timeoutMillis + " ms; " + progress());
         }
     }

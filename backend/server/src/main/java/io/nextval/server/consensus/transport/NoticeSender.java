@@ -20,6 +20,10 @@ import java.util.function.UnaryOperator;
  * Sends a {@linkplain PeerPort#NOTICE notice} to the address of every other node, four times a
  * second, whether or not it answers. A node that has forgotten its peers cannot ask them, so they
  * must tell it: see {@code SoleVoterGuard}. Runs on its own event loop.
+ *
+ * <p>A process that has answered, and whose connection is still open, gets only one notice a
+ * second. That one finds a connection whose machine has vanished, before another process at that
+ * address has started and stopped listening.
  */
 public final class NoticeSender implements AutoCloseable {
     /** The pause between two notices to a node. */
@@ -30,11 +34,15 @@ public final class NoticeSender implements AutoCloseable {
      */
     public static final long ANSWER_MILLIS = 1_000;
 
+    private static final int PERIODS_WHILE_ANSWERING = 4;
+
     private final EventLoopGroup loop = EventLoops.of("member-notices", 1);
     private final Supplier<Map<String, HostPort>> others;
     private final UnaryOperator<String> notices;
     private final ServerTls tls;
     private final Map<Map.Entry<String, HostPort>, Receiver> receivers = new HashMap<>();
+
+    private long periods;
 
     private static final class Receiver {
         final PeerConnection connection;
@@ -69,9 +77,10 @@ public final class NoticeSender implements AutoCloseable {
                             }
                             return gone;
                         });
+        boolean toAll = periods++ % PERIODS_WHILE_ANSWERING == 0;
         for (Map.Entry<String, HostPort> node : nodes) {
             Receiver receiver = receivers.computeIfAbsent(node, this::connect);
-            if (receiver.answer.isDone()) {
+            if (receiver.answer.isDone() && (toAll || !receiver.connection.isAnswering())) {
                 StringValue text = StringValue.of(notices.apply(node.getKey()));
                 receiver.answer =
                         receiver.connection.asked(

@@ -122,6 +122,11 @@ public final class PeerConnection implements AutoCloseable {
         return System.nanoTime() - notBeforeNanos >= 0;
     }
 
+    /** Whether a connection is open, and the peer has answered on it. Event loop only. */
+    boolean isAnswering() {
+        return channel != null && answered;
+    }
+
     /** The node that has recently answered in place of this peer, or null. */
     public @Nullable WrongNode wrongNode() {
         return System.nanoTime() - wrongNodeNanos < WRONG_NODE_REPORT_NANOS ? wrongNode : null;

@@ -10,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.channels.ServerSocketChannel;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -33,6 +34,7 @@ public final class PeerPort implements AutoCloseable {
     private volatile @Nullable PeerList list;
     private volatile Consumer<String> noticed = notice -> {};
     private volatile @Nullable UnaryOperator<String> answerer;
+    private volatile Set<String> quick = Set.of();
     private volatile Function<String, CompletableFuture<Void>> heard = peer -> NOTHING_TO_WAIT_FOR;
 
     private PeerPort(ServerSocketChannel socket, HostPort address) {
@@ -91,6 +93,16 @@ public final class PeerPort implements AutoCloseable {
     /** Sets the receiver of {@linkplain #NOTICE notices}. It must not block. */
     public void onNotice(Consumer<String> receiver) {
         noticed = receiver;
+    }
+
+    /** Names the control requests whose handler never blocks. */
+    public void answerAtOnce(Set<String> questions) {
+        quick = questions;
+    }
+
+    /** Whether an event loop may call {@link #answer} for this request. */
+    public boolean answersAtOnce(String question) {
+        return question.startsWith(NOTICE) || quick.contains(question);
     }
 
     public String answer(String question) throws IOException {
