@@ -5,6 +5,7 @@ import io.nextval.server.cli.backup.LiveSequence;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.statement.AdvanceCounters;
+import io.nextval.wire.optimizers.IdOptimizer;
 import io.nextval.wire.optimizers.OptimizerList;
 
 import org.jspecify.annotations.Nullable;
@@ -80,15 +81,14 @@ public final class IdRepair {
                                     + "; correct the name, or create the sequence first");
         }
         ids.requirePlain(name, definition);
-        AdvanceCounters.Position now = new LiveSequence(cluster, name, definition).ownPosition();
-        IdRule rule =
-                new IdRule(
-                        definition,
-                        OptimizerList.of(comment(name)).optimizers(),
-                        now.value(),
-                        now.called());
-        IdColumns.Reading found = ids.read(name, rule);
-        if (rule.exhausts(found.stored())) {
+        LiveSequence live = new LiveSequence(cluster, name, definition);
+        List<IdOptimizer> recorded = OptimizerList.of(comment(name)).optimizers();
+        IdColumns.Reading found =
+                ids.read(name, new IdRule(definition, recorded, definition.start(), false));
+        // Clients may be drawing, so only a position that is read after the ids can be behind them.
+        AdvanceCounters.Position now = live.ownPosition();
+        IdRule rule = new IdRule(definition, recorded, now.value(), now.called());
+        if (rule.isBehind(found.stored()) && rule.exhausts(found.stored())) {
             throw ids.line(name)
                     .refusal(
                             "the ids of %s reach its %s (%s). Change that bound, or name a view that has only this sequence's ids"
@@ -98,7 +98,7 @@ public final class IdRepair {
                                             String.join("; ", found.report())));
         }
         IdEvidence to = rule.after(found.stored(), found.doubt(), found.report());
-        return new Move(name, to.lastValue() != now.value() || to.called() != now.called(), to);
+        return new Move(name, rule.isBehind(found.stored()), to);
     }
 
     private @Nullable String comment(QualifiedName name) throws SQLException {

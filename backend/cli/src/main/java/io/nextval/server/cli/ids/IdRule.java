@@ -109,8 +109,23 @@ final class IdRule {
                 && ahead(start, ids.first()).compareTo(step.abs()) >= 0;
     }
 
-    /** How many values must be skipped, from this one on, until no block has a stored id. */
+    /**
+     * Whether a running sequence could repeat an id. Only its recorded optimizers count, if it has
+     * any, because a healthy pooled-lo always has ids beyond the last value.
+     */
+    boolean isBehind(List<StoredIds> stored) {
+        return steps(next, stored, !recorded.isEmpty()).min(valuesLeft()).signum() > 0;
+    }
+
     private BigInteger steps(BigInteger value, List<StoredIds> stored) {
+        return steps(
+                value,
+                stored,
+                !recorded.isEmpty() && recorded.stream().allMatch(IdRule::multiplies));
+    }
+
+    /** How many values must be skipped, from this one on, until no block has a stored id. */
+    private BigInteger steps(BigInteger value, List<StoredIds> stored, boolean onlyRecorded) {
         BigInteger last =
                 stored.stream()
                         .map(StoredIds::lastInReach)
@@ -120,9 +135,8 @@ final class IdRule {
         if (last == null) {
             return BigInteger.ZERO;
         }
-        boolean multiplied = !recorded.isEmpty() && recorded.stream().allMatch(IdRule::multiplies);
         BigInteger blockStart = value.subtract(step).add(BigInteger.valueOf(step.signum()));
-        BigInteger steps = multiplied ? BigInteger.ZERO : stepsPast(last, blockStart, step);
+        BigInteger steps = onlyRecorded ? BigInteger.ZERO : stepsPast(last, blockStart, step);
         for (IdOptimizer each : recorded) {
             BigInteger first = ascends() ? each.lowest(value) : each.highest(value);
             steps = steps.max(stepsPast(last, first, step.multiply(scale(each))));

@@ -90,6 +90,17 @@ final class IdFileIT {
     }
 
     @Test
+    void leavesAHealthySequenceOfPooledLoAlone() throws Exception {
+        execute(CLUSTER, "SELECT advance('orders_seq', 101)");
+        String file = section(shop, "orders.id");
+
+        assertThat(reconcile(0, file, "--dry-run")).contains("would be moved");
+        execute(CLUSTER, "COMMENT ON SEQUENCE orders_seq IS '[optimizers: pooled-lo 50]'");
+        assertThat(reconcile(0, file)).contains("is already past");
+        assertThat(next(CLUSTER, "orders_seq")).isEqualTo(151);
+    }
+
+    @Test
     void aDatabaseWithOnlyEmptyColumnsProvesNothing() throws Exception {
         String other = "jdbc:sqlite:" + directory.resolve("other");
         execute(other, "CREATE TABLE orders (id INTEGER)");
