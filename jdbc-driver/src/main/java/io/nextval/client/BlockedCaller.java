@@ -55,7 +55,14 @@ final class BlockedCaller extends WaitingCaller {
     @Override
     void complete(Granted granted, long from, int size, List<Notice> warnings) {
         if (isWaiting()) {
-            value = new Granted(granted.sequenceId(), granted.value(from), 1, 0, null, warnings);
+            value =
+                    new Granted(
+                            granted.sequenceId(),
+                            granted.value(from),
+                            1,
+                            granted.increment(),
+                            null,
+                            warnings);
         }
     }
 

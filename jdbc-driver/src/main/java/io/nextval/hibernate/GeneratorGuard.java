@@ -1,5 +1,6 @@
 package io.nextval.hibernate;
 
+import io.nextval.client.IncrementProbe;
 import io.nextval.numbering.SequenceName;
 import io.nextval.routing.GlobalName;
 import io.nextval.routing.GlobalSequences;
@@ -20,6 +21,9 @@ import org.hibernate.id.enhanced.SequenceStyleGenerator;
 import org.jspecify.annotations.Nullable;
 
 import java.lang.reflect.Field;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -38,6 +42,9 @@ import java.util.logging.Logger;
  * calls with the session before each id. So it sees the connection of each tenant, and also a
  * sequence that was missing or unreachable at startup. It repeats the claim from time to time,
  * because a new comment erases the record. Only a refusal of such a repetition stops the generator.
+ *
+ * <p>A claim holds for one increment, which ALTER SEQUENCE can lower at any time. So the guard also
+ * checks the increment with which each value was drawn, before the optimizer sees that value.
  */
 final class GeneratorGuard implements DatabaseStructure {
     private static final long AGAIN_NANOS = TimeUnit.MINUTES.toNanos(10);
@@ -50,6 +57,10 @@ final class GeneratorGuard implements DatabaseStructure {
     private final String name;
     private final @Nullable OptimizerClaim claim;
     private final Map<String, Long> acceptedUntilNanos = new ConcurrentHashMap<>();
+
+    /** For each tenant, the size of the increment with which its last value was accepted. */
+    private final Map<String, Long> increments = new ConcurrentHashMap<>();
+
     private volatile boolean warned;
 
     GeneratorGuard(
@@ -91,6 +102,20 @@ final class GeneratorGuard implements DatabaseStructure {
 
     /** Claims the sequence, if the connection takes it from a cluster. */
     void check(Connection connection, int timeoutSeconds) throws SQLException {
+        inCluster(connection, (claim, cluster, name) -> claim.send(cluster, name, timeoutSeconds));
+    }
+
+    /** As {@link #check}, for {@link OptimizerClaim#preview}. */
+    void preview(Connection connection, int timeoutSeconds) throws SQLException {
+        inCluster(
+                connection, (claim, cluster, name) -> claim.preview(cluster, name, timeoutSeconds));
+    }
+
+    private interface Action {
+        void run(OptimizerClaim claim, Connection cluster, SequenceName name) throws SQLException;
+    }
+
+    private void inCluster(Connection connection, Action action) throws SQLException {
         if (!reachesCluster(connection)) {
             return;
         }
@@ -100,7 +125,7 @@ final class GeneratorGuard implements DatabaseStructure {
             try {
                 if (listed != null) {
                     SequenceName sequence = new SequenceName(listed.schema(), listed.name());
-                    send(global.clusterConnection(), sequence, timeoutSeconds);
+                    run(action, global.clusterConnection(), sequence);
                 }
             } catch (SQLException e) {
                 throw RoutingErrors.ofCluster(e);
@@ -109,15 +134,14 @@ final class GeneratorGuard implements DatabaseStructure {
             SqlText.Name read = NameText.read(name, Vendor.NEXTVAL);
             if (read != null) {
                 String schema = Objects.requireNonNullElse(read.qualifier(), "");
-                send(connection, new SequenceName(schema, read.name()), timeoutSeconds);
+                run(action, connection, new SequenceName(schema, read.name()));
             }
         }
     }
 
-    private void send(Connection cluster, SequenceName sequence, int timeoutSeconds)
-            throws SQLException {
+    private void run(Action action, Connection cluster, SequenceName sequence) throws SQLException {
         if (claim != null) {
-            claim.send(cluster, sequence, timeoutSeconds);
+            action.run(claim, cluster, sequence);
         } else if (!warned) {
             warned = true;
             LOGGER.warning(
@@ -142,7 +166,79 @@ final class GeneratorGuard implements DatabaseStructure {
         if (until == null || until - System.nanoTime() < 0) {
             renew(session, tenant, until != null);
         }
-        return callback;
+        if (claim == null || claim.optimizer().equals(IdOptimizer.NONE)) {
+            return callback;
+        }
+        // A proxy, because getNextValue has another return type in Hibernate 8.
+        IdOptimizer optimizer = claim.optimizer();
+        return (AccessCallback)
+                Proxy.newProxyInstance(
+                        AccessCallback.class.getClassLoader(),
+                        new Class<?>[] {AccessCallback.class},
+                        (proxy, method, arguments) ->
+                                method.getName().equals("getNextValue")
+                                        ? nextValue(session, tenant, optimizer, callback, method)
+                                        : invoke(callback, method, arguments));
+    }
+
+    /** Draws a value from which the optimizer may take its ids. */
+    private Object nextValue(
+            SharedSessionContractImplementor session,
+            String tenant,
+            IdOptimizer optimizer,
+            AccessCallback callback,
+            Method draw)
+            throws Throwable {
+        while (true) {
+            long before = increments.getOrDefault(tenant, 0L);
+            Object value;
+            long increment;
+            try (IncrementProbe probe = IncrementProbe.open()) {
+                value = invoke(callback, draw, null);
+                increment = probe.increment();
+            }
+            if (increment == 0) {
+                return value; // from the database's own sequence
+            } else if (optimizer.repeatsItself(increment)) {
+                throw stop(session, tenant, tooSmall(optimizer, increment));
+            }
+            // The optimizer may now overlap another, whose ids the value may already have met.
+            boolean lowered = Math.abs(increment) < before;
+            if (lowered) {
+                renew(session, tenant, false);
+            }
+            increments.put(tenant, Math.abs(increment));
+            if (!lowered) {
+                return value;
+            }
+        }
+    }
+
+    private static Object invoke(Object target, Method method, Object @Nullable [] arguments)
+            throws Throwable {
+        try {
+            return method.invoke(target, arguments);
+        } catch (InvocationTargetException e) {
+            throw e.getTargetException();
+        }
+    }
+
+    private static SQLException tooSmall(IdOptimizer optimizer, long increment) {
+        return new SQLException(
+                "the optimizer %s would repeat ids, because the sequence now has the increment %s. Set allocationSize = %s, or change the sequence to INCREMENT BY %s."
+                        .formatted(
+                                optimizer,
+                                increment,
+                                Math.abs(increment),
+                                (long) Long.signum(increment) * optimizer.size()),
+                OptimizerClaim.OVERLAP);
+    }
+
+    /** Returns the error to throw. The tenant's next id needs a new claim. */
+    private RuntimeException stop(
+            SharedSessionContractImplementor session, String tenant, SQLException cause) {
+        acceptedUntilNanos.remove(tenant);
+        return session.getJdbcServices().getSqlExceptionHelper().convert(cause, failure(cause));
     }
 
     private void renew(SharedSessionContractImplementor session, String tenant, boolean accepted) {
@@ -150,13 +246,11 @@ final class GeneratorGuard implements DatabaseStructure {
                 session.doReturningWork(
                         connection -> attempt(connection, accepted ? AGAIN_TIMEOUT_SECONDS : 0));
         if (failure != null && (!accepted || OptimizerClaim.isRefusal(failure))) {
-            acceptedUntilNanos.remove(tenant);
-            throw session.getJdbcServices()
-                    .getSqlExceptionHelper()
-                    .convert(failure, failure(failure));
+            throw stop(session, tenant, failure);
         }
         if (acceptedUntilNanos.size() >= TENANTS_MAX) {
             acceptedUntilNanos.clear();
+            increments.clear();
         }
         acceptedUntilNanos.put(tenant, System.nanoTime() + AGAIN_NANOS);
     }

@@ -18,9 +18,12 @@ import java.util.logging.Logger;
 import java.util.stream.Stream;
 
 /**
- * Checks the optimizers of a new factory's sequence generators, after schema generation, and gives
- * each generator a {@link GeneratorGuard}. A factory whose connections do not reach a cluster stays
- * as it is. Only a refusal fails the startup; after any other error, the guard checks later.
+ * Gives each sequence generator of a new factory a {@link GeneratorGuard}, after schema generation.
+ * A factory whose connections do not reach a cluster stays as it is.
+ *
+ * <p>A guard claims its optimizer before the first id, so an application that never inserts claims
+ * nothing. The startup only {@linkplain OptimizerClaim#preview previews} the claims. It makes them
+ * if the guards cannot be installed, because nothing else would.
  */
 final class OptimizerChecks implements SessionFactoryObserver {
     private static final long serialVersionUID = 1L;
@@ -56,9 +59,8 @@ final class OptimizerChecks implements SessionFactoryObserver {
         if (guards.isEmpty()) {
             return;
         }
-        boolean mayReachCluster = !mayConnect(settings) || checkNow(factory, guards);
-        if (mayReachCluster || settings.containsKey("hibernate.multi_tenant_connection_provider")) {
-            install(guards);
+        if (!mayConnect(settings) || !checkNow(factory, guards, settings)) {
+            boolean unused = install(guards);
         }
     }
 
@@ -69,9 +71,11 @@ final class OptimizerChecks implements SessionFactoryObserver {
                 .noneMatch(each -> "false".equalsIgnoreCase(String.valueOf(settings.get(each))));
     }
 
-    /** Returns false if the factory's connection is known not to reach a cluster. */
+    /** Returns false if it has done nothing, although later connections may reach a cluster. */
     private static boolean checkNow(
-            SessionFactoryImplementor factory, List<GeneratorGuard> guards) {
+            SessionFactoryImplementor factory,
+            List<GeneratorGuard> guards,
+            Map<String, Object> settings) {
         JdbcConnectionAccess access;
         Connection connection;
         try {
@@ -79,14 +83,14 @@ final class OptimizerChecks implements SessionFactoryObserver {
             connection = access.obtainConnection();
         } catch (SQLException | RuntimeException e) {
             LOGGER.log(Level.FINE, "no connection to check the optimizers at startup", e);
-            return true;
+            return false;
         }
         try {
             boolean reaches = GeneratorGuard.reachesCluster(connection);
             if (reaches) {
-                check(connection, guards);
+                check(connection, guards, install(guards));
             }
-            return reaches;
+            return reaches || !settings.containsKey("hibernate.multi_tenant_connection_provider");
         } finally {
             try {
                 access.releaseConnection(connection);
@@ -96,10 +100,15 @@ final class OptimizerChecks implements SessionFactoryObserver {
         }
     }
 
-    private static void check(Connection connection, List<GeneratorGuard> guards) {
+    private static void check(
+            Connection connection, List<GeneratorGuard> guards, boolean installed) {
         for (GeneratorGuard guard : guards) {
             try {
-                guard.check(connection, TIMEOUT_SECONDS);
+                if (installed) {
+                    guard.preview(connection, TIMEOUT_SECONDS);
+                } else {
+                    guard.check(connection, TIMEOUT_SECONDS);
+                }
             } catch (SQLException e) {
                 if (OptimizerClaim.isRefusal(e)) {
                     throw new MappingException(guard.failure(e), e);
@@ -112,15 +121,17 @@ final class OptimizerChecks implements SessionFactoryObserver {
         }
     }
 
-    private static void install(List<GeneratorGuard> guards) {
+    private static boolean install(List<GeneratorGuard> guards) {
         try {
             for (GeneratorGuard guard : guards) {
                 guard.install();
             }
+            return true;
         } catch (ReflectiveOperationException e) {
             LOGGER.warning(
                     "Nextval checks the optimizers of sequence generators only at startup, so make sure that all applications of a sequence use the same one: "
                             + e);
+            return false;
         }
     }
 }

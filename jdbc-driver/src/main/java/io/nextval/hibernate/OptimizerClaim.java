@@ -24,7 +24,7 @@ import java.util.logging.Logger;
  */
 final class OptimizerClaim {
     private static final String REPLACE = "nextval.replaceOptimizer";
-    private static final String OVERLAP = "23P01";
+    static final String OVERLAP = "23P01";
 
     /** The answers of an older node, and of one that has no room for the record. */
     private static final Set<String> UNRECORDED = Set.of("42601", "53200", "54000");
@@ -58,6 +58,43 @@ final class OptimizerClaim {
         return OVERLAP.equals(e.getSQLState());
     }
 
+    IdOptimizer optimizer() {
+        return optimizer;
+    }
+
+    /**
+     * Runs at startup, when the application may still turn out to be a reader. So this only warns
+     * of a claim that the cluster would refuse, and claims only if the settings ask for a
+     * replacement.
+     */
+    void preview(Connection cluster, SequenceName sequence, int timeoutSeconds)
+            throws SQLException {
+        State state = state(cluster, sequence, timeoutSeconds);
+        if (state == null) {
+            return;
+        }
+        List<IdOptimizer> former = state.list().overlapping(optimizer, state.increment());
+        if (!mayReplace(former, state)) {
+            LOGGER.warning(
+                    "this application will fail with 23P01 if it generates an id from sequence %s: its optimizer %s would repeat ids, given the increment %s and the recorded optimizers [%s]; see \"Optimizers of @SequenceGenerator\" in the manual"
+                            .formatted(
+                                    sequence,
+                                    optimizer,
+                                    state.increment(),
+                                    IdOptimizer.text(state.list().optimizers())));
+        } else if (former.stream().anyMatch(stopped::contains)) {
+            send(cluster, sequence, timeoutSeconds);
+        }
+    }
+
+    /** Returns whether the optimizer fits the sequence once those that have stopped are removed. */
+    private boolean mayReplace(List<IdOptimizer> former, State state) {
+        List<IdOptimizer> obsolete = state.list().obsolete(state.increment());
+        return !optimizer.repeatsItself(state.increment())
+                && former.stream()
+                        .allMatch(each -> stopped.contains(each) || obsolete.contains(each));
+    }
+
     /**
      * Records the optimizer. If the cluster cannot keep records, this only logs a warning.
      *
@@ -73,7 +110,7 @@ final class OptimizerClaim {
             } catch (SQLException e) {
                 if (UNRECORDED.contains(String.valueOf(e.getSQLState()))) {
                     warn(sequence, e);
-                } else if (isRefusal(e) && !stopped.isEmpty()) {
+                } else if (isRefusal(e)) {
                     statement.execute(add + replacement(statement, sequence));
                 } else {
                     throw e;
@@ -91,17 +128,17 @@ final class OptimizerClaim {
     }
 
     /**
-     * Moves the sequence past the ids of the stopped optimizers, and returns the clause that
-     * removes them. The move comes first, because other instances start to draw as soon as the
+     * Moves the sequence past the ids of the stopped or obsolete optimizers, and returns the clause
+     * that removes them. The move comes first, because other instances start to draw as soon as the
      * record has changed. Does nothing if another optimizer is in the way too.
      */
     private String replacement(Statement statement, SequenceName sequence) throws SQLException {
-        State state = state(statement, sequence);
-        if (state == null || optimizer.overlaps(optimizer, state.increment())) {
+        State state = state(statement.getConnection(), sequence, statement.getQueryTimeout());
+        if (state == null) {
             return "";
         }
         List<IdOptimizer> former = state.list().overlapping(optimizer, state.increment());
-        if (former.isEmpty() || !stopped.containsAll(former)) {
+        if (former.isEmpty() || !mayReplace(former, state)) {
             return "";
         }
         Long known = state.last();
@@ -142,14 +179,13 @@ final class OptimizerClaim {
 
     private record State(OptimizerList list, long increment, @Nullable Long last) {}
 
-    private static @Nullable State state(Statement like, SequenceName sequence)
-            throws SQLException {
-        Connection cluster = like.getConnection();
+    private static @Nullable State state(
+            Connection cluster, SequenceName sequence, int timeoutSeconds) throws SQLException {
         try (PreparedStatement query =
                 cluster.prepareStatement(
                         "SELECT comment, increment, last_value FROM nextval.sequences"
                                 + " WHERE \"schema\" = ? AND name = ?")) {
-            query.setQueryTimeout(like.getQueryTimeout());
+            query.setQueryTimeout(timeoutSeconds);
             for (String schema : sequence.schemas(cluster)) {
                 query.setString(1, schema);
                 query.setString(2, sequence.name());

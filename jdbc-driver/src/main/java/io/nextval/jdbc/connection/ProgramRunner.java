@@ -3,6 +3,7 @@ package io.nextval.jdbc.connection;
 import io.nextval.client.ClientException;
 import io.nextval.client.DatabaseUse;
 import io.nextval.client.Deadline;
+import io.nextval.client.IncrementProbe;
 import io.nextval.client.PreparedProgram;
 import io.nextval.jdbc.rows.Evaluation;
 import io.nextval.jdbc.rows.GrantedRows;
@@ -68,6 +69,7 @@ final class ProgramRunner {
         announce(session, program);
         Granted drawn = program.sequences().get(0).nextOne(deadline);
         long value = drawn.first();
+        IncrementProbe.report(drawn.increment());
         session.numbers().drew(program, drawn.sequenceId(), value);
         statement.warn(drawn.notices());
         statement.result = new NextvalResultSet(statement, program.columns(), new OneValue(value));

@@ -103,6 +103,11 @@ public record IdOptimizer(Kind kind, int size) {
                 || Long.compareUnsigned(reach / scale(), Math.abs(increment)) >= 0;
     }
 
+    /** Returns whether this optimizer, even alone, can take the same id from different values. */
+    public boolean repeatsItself(long increment) {
+        return overlaps(this, increment);
+    }
+
     /**
      * Returns how many values a sequence must skip, so that this optimizer repeats no id that a
      * former one has taken from the values up to {@code last}.

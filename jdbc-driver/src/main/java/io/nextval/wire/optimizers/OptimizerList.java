@@ -36,6 +36,14 @@ public record OptimizerList(String text, List<IdOptimizer> optimizers) {
         return optimizers.stream().filter(each -> each.overlaps(optimizer, increment)).toList();
     }
 
+    /**
+     * Returns the listed optimizers that no application can use any more, because the increment has
+     * become too small for them.
+     */
+    public List<IdOptimizer> obsolete(long increment) {
+        return optimizers.stream().filter(each -> each.repeatsItself(increment)).toList();
+    }
+
     /** Returns the list with one optimizer added, and others removed. */
     public OptimizerList with(IdOptimizer added, List<IdOptimizer> removed) {
         List<IdOptimizer> all = new ArrayList<>(optimizers);

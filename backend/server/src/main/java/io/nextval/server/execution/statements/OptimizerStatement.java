@@ -3,8 +3,11 @@ package io.nextval.server.execution.statements;
 import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.cluster.reads.GroupReads;
 import io.nextval.server.cluster.reads.NameLookup;
+import io.nextval.server.command.AlterSequenceCommand;
+import io.nextval.server.command.Command;
 import io.nextval.server.command.CommandFormatException;
 import io.nextval.server.command.CommentSequenceCommand;
+import io.nextval.server.command.ForDatabaseCommand;
 import io.nextval.server.command.Privileges;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.execution.context.PlanningContext;
@@ -27,6 +30,7 @@ import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.AddOptimizer;
 import io.nextval.wire.Execute;
 import io.nextval.wire.Frame;
+import io.nextval.wire.Notice;
 import io.nextval.wire.Redirect;
 import io.nextval.wire.RedirectReason;
 import io.nextval.wire.Result;
@@ -150,7 +154,8 @@ final class OptimizerStatement {
                         SqlState.INVALID_PARAMETER_VALUE, String.valueOf(e.getMessage()), "", 0);
             }
             OptimizerList before = OptimizerList.of(sequence.comment());
-            OptimizerList after = before.with(optimizer, replaced);
+            OptimizerList after =
+                    before.with(optimizer, replaced).with(optimizer, passed(optimizer, sequence));
             check(optimizer, after, sequence);
             if (after.equals(before)) {
                 return new Answered(new Result(List.of(), List.of(), 0, List.of()));
@@ -170,6 +175,59 @@ final class OptimizerStatement {
                 throw CommandPlanner.tooLarge(e);
             }
         }
+    }
+
+    /** Returns the obsolete optimizers whose ids the new one cannot repeat. */
+    private static List<IdOptimizer> passed(IdOptimizer optimizer, SequenceInfo sequence) {
+        long increment = sequence.definition().increment();
+        long last = sequence.lastValue();
+        return OptimizerList.of(sequence.comment()).obsolete(increment).stream()
+                .filter(each -> optimizer.valuesToSkip(each, last, increment).signum() == 0)
+                .toList();
+    }
+
+    /**
+     * Adds a warning to an ALTER SEQUENCE whose increment makes the recorded optimizers repeat ids.
+     * The statement is not refused, because it is safe if their applications have stopped.
+     */
+    Proposed warned(Proposed proposed) {
+        Command command = proposed.command().withoutUser();
+        if (command instanceof ForDatabaseCommand wrapper) {
+            command = wrapper.command();
+        }
+        GroupReplica replica = view.replica(proposed.group());
+        if (replica == null || !(command instanceof AlterSequenceCommand alter)) {
+            return proposed;
+        }
+        Long increment = alter.options().increment();
+        SequenceInfo sequence =
+                increment == null
+                        ? null
+                        : replica.lastKnown(
+                                state -> state.sequenceInfo(alter.schema(), alter.name()));
+        if (increment == null || sequence == null) {
+            return proposed;
+        }
+        OptimizerList list = OptimizerList.of(sequence.comment());
+        List<IdOptimizer> unsafe =
+                list.optimizers().stream()
+                        .filter(each -> !each.equals(IdOptimizer.NONE))
+                        .filter(each -> !list.overlapping(each, increment).isEmpty())
+                        .toList();
+        if (unsafe.isEmpty() || increment == sequence.definition().increment()) {
+            return proposed;
+        }
+        String text =
+                "with the increment %s, applications that use sequence \"%s\" with %s would repeat ids; stop those that still run, or restore the increment %s"
+                        .formatted(
+                                increment,
+                                sequence.fullName().display(),
+                                IdOptimizer.text(unsafe),
+                                sequence.definition().increment());
+        return new Proposed(
+                proposed.group(),
+                proposed.command(),
+                proposed.messages().and(new Notice(SqlState.WARNING, text)));
     }
 
     private static void check(IdOptimizer optimizer, OptimizerList list, SequenceInfo sequence)

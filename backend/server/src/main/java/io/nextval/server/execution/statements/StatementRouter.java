@@ -402,7 +402,7 @@ public final class StatementRouter implements AutoCloseable {
                             .proposed(
                                     CommandPlanner.of(statement, ticket, schema, context),
                                     AnswerMessages.of(statement, schema, context.schemas()));
-            return formats.checked(drops.warned(proposed));
+            return formats.checked(drops.warned(optimizers.warned(proposed)));
         } catch (CommandFormatException e) {
             throw CommandPlanner.tooLarge(e);
         }

@@ -8,7 +8,7 @@ import io.nextval.testkit.Clusters;
 import io.nextval.testkit.NodeAddress;
 import io.nextval.testkit.Sql;
 
-import org.hibernate.MappingException;
+import org.hibernate.JDBCException;
 import org.hibernate.SessionFactory;
 import org.hibernate.exception.JDBCConnectionException;
 import org.junit.jupiter.api.Tag;
@@ -89,15 +89,21 @@ final class LoginFaultIT {
         Sql.execute(root, "GRANT USAGE ON SEQUENCE local_seq TO app");
 
         Map<String, Object> settings = new HashMap<>(Map.of("hibernate.connection.url", app));
-        Orm.build(settings, LocalRow.class).close();
+        generateAnId(settings);
         settings.put("hibernate.id.optimizer.pooled.preferred", "pooled-lo");
-        assertThatExceptionOfType(MappingException.class)
-                .isThrownBy(() -> Orm.build(settings, LocalRow.class))
+        assertThatExceptionOfType(JDBCException.class)
+                .isThrownBy(() -> generateAnId(settings))
                 .withMessageContaining("would repeat ids");
         settings.put("nextval.replaceOptimizer", "pooled 50");
         Orm.build(settings, LocalRow.class).close();
         assertThat(Sql.rows(root, "SELECT comment FROM nextval.sequences"))
                 .containsExactly("[optimizers: pooled-lo 50]");
+    }
+
+    private static void generateAnId(Map<String, Object> settings) {
+        try (SessionFactory factory = Orm.build(settings, LocalRow.class)) {
+            factory.inSession(session -> session.persist(new LocalRow()));
+        }
     }
 
     private String startWithLogins() throws Exception {

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.Serializable;
 import java.sql.Connection;
@@ -33,10 +34,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.logging.Logger;
 
 /** Applications with two databases, whose generators share the sequence {@code local_seq}. */
 @Timeout(120)
@@ -105,12 +108,132 @@ final class OptimizersIT {
             throws SQLException {
         SessionFactory running = open(east, first, Orm.DDL, "create");
         List<Long> ids = store(running, 60);
-        assertRefused(() -> open(west, second, Orm.DDL, "create"), PREFERRED + "=" + first);
+        SessionFactory other = open(west, second, Orm.DDL, "create");
+        assertRefused(() -> store(other, 1), PREFERRED + "=" + first);
 
         ids.addAll(store(open(west, first, Orm.DDL, "create"), 60));
         ids.addAll(store(running, 60));
         ids.addAll(store(open(east, first), 60));
         assertThat(ids).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void anApplicationThatNeverInsertsClaimsNothingAndAlwaysStarts() throws SQLException {
+        numbers.execute("CREATE SEQUENCE local_seq INCREMENT BY 50");
+        open(west, "pooled-lo");
+        assertThat(store(open(east, "pooled"), 2)).containsExactly(1L, 2L);
+
+        List<String> warnings = new ArrayList<>();
+        Logger logger = Logger.getLogger("io.nextval.hibernate");
+        logger.setFilter(record -> warnings.add(record.getMessage()));
+        try {
+            open(west, "pooled-lo");
+        } finally {
+            logger.setFilter(null);
+        }
+        assertThat(warnings)
+                .anyMatch(text -> text.contains("23P01") && text.contains("[pooled 50]"));
+        assertThat(comment()).isEqualTo("[optimizers: pooled 50]");
+    }
+
+    /** Driver 0.5.0 sends this statement at startup, whether or not the application inserts. */
+    @Test
+    void replacesAReadersStoredClaimAtStartupOnlyOnRequest() throws SQLException {
+        numbers.execute("CREATE SEQUENCE local_seq INCREMENT BY 50");
+        numbers.execute("ALTER SEQUENCE local_seq ADD OPTIMIZER 'pooled-lo 50'");
+        assertRefused(() -> store(open(east, "pooled"), 1), REPLACE + "=pooled-lo 50");
+
+        open(east, "pooled", REPLACE, "pooled-lo 50");
+        assertThat(comment()).isEqualTo("[optimizers: pooled 50]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"pooled", "pooled-lo"})
+    void acceptsAChangeToIncrementOneAfterTheApplicationHasStopped(String before)
+            throws SQLException {
+        numbers.execute("CREATE SEQUENCE local_seq INCREMENT BY 50");
+        SessionFactory old = open(east, before);
+        List<Long> ids = store(old, 120);
+        old.close();
+        numbers.execute("ALTER SEQUENCE local_seq INCREMENT BY 1");
+
+        ids.addAll(store(open(east, "pooled", MISMATCH, "fix"), 60));
+        ids.add(annotatedId());
+        assertThat(ids).doesNotHaveDuplicates();
+        assertThat(comment()).isEqualTo("[optimizers: none]");
+    }
+
+    /** Driver 0.5.0 only sends the claim, so the node accepts it only if no id can repeat. */
+    @Test
+    void theNodeWarnsOfASmallerIncrementAndDropsTheClaimsThatItHasPassed() throws SQLException {
+        numbers.execute("CREATE SEQUENCE local_seq INCREMENT BY 50");
+        numbers.execute("ALTER SEQUENCE local_seq ADD OPTIMIZER 'pooled 50'");
+        assertThat(warningOfIncrement(100)).isEmpty();
+        assertThat(warningOfIncrement(1)).contains("pooled 50 would repeat ids", "increment 100");
+        numbers.execute("ALTER SEQUENCE local_seq ADD OPTIMIZER 'none'");
+        assertThat(comment()).isEqualTo("[optimizers: none]");
+
+        assertThat(warningOfIncrement(50)).isEmpty();
+        numbers.execute("ALTER SEQUENCE local_seq ADD OPTIMIZER 'pooled-lo 50'");
+        assertThat(warningOfIncrement(1)).contains("pooled-lo 50 would repeat ids");
+        assertRefused(
+                () -> numbers.execute("ALTER SEQUENCE local_seq ADD OPTIMIZER 'none'"),
+                "pooled-lo 50");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"pooled, true", "pooled, false", "pooled-lo, true"})
+    void stopsARunningGeneratorUntilItsIncrementIsRestored(String optimizer, boolean wraps)
+            throws SQLException {
+        lowerAndRestore(optimizer, wraps, 1);
+    }
+
+    @Test
+    @Tag("nightly")
+    void stopsARunningGeneratorOfACachedSequence() throws SQLException {
+        lowerAndRestore("pooled", true, 20);
+    }
+
+    private void lowerAndRestore(String optimizer, boolean wraps, int cache) throws SQLException {
+        numbers.execute("CREATE SEQUENCE local_seq INCREMENT BY 50 CACHE " + cache);
+        SessionFactory running = open(wraps ? east : numbers.url(), optimizer);
+        List<Long> ids = store(running, 60);
+        numbers.execute("ALTER SEQUENCE local_seq INCREMENT BY 1");
+
+        assertRefused(() -> store(running, 120, ids), "INCREMENT BY 50");
+        assertRefused(() -> store(running, 1, ids), "INCREMENT BY 50");
+        numbers.execute("ALTER SEQUENCE local_seq INCREMENT BY 50");
+        store(running, 120, ids);
+        assertThat(ids).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void stopsTwoOptimizersThatASmallerIncrementMakesOverlap() throws SQLException {
+        numbers.execute("CREATE SEQUENCE local_seq INCREMENT BY 200");
+        SessionFactory down = open(east, "pooled", MISMATCH, "none");
+        SessionFactory up = open(west, "pooled-lo", MISMATCH, "none");
+        List<Long> ids = store(down, 60);
+        store(up, 60, ids);
+        numbers.execute("ALTER SEQUENCE local_seq INCREMENT BY 99");
+        store(down, 60, ids);
+        store(up, 60, ids);
+
+        numbers.execute("ALTER SEQUENCE local_seq INCREMENT BY 50");
+        assertRefused(() -> store(down, 60, ids), "pooled-lo 50");
+        assertRefused(() -> store(up, 60, ids), "pooled 50");
+        assertThat(ids).doesNotHaveDuplicates();
+    }
+
+    private static String comment() throws SQLException {
+        return Sql.rows(numbers.url(), "SELECT comment FROM nextval.sequences").get(0);
+    }
+
+    private static String warningOfIncrement(int increment) throws SQLException {
+        try (Connection connection = DriverManager.getConnection(numbers.url());
+                Statement statement = connection.createStatement()) {
+            statement.execute("ALTER SEQUENCE local_seq INCREMENT BY " + increment);
+            return Objects.toString(statement.getWarnings(), "");
+        }
     }
 
     @Test
@@ -129,7 +252,7 @@ final class OptimizersIT {
     @Test
     void refusesAnAllocationSizeAboveTheIncrement() throws SQLException {
         numbers.execute("CREATE SEQUENCE local_seq INCREMENT BY 10");
-        assertRefused(() -> open(east, "pooled", MISMATCH, "log"), "allocationSize = 10");
+        assertRefused(() -> store(open(east, "pooled", MISMATCH, "log"), 1), "allocationSize = 10");
     }
 
     @ParameterizedTest
@@ -151,11 +274,11 @@ final class OptimizersIT {
         List<Long> ids = store(old, 120);
         old.close();
 
-        assertRefused(() -> open(east, after), REPLACE + "=" + before + " 50");
+        assertRefused(() -> store(open(east, after), 1), REPLACE + "=" + before + " 50");
         ids.addAll(store(open(east, after, REPLACE, before + " 50"), 120));
         ids.addAll(store(open(east, after), 60));
         assertThat(ids).doesNotHaveDuplicates();
-        assertRefused(() -> open(east, before), PREFERRED + "=" + after);
+        assertRefused(() -> store(open(east, before), 1), PREFERRED + "=" + after);
     }
 
     @Test
@@ -177,22 +300,26 @@ final class OptimizersIT {
 
     @Test
     void refusesOnADirectConnectionAndInACompositeId() throws SQLException {
-        open(numbers.url(), "pooled", Orm.DDL, "create");
-        assertRefused(() -> open(numbers.url(), "pooled-lo"), PREFERRED + "=pooled");
-        assertRefused(
-                () -> Orm.build(Map.of(CONNECTION, west, PREFERRED, "pooled-lo"), Part.class),
-                PREFERRED + "=pooled");
+        store(open(numbers.url(), "pooled", Orm.DDL, "create"), 1);
+        assertRefused(() -> store(open(numbers.url(), "pooled-lo"), 1), PREFERRED + "=pooled");
+        try (SessionFactory parts =
+                Orm.build(Map.of(CONNECTION, west, PREFERRED, "pooled-lo"), Part.class)) {
+            Part part = new Part();
+            part.shelf = 1L;
+            assertRefused(
+                    () -> parts.inSession(session -> session.persist(part)), PREFERRED + "=pooled");
+        }
     }
 
     @Test
     void keepsTheAnnotationAndHiloApart() throws SQLException {
         numbers.execute("CREATE SEQUENCE local_seq");
         assertThat(annotatedId()).isEqualTo(1);
-        assertRefused(() -> open(east, "hilo"), PREFERRED + "=none");
+        assertRefused(() -> store(open(east, "hilo"), 1), PREFERRED + "=none");
 
         numbers.execute("DROP SEQUENCE local_seq");
         numbers.execute("CREATE SEQUENCE local_seq");
-        open(east, "hilo");
+        store(open(east, "hilo"), 1);
         assertRefused(this::annotatedId, "hilo 50");
     }
 
@@ -251,6 +378,11 @@ final class OptimizersIT {
     /** Returns the ids of new entities. They are not flushed, so the tests share no rows. */
     private static List<Long> store(SessionFactory factory, int count) {
         List<Long> ids = new ArrayList<>();
+        store(factory, count, ids);
+        return ids;
+    }
+
+    private static void store(SessionFactory factory, int count, List<Long> ids) {
         factory.inSession(
                 session -> {
                     for (int i = 0; i < count; i++) {
@@ -259,6 +391,5 @@ final class OptimizersIT {
                         ids.add(row.id);
                     }
                 });
-        return ids;
     }
 }
