@@ -27,6 +27,9 @@ final class MaintenanceLoop implements AutoCloseable {
     /** The period while a single node bootstraps, which has no peer to wait for. */
     private static final long SINGLE_NODE_PERIOD_MILLIS = 10;
 
+    /** The period once the node has started: none of the jobs is urgent then. */
+    private static final long STARTED_PERIOD_MILLIS = 1_000;
+
     private final RaftNode raft;
     private final NodeTracker nodes;
     private final WakingTask tracking;
@@ -71,6 +74,9 @@ final class MaintenanceLoop implements AutoCloseable {
                     bootstrap.tick();
                     checks.tick();
                     snapshots.tick();
+                    if (snapshots.isWarm() && registration.isCurrent() && bootstrapped()) {
+                        return STARTED_PERIOD_MILLIS;
+                    }
                     boolean single = raft.replicas().get(0).members().size() == 1;
                     return single && !bootstrapped() ? SINGLE_NODE_PERIOD_MILLIS : period;
                 });

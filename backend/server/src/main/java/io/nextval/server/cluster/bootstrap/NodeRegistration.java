@@ -57,6 +57,12 @@ public final class NodeRegistration {
         registerZone(catalog);
     }
 
+    /** Whether the catalog has this node's addresses and zone. */
+    public boolean isCurrent() {
+        return raft.replicas().get(0).state().knownNodes().stream()
+                .anyMatch(n -> n.record().equals(record) && n.zone().equals(zone));
+    }
+
     private void registerNode(GroupReplica catalog) {
         String leader = catalog.leaderHint();
         // After an address change, no leader contacts this node until it has registered, so the

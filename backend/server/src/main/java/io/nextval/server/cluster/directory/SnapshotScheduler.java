@@ -69,6 +69,11 @@ public final class SnapshotScheduler {
         }
     }
 
+    /** Whether the warm-up has ended. */
+    public boolean isWarm() {
+        return warmedUp;
+    }
+
     private void warmUp(long now) {
         if (!serving()) {
             warmUpNotBefore = now + WARM_UP_DELAY_NANOS;

@@ -130,11 +130,36 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
             snapshot.discard();
             try {
                 Files.deleteIfExists(temporary);
+                if (e instanceof SnapshotSpace.NoSpaceException) {
+                    deleteSuperseded();
+                }
             } catch (IOException undeleted) {
                 e.addSuppressed(undeleted);
             }
             throw e;
         }
+    }
+
+    /**
+     * Frees the space of the older snapshot, which no start loads, if the newest one is durable.
+     */
+    private void deleteSuperseded() throws IOException {
+        SingleFileSnapshotInfo durable = getLatestSnapshot();
+        SingleFileSnapshotInfo newest = newest(Objects.requireNonNull(installed, "not opened"));
+        if (durable != null && newest != null && durable.getIndex() == newest.getIndex()) {
+            keepNewest(1);
+        }
+    }
+
+    /** Deletes all snapshots but so many. */
+    void keepNewest(int count) throws IOException {
+        cleanupOldSnapshots(
+                new SnapshotRetentionPolicy() {
+                    @Override
+                    public int getNumSnapshotsRetained() {
+                        return count;
+                    }
+                });
     }
 
     private void requireSpace(long writtenBytes, long totalBytes) throws IOException {

@@ -1,12 +1,12 @@
 package io.nextval.server.consensus.raft;
 
+import io.nextval.server.consensus.replication.SnapshotSpace;
 import io.nextval.server.instruments.GroupMeters;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.SnapshotWriter;
 
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
-import org.apache.ratis.statemachine.SnapshotRetentionPolicy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,14 +29,6 @@ final class SnapshotSaver {
 
     /** Freeing so many bytes of data weighs as much as one byte of log. */
     private static final int FREED_BYTES_PER_LOG_BYTE = 4;
-
-    private static final SnapshotRetentionPolicy KEPT =
-            new SnapshotRetentionPolicy() {
-                @Override
-                public int getNumSnapshotsRetained() {
-                    return RaftSettings.SNAPSHOTS_KEPT;
-                }
-            };
 
     /** A state, with the length and the time of all entries that this process applied before it. */
     private record Point(
@@ -155,7 +147,7 @@ final class SnapshotSaver {
             remember(new Saved(point, bytes));
             written = true;
             meters.saved(bytes, pause, clock.getAsLong() - from);
-            files.cleanupOldSnapshots(KEPT);
+            files.keepNewest(RaftSettings.SNAPSHOTS_KEPT);
             LOG.info("group {}: saved snapshot at log index {}", meters.group(), at.getIndex());
         } catch (IOException e) {
             meters.snapshotFailed();
@@ -163,7 +155,7 @@ final class SnapshotSaver {
                     "group {}: cannot save a snapshot ({}), so the log keeps growing; free space"
                             + " or repair the disk",
                     meters.group(),
-                    e.getClass() == IOException.class ? e.getMessage() : e.toString());
+                    e instanceof SnapshotSpace.NoSpaceException ? e.getMessage() : e.toString());
         } finally {
             failedNanos = clock.getAsLong();
             failed = !written;

@@ -16,6 +16,15 @@ public final class SnapshotSpace {
     /** The log keeps growing while the snapshot is written, and a larger one takes longer. */
     private static final int RESERVE_SHARE = 16;
 
+    /** A snapshot does not fit. */
+    public static final class NoSpaceException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        private NoSpaceException(String message) {
+            super(message);
+        }
+    }
+
     private SnapshotSpace() {}
 
     /** The free space for this directory; unlimited if its file system does not report any size. */
@@ -30,13 +39,13 @@ public final class SnapshotSpace {
      *
      * @param writtenBytes how much of the snapshot is on the disk already
      * @param totalBytes the size of the snapshot, or a lower estimate
-     * @throws IOException if the rest would take the log's reserve
+     * @throws NoSpaceException if the rest would take the log's reserve
      */
     public static void require(long freeBytes, long writtenBytes, long totalBytes)
-            throws IOException {
+            throws NoSpaceException {
         long needed = totalBytes + RESERVE_BYTES_MIN + totalBytes / RESERVE_SHARE;
         if (freeBytes < needed - writtenBytes) {
-            throw new IOException(
+            throw new NoSpaceException(
                     String.format(
                             Locale.ROOT,
                             "it needs at least %,.1f MB with a reserve for the log, but the disk has"

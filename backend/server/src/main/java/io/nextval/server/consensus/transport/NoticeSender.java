@@ -66,6 +66,10 @@ public final class NoticeSender implements AutoCloseable {
     }
 
     private void send() {
+        boolean toAll = periods++ % PERIODS_WHILE_ANSWERING == 0;
+        if (!toAll && !receivers.isEmpty() && allAnswer()) {
+            return;
+        }
         Set<Map.Entry<String, HostPort>> nodes = Map.copyOf(others.get()).entrySet();
         receivers
                 .entrySet()
@@ -77,7 +81,6 @@ public final class NoticeSender implements AutoCloseable {
                             }
                             return gone;
                         });
-        boolean toAll = periods++ % PERIODS_WHILE_ANSWERING == 0;
         for (Map.Entry<String, HostPort> node : nodes) {
             Receiver receiver = receivers.computeIfAbsent(node, this::connect);
             if (receiver.answer.isDone() && (toAll || !receiver.connection.isAnswering())) {
@@ -87,6 +90,15 @@ public final class NoticeSender implements AutoCloseable {
                                 PeerCall.QUESTION, text, StringValue.parser(), ANSWER_MILLIS);
             }
         }
+    }
+
+    private boolean allAnswer() {
+        for (Receiver receiver : receivers.values()) {
+            if (!receiver.connection.isAnswering()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private Receiver connect(Map.Entry<String, HostPort> node) {

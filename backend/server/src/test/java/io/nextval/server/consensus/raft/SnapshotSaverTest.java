@@ -101,6 +101,22 @@ final class SnapshotSaverTest {
         assertThat(saver.isDue(state, 60, false)).isFalse();
     }
 
+    @Test
+    void theOlderSnapshotMakesRoomForTheNextAttempt() throws IOException {
+        saver.save(state, TermIndex.valueOf(1, 50));
+        long one = usedBytes();
+        saver.save(state, TermIndex.valueOf(1, 60));
+        diskBytes = 2 * one + 5 * MIB;
+
+        saver.save(state, TermIndex.valueOf(1, 70));
+        assertThat(usedBytes()).isEqualTo(one);
+        assertThat(files.load()).extracting(loaded -> loaded.at().getIndex()).isEqualTo(60L);
+
+        nowNanos += SnapshotSaver.RETRY_NANOS;
+        saver.save(state, TermIndex.valueOf(1, 70));
+        assertThat(saver.index()).isEqualTo(70);
+    }
+
     private long now() {
         return nowNanos;
     }
