@@ -1,6 +1,7 @@
 package io.nextval.server.cli;
 
 import io.nextval.server.cli.backup.ClusterDump;
+import io.nextval.server.cli.backup.MarginRule;
 import io.nextval.server.cli.backup.PrivateFile;
 import io.nextval.server.cli.backup.RenamedException;
 import io.nextval.server.cli.backup.TransferMark;
@@ -65,8 +66,8 @@ final class DumpCommand implements Callable<Integer> {
             paramLabel = "N",
             description =
                     "Number of values that each sequence skips when the dump is loaded with"
-                            + " import or sql, and at least with restore. Default: 1000.")
-    private long margin = 1_000;
+                            + " import or sql, and at least with restore. Default: 1000, which import raises as restore does.")
+    private long margin = MarginRule.VALUES_MIN;
 
     DumpCommand(Streams streams, Map<String, String> environment) {
         this.streams = streams;

@@ -4,7 +4,7 @@ import io.nextval.server.cli.backup.DumpMarks;
 import io.nextval.server.cli.backup.DumpPositions;
 import io.nextval.server.cli.backup.DumpSource;
 import io.nextval.server.cli.backup.KeptSequences;
-import io.nextval.server.cli.backup.MarginEstimate;
+import io.nextval.server.cli.backup.MarginRule;
 import io.nextval.server.cli.backup.PositionRule;
 import io.nextval.server.cli.connect.Passwords;
 import io.nextval.server.cli.connect.SourceDatabase;
@@ -73,9 +73,8 @@ import java.util.concurrent.Callable;
             "4:Cannot connect to the source or to the cluster."
         })
 final class ImportCommand implements Callable<Integer> {
-    private static final String FROM_PASSWORD_VARIABLE = "NEXTVAL_FROM_PASSWORD";
-    private static final long MARGIN = 1_000;
     private static final int WARNINGS_MAX = 20;
+    private static final String FROM_PASSWORD_VARIABLE = "NEXTVAL_FROM_PASSWORD";
 
     private final Streams streams;
     private final Map<String, String> environment;
@@ -165,8 +164,8 @@ final class ImportCommand implements Callable<Integer> {
             paramLabel = "N",
             description =
                     "Number of values that each sequence skips, to cover those that the"
-                            + " source issues until its clients switch over. Default: 1000, or 0"
-                            + " for a Nextval dump, which includes a margin.")
+                            + " source issues until its clients switch over. It is added to the margin in a Nextval dump."
+                            + " Default: that of nextval restore if the source is Nextval, otherwise 1000.")
     private @Nullable Long margin;
 
     @Option(
@@ -346,28 +345,34 @@ final class ImportCommand implements Callable<Integer> {
                             ? Set.of()
                             : KeptSequences.find(cluster, file, clusterId, positions);
         }
+        // A dump with another margin than the default has that of dump --margin.
+        boolean byRule =
+                margin == null && positions != null && positions.margin() == MarginRule.VALUES_MIN;
+        if (byRule && positions != null) {
+            MarginRule.requireKnownAge(Duration.between(positions.taken(), Instant.now()));
+        }
+        ImportOptions options = writing(0, byRule, byRule ? positions : null);
         List<Outcome> outcomes =
                 DumpLoader.load(
-                        file, clusterId, kept, schemas, reading(), () -> open(target), writing(0));
+                        file, clusterId, kept, schemas, reading(), () -> open(target), options);
         int code = print(name, outcomes);
-        warnOfSmallMargin(positions, kept);
+        if (!byRule && positions != null) {
+            warnOfSmallMargin(
+                    positions, kept, PositionRule.sum(positions.margin(), options.margin()));
+        }
         if (!dryRun) {
             streams.err().println(DumpMarks.LOST_KEYS.formatted("this dump was taken"));
         }
         return code;
     }
 
-    private void warnOfSmallMargin(@Nullable DumpPositions dump, Set<QualifiedName> kept) {
-        if (dump == null) {
-            return;
-        }
-        long skipped = PositionRule.sum(dump.margin(), writing(0).margin());
+    private void warnOfSmallMargin(DumpPositions dump, Set<QualifiedName> kept, long skipped) {
         Duration age = Duration.between(dump.taken(), Instant.now());
         List<String> warnings = new ArrayList<>();
         dump.rates()
                 .forEach(
                         (name, rate) -> {
-                            MarginEstimate estimate = MarginEstimate.of(rate, age);
+                            MarginRule.Estimate estimate = MarginRule.estimate(rate, age, 0);
                             if (estimate.values() > skipped
                                     && !kept.contains(name)
                                     && !rate.equals(DumpPositions.Rate.NONE)
@@ -434,15 +439,18 @@ final class ImportCommand implements Callable<Integer> {
     }
 
     private ImportOptions writing() {
-        return writing(MARGIN);
+        return writing(MarginRule.VALUES_MIN, margin == null, null);
     }
 
-    private ImportOptions writing(long defaultMargin) {
+    private ImportOptions writing(
+            long defaultMargin, boolean byRule, @Nullable DumpPositions dump) {
         return new ImportOptions(
                 margin == null ? defaultMargin : margin,
                 cache == null ? 0 : cache,
                 dryRun,
-                withPrivileges);
+                withPrivileges,
+                byRule,
+                dump);
     }
 
     private int print(String source, List<Outcome> outcomes) {

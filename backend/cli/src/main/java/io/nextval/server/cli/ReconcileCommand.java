@@ -39,6 +39,9 @@ import java.util.concurrent.Callable;
  */
 @Command(
         name = "reconcile",
+        customSynopsis =
+                "nextval reconcile [--table-file=FILE]... [--id-file=FILE]...%n         [--documents=SEQUENCE=SOURCE]... [--dry-run] [OPTION]... [URL]",
+        modelTransformer = CommonOptionsFirst.class,
         description = {
             "Load idempotency keys and their numbers from CSV or a database into a sequence.",
             "Use it after a restore or a migration. number_for then returns the loaded"
@@ -129,7 +132,11 @@ final class ReconcileCommand implements Callable<Integer> {
             try (DocumentMerge merge = new DocumentMerge(name, definition, Purpose.RECONCILE, "")) {
                 CounterSettings settings = new LiveSequence(cluster, name, definition).read(merge);
                 MergeSummary summary =
-                        merge.merge(sources.of(name), new PositionRule(definition, settings, 0));
+                        merge.merge(
+                                sources.of(name),
+                                new PositionRule(definition, settings, 0),
+                                0,
+                                false);
                 summary.remarks().forEach(streams::warn);
                 load(merge, new ClusterWriter(cluster));
                 streams.report(summary.keys(name, dryRun));

@@ -1,7 +1,10 @@
 package io.nextval.server.cli;
 
 import io.nextval.server.cli.backup.DumpMarks;
+import io.nextval.server.cli.backup.MarginRule;
 import io.nextval.server.cli.documents.DocumentSources;
+import io.nextval.server.cli.documents.PositionSources;
+import io.nextval.server.cli.ids.IdColumns;
 import io.nextval.server.cli.recovery.Recovery;
 import io.nextval.server.cli.recovery.RecoveryReport;
 import io.nextval.server.cli.terminal.Streams;
@@ -25,6 +28,9 @@ import java.util.concurrent.Callable;
 /** {@code nextval recover}: rebuilds a single-node cluster from the surviving data directories. */
 @Command(
         name = "recover",
+        customSynopsis =
+                "nextval recover --data=DIR [--retire] [--with=DIR]... [--table-file=FILE]...%n         [--id-file=FILE]... [--lost-rows] [--yes] [OPTION]...",
+        modelTransformer = CommonOptionsFirst.class,
         description = {
             "Rebuild a single-node cluster after a permanent loss of quorum.",
             "The command works on the data directory of a stopped node. First stop"
@@ -36,7 +42,7 @@ import java.util.concurrent.Callable;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:The directory was recovered or retired.",
-            "1:You did not confirm, or the documents have conflicts or doubts. Nothing was changed.",
+            "1:You did not confirm, the documents have conflicts or doubts, or a log is dated in the future. Nothing was changed.",
             "2:Invalid arguments, or no terminal for the confirmation and no --yes.",
             "3:The directory is in use, is damaged, or needs no recovery."
         })
@@ -52,15 +58,6 @@ final class RecoverCommand implements Callable<Integer> {
             paramLabel = "DIR",
             description = "Data directory of a surviving node.")
     private Path data = Path.of("");
-
-    @Option(
-            names = "--margin",
-            paramLabel = "N",
-            description =
-                    "Number of values that each sequence without documents skips, to cover"
-                            + " those that were"
-                            + " issued but are missing from the surviving logs. Default: 1000.")
-    private long margin = 1_000;
 
     @Option(
             names = "--retire",
@@ -81,6 +78,8 @@ final class RecoverCommand implements Callable<Integer> {
     private boolean yes;
 
     @Mixin private DocumentOptions documents = new DocumentOptions();
+    @Mixin private IdFileOption idFiles = new IdFileOption();
+    @Mixin private MarginOptions margins = new MarginOptions();
     @Mixin private AcceptOption accept = new AcceptOption();
     @Mixin private ChangesOption changes = new ChangesOption();
 
@@ -91,11 +90,7 @@ final class RecoverCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        if (margin < 0) {
-            throw new StartupException(
-                    StartupException.EXIT_USAGE,
-                    "bad value '" + margin + "' for --margin; allowed: 0 or more");
-        }
+        MarginRule rule = margins.rule();
         if (retire && !with.isEmpty()) {
             throw new StartupException(
                     StartupException.EXIT_USAGE,
@@ -105,7 +100,8 @@ final class RecoverCommand implements Callable<Integer> {
         DocumentSources sources =
                 documents.sources(null, "public", accept.values(), streams, environment);
         List<StoppedNode> retired = new ArrayList<>();
-        try (StoppedNode node = StoppedNode.open(data)) {
+        try (IdColumns ids = idFiles.read(documents.login(streams, environment));
+                StoppedNode node = StoppedNode.open(data)) {
             if (node.resumed()) {
                 streams.out().println("Completed an earlier recovery that was interrupted.");
                 printNext(node);
@@ -115,7 +111,13 @@ final class RecoverCommand implements Callable<Integer> {
                 return retire(node);
             }
             with.forEach(copy -> retired.add(StoppedNode.open(copy)));
-            return recover(node, new Recovery(node, retired, margin, sources, changes.read()));
+            return recover(
+                    node,
+                    new Recovery(
+                            node,
+                            retired,
+                            new PositionSources(sources, ids, rule),
+                            changes.read()));
         } finally {
             retired.forEach(StoppedNode::close);
         }
@@ -189,9 +191,6 @@ final class RecoverCommand implements Callable<Integer> {
         }
         Path kept = recovery.write();
         streams.out().println("\nDone. The previous data is kept in " + kept);
-        if (recovery.skipsInNewCounters()) {
-            streams.out().println(DumpMarks.NEW_COUNTERS.formatted("the last entry in this log"));
-        }
         printNext(node);
         return 0;
     }

@@ -3,11 +3,15 @@ package io.nextval.server.cli;
 import io.nextval.server.cli.backup.DumpMarks;
 import io.nextval.server.cli.backup.DumpPages;
 import io.nextval.server.cli.backup.DumpPositions;
+import io.nextval.server.cli.backup.DumpSource;
 import io.nextval.server.cli.backup.KeptSequences;
+import io.nextval.server.cli.backup.MarginRule;
 import io.nextval.server.cli.backup.RecordSpool;
 import io.nextval.server.cli.backup.SequenceChanges;
 import io.nextval.server.cli.documents.DocumentSources;
+import io.nextval.server.cli.documents.PositionSources;
 import io.nextval.server.cli.documents.Verdict;
+import io.nextval.server.cli.ids.IdColumns;
 import io.nextval.server.cli.importing.DumpLoader;
 import io.nextval.server.cli.importing.DumpScript;
 import io.nextval.server.cli.importing.ImportOptions;
@@ -16,14 +20,13 @@ import io.nextval.server.cli.importing.NameFilter;
 import io.nextval.server.cli.importing.Outcome;
 import io.nextval.server.cli.importing.ReadOptions;
 import io.nextval.server.cli.importing.Report;
+import io.nextval.server.cli.restore.RenamedDump;
 import io.nextval.server.cli.restore.RestorePlan;
 import io.nextval.server.cli.restore.RestoreScope;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.text.TextFile;
 import io.nextval.sql.SqlState;
-
-import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -44,18 +47,19 @@ import java.util.concurrent.Callable;
 /** {@code nextval restore}: loads a dump, and decides where each sequence continues. */
 @Command(
         name = "restore",
+        customSynopsis =
+                "nextval restore --dump=FILE [--table-file=FILE]... [--id-file=FILE]... [--lost-rows]%n         [--dry-run] [OPTION]... [URL]",
+        modelTransformer = CommonOptionsFirst.class,
         description = {
             "Restore a dump into a new cluster, or lost sequences into a running one.",
-            "A sequence with --documents continues directly after its highest document, in"
-                    + " every counter and with its keys, if the documents agree with the dump."
-                    + " Other sequences skip a margin that"
-                    + " follows from their rate and the dump's age. Stop the applications and the"
+            "A sequence continues directly after the documents or ids that you name. Any other"
+                    + " sequence skips a margin. Stop the applications and the"
                     + " old cluster first. A sequence that this cluster has kept since the dump stays as it is. Requires a superuser."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:The dump was restored, or --dry-run found no problem.",
-            "1:The documents have conflicts or doubts, or the restore is incomplete. It is safe to run it"
+            "1:The documents have conflicts or doubts, the dump is empty or dated in the future, or the restore is incomplete. It is safe to run it"
                     + " again.",
             "2:Invalid arguments, a damaged dump, or unreadable documents.",
             ConnectionOptions.EXIT_HELP
@@ -78,6 +82,8 @@ final class RestoreCommand implements Callable<Integer> {
     private List<Path> releasedDumps = new ArrayList<>();
 
     @Mixin private DocumentOptions documents = new DocumentOptions();
+    @Mixin private IdFileOption idFiles = new IdFileOption();
+    @Mixin private MarginOptions margins = new MarginOptions();
     @Mixin private AcceptOption accept = new AcceptOption();
     @Mixin private ChangesOption changes = new ChangesOption();
 
@@ -104,14 +110,6 @@ final class RestoreCommand implements Callable<Integer> {
     private List<String> exclude = new ArrayList<>();
 
     @Option(
-            names = "--margin",
-            paramLabel = "N",
-            description =
-                    "Number of values that each sequence without documents skips, in place"
-                            + " of the estimate and of the dump's margin.")
-    private @Nullable Long margin;
-
-    @Option(
             names = "--dry-run",
             description = "Check the dump and the documents, and print what would be done.")
     private boolean dryRun;
@@ -128,10 +126,8 @@ final class RestoreCommand implements Callable<Integer> {
             throw DatabaseOptions.usage("name one dump, with --dump FILE");
         }
         Path from = dumps.get(0);
-        if (margin != null && margin < 0) {
-            throw DatabaseOptions.usage(
-                    "bad value '" + margin + "' for --margin; allowed: 0 or more");
-        } else if (!Files.isReadable(from) || Files.isDirectory(from)) {
+        MarginRule rule = margins.rule();
+        if (!Files.isReadable(from) || Files.isDirectory(from)) {
             throw DatabaseOptions.usage(
                     "cannot read the file "
                             + from
@@ -147,14 +143,21 @@ final class RestoreCommand implements Callable<Integer> {
                     from
                             + " is not a file that nextval dump has written; nextval import reads the dumps of other databases");
         }
-        return restore(dump, positions, sources, changes.read());
+        SequenceChanges newer = changes.read();
+        try (IdColumns ids = idFiles.read(documents.login(streams, environment))) {
+            return restore(
+                    dump,
+                    positions.renamed(newer::newName),
+                    new PositionSources(sources, ids, rule),
+                    newer);
+        }
     }
 
     private int restore(
-            Path file, DumpPositions positions, DocumentSources sources, SequenceChanges newer)
+            Path file, DumpPositions positions, PositionSources sources, SequenceChanges newer)
             throws IOException, SQLException {
         String password = passwords.get("Password: ", streams, environment);
-        DumpScript dump = new DumpScript(file, null);
+        DumpSource dump = RenamedDump.of(new DumpScript(file, null), newer);
         String clusterId = DumpMarks.clusterId(file, null);
         NameFilter names = new NameFilter(include, exclude);
         try (Connection first = connection.connect(password, environment)) {
@@ -167,12 +170,15 @@ final class RestoreCommand implements Callable<Integer> {
                                             && (schemas.isEmpty()
                                                     || schemas.contains(name.schema())),
                             KeptSequences.find(first, dump, clusterId, positions),
-                            sources);
+                            sources.documents());
             try (RecordSpool statements = new RecordSpool();
-                    RestorePlan plan =
-                            new RestorePlan(positions, sources, scope, margin, Instant.now())) {
+                    RestorePlan plan = new RestorePlan(positions, sources, scope, Instant.now())) {
                 plan.write(dump, newer, statements);
-                if (!plan.selectsAny()
+                if (plan.isEmpty()) {
+                    throw new StartupException(
+                            StartupException.EXIT_FAILURE,
+                            "nothing was written: the dump has no sequence, so it was probably taken of an empty cluster after the loss. Use an earlier dump. To load only its users and schemas, run nextval import");
+                } else if (!plan.selectsAny()
                         && !(include.isEmpty() && exclude.isEmpty() && schemas.isEmpty())) {
                     throw DatabaseOptions.usage(
                             "nothing was written: --include, --exclude and --schema select no sequence of the dump. A pattern matches the name without its schema");
@@ -242,7 +248,7 @@ final class RestoreCommand implements Callable<Integer> {
         }
         Verdict verdict = plan.verdict(cluster, dryRun);
         if (!KeptSequences.isCluster(cluster, clusterId)) {
-            verdict.requireCheckOfChanges("the dump");
+            verdict.assumeNoChanges("the dump");
         }
         if (plan.mayLoseKeys()) {
             verdict.require(
@@ -250,7 +256,7 @@ final class RestoreCommand implements Callable<Integer> {
                             + " This does not apply to sequences with documents.");
         }
         if (Importer.skipsInNewCounters(outcomes)) {
-            verdict.require(DumpMarks.NEW_COUNTERS.formatted("this dump was taken"));
+            verdict.requireEndOfSkip("this dump was taken");
         }
         streams.out().println();
         verdict.lines().forEach(streams::report);

@@ -1,14 +1,23 @@
 package io.nextval.server.cli.backup;
 
+import io.nextval.server.cli.console.StatementReader;
 import io.nextval.sql.Days;
+import io.nextval.sql.Parser;
 import io.nextval.sql.QualifiedName;
+import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.AdvanceCounters;
+import io.nextval.sql.statement.CommentOnSequence;
+import io.nextval.sql.statement.Statement;
 
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.StringReader;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -120,6 +129,51 @@ public final class DumpPages {
     }
 
     private static Sequence sequence(ResultSet row) throws SQLException {
+        Sequence counted = counted(row);
+        try {
+            return counted.item().more().contains(RateNote.START)
+                    ? withNotedRate(counted)
+                    : counted;
+        } catch (IOException | SqlException e) {
+            throw new SQLException(
+                    "the comment of sequence "
+                            + counted.name().toSql()
+                            + " cannot be read; use the command of the cluster's release",
+                    SqlState.SYNTAX_ERROR,
+                    e);
+        }
+    }
+
+    /** Moves the {@link RateNote} from the comment to the rate. */
+    private static Sequence withNotedRate(Sequence counted) throws IOException, SqlException {
+        StatementReader statements =
+                new StatementReader(new BufferedReader(new StringReader(counted.item().more())));
+        StringBuilder more = new StringBuilder();
+        DumpPositions.Rate rate = counted.rate();
+        for (String sql = statements.next(); sql != null; sql = statements.next()) {
+            Statement statement = Parser.parseStored(sql);
+            if (statement instanceof CommentOnSequence comment) {
+                RateNote note = RateNote.of(comment.comment());
+                rate = note.or(rate, Instant.now());
+                if (note.text() == null) {
+                    continue;
+                }
+                statement = new CommentOnSequence(comment.name(), note.text());
+            }
+            more.append(statement.toSql()).append(";\n");
+        }
+        return new Sequence(
+                counted.schema(),
+                new Item(counted.item().name(), counted.item().create(), more.toString()),
+                counted.lastValue(),
+                counted.called(),
+                counted.mayHaveKeys(),
+                counted.damaged(),
+                rate,
+                counted.id());
+    }
+
+    private static Sequence counted(ResultSet row) throws SQLException {
         boolean old = row.getMetaData().getColumnCount() <= COLUMNS_UP_TO_0_2;
         return new Sequence(
                 row.getString(1),

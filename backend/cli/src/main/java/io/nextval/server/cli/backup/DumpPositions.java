@@ -16,6 +16,7 @@ import java.net.URLEncoder;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -171,6 +173,36 @@ public final class DumpPositions {
                 ids.put(name, Long.parseLong(words[6]));
             }
         }
+    }
+
+    /** Returns these positions with other names for their sequences. */
+    public DumpPositions renamed(UnaryOperator<QualifiedName> newName) {
+        DumpPositions to = new DumpPositions(taken, margin);
+        to.hasRates = hasRates;
+        rates.forEach((name, rate) -> to.rates.put(newName.apply(name), rate));
+        ids.forEach((name, id) -> to.ids.put(newName.apply(name), id));
+        positions.forEach(
+                (id, at) ->
+                        to.positions.put(
+                                new CounterId(newName.apply(id.sequence()), id.series(), id.day()),
+                                at));
+        return to;
+    }
+
+    /** What the dump knows of a sequence, for the {@link MarginRule}. */
+    public MarginRule.Known known(
+            QualifiedName name,
+            SequenceDefinition definition,
+            long position,
+            boolean hasKeys,
+            Instant now) {
+        return new MarginRule.Known(
+                definition,
+                position,
+                hasKeys,
+                rates.getOrDefault(name, Rate.NONE),
+                Duration.between(taken, now),
+                margin);
     }
 
     public Instant taken() {

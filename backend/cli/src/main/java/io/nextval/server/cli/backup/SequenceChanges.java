@@ -10,6 +10,7 @@ import io.nextval.sql.SqlException;
 import io.nextval.sql.statement.AlterSequence;
 import io.nextval.sql.statement.CreateSchema;
 import io.nextval.sql.statement.CreateSequence;
+import io.nextval.sql.statement.RenameSequence;
 import io.nextval.sql.statement.Statement;
 
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,12 @@ import java.util.Set;
 public final class SequenceChanges {
     private final Set<String> schemas = new LinkedHashSet<>();
     private final Map<QualifiedName, List<Change>> bySequence = new LinkedHashMap<>();
+
+    /** By the name that a sequence had before all changes. */
+    private final Map<QualifiedName, Rename> renames = new LinkedHashMap<>();
+
+    /** The last name of a sequence, and the file and line that gave it. */
+    private record Rename(String where, QualifiedName to, boolean mustExist) {}
 
     /** A statement, and its file and line. */
     private record Change(String where, Statement statement) {}
@@ -56,20 +63,101 @@ public final class SequenceChanges {
             add(create.name(), new Change(where, statement));
         } else if (statement instanceof AlterSequence alter) {
             add(alter.name(), new Change(where, statement));
+        } else if (statement instanceof RenameSequence rename) {
+            rename(where, rename);
         } else {
             throw refusal(
                     where,
-                    "--changes takes only CREATE SCHEMA, CREATE SEQUENCE, and ALTER SEQUENCE with the options of CREATE SEQUENCE; run this statement afterwards, before you start the applications");
+                    "--changes takes only CREATE SCHEMA, CREATE SEQUENCE, and ALTER SEQUENCE with RENAME TO, SET SCHEMA or the options of CREATE SEQUENCE; run this statement afterwards, before you start the applications");
         }
     }
 
     private void add(QualifiedName name, Change change) {
-        bySequence
-                .computeIfAbsent(
-                        new QualifiedName(
-                                Objects.requireNonNullElse(name.schema(), "public"), name.name()),
-                        first -> new ArrayList<>())
-                .add(change);
+        bySequence.computeIfAbsent(qualified(name), first -> new ArrayList<>()).add(change);
+    }
+
+    private static QualifiedName qualified(QualifiedName name) {
+        return new QualifiedName(Objects.requireNonNullElse(name.schema(), "public"), name.name());
+    }
+
+    private void rename(String where, RenameSequence rename) {
+        QualifiedName from = qualified(rename.name());
+        QualifiedName to = qualified(rename.newName());
+        if (bySequence.containsKey(to) || formerName(to) != null) {
+            throw refusal(
+                    where, "this file already has sequence " + to.toSql() + "; correct the name");
+        }
+        List<Change> earlier = bySequence.remove(from);
+        if (earlier != null) {
+            bySequence.put(to, earlier);
+        }
+        QualifiedName former = formerName(from);
+        boolean isCreated = earlier != null && earlier.get(0).statement instanceof CreateSequence;
+        if (former != null) {
+            renames.computeIfPresent(former, (name, old) -> new Rename(where, to, old.mustExist));
+        } else if (!isCreated
+                && renames.putIfAbsent(from, new Rename(where, to, !rename.ifExists())) != null) {
+            throw refusal(
+                    where,
+                    "this file has already renamed sequence "
+                            + from.toSql()
+                            + "; use its new name");
+        }
+        if (isCreated) {
+            schemas.add(Objects.requireNonNull(to.schema()));
+        }
+    }
+
+    private @Nullable QualifiedName formerName(QualifiedName name) {
+        return renames.entrySet().stream()
+                .filter(each -> each.getValue().to.equals(name))
+                .map(Map.Entry::getKey)
+                .findAny()
+                .orElse(null);
+    }
+
+    public boolean hasRenames() {
+        return !renames.isEmpty();
+    }
+
+    /** The name that a known sequence has after the changes; {@link #sequences} has such names. */
+    public QualifiedName newName(QualifiedName name) {
+        Rename rename = renames.get(name);
+        return rename == null ? name : rename.to;
+    }
+
+    /** Refuses a rename of a sequence that the dump lacks, or to a name that it has. */
+    public void requireRenamesFit(Set<QualifiedName> dumped) {
+        renames.forEach(
+                (from, rename) -> {
+                    if (rename.mustExist && !dumped.contains(from)) {
+                        throw refusal(
+                                rename.where,
+                                "the dump has no sequence "
+                                        + from.toSql()
+                                        + "; correct the name, or delete this statement if it is older than the dump");
+                    } else if (dumped.contains(from)
+                            && dumped.contains(rename.to)
+                            && !renames.containsKey(rename.to)) {
+                        throw refusal(
+                                rename.where,
+                                "the dump already has sequence "
+                                        + rename.to.toSql()
+                                        + "; rename that one first, and leave it out with --exclude if it was dropped");
+                    }
+                });
+    }
+
+    /** Refuses every rename of a known sequence, because a recovery cannot apply one. */
+    public void requireNoRename() {
+        renames.forEach(
+                (from, rename) -> {
+                    throw refusal(
+                            rename.where,
+                            "a recovery cannot rename a sequence. Delete this statement from the file, give the documents or ids under the name "
+                                    + from.toSql()
+                                    + ", and run the statement before you start the applications");
+                });
     }
 
     /** The schemas that must exist. */
@@ -157,7 +245,7 @@ public final class SequenceChanges {
         if (alter.restart() != null || (hasPositions && !countsAlike)) {
             throw refusal(
                     change.where,
-                    "--changes cannot RESTART a sequence, or change its INCREMENT, START, CYCLE or ACCOUNTS. Run this statement afterwards instead. Then, before you start the applications, move the sequence forward past the greatest number that they have stored; see docs/operate/move-forward.md");
+                    "--changes cannot RESTART a sequence, or change its INCREMENT, START, CYCLE or ACCOUNTS. Run this statement afterwards instead. Then, before you start the applications, move the sequence past its ids with nextval reconcile --id-file, or past its documents as docs/operate/move-forward.md describes. If the database has lost rows, add a margin");
         }
         return SequenceOptions.of(to).resolve();
     }

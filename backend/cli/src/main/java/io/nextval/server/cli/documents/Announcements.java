@@ -165,6 +165,11 @@ final class Announcements implements Closeable {
         }
     }
 
+    /** Whether a line of {@link #conclude} asks the operator for something. */
+    static boolean needsAction(String line) {
+        return !line.startsWith("No action is needed");
+    }
+
     /** Writes the file, if a document is listed, and returns the lines of the verdict. */
     List<String> conclude() throws IOException {
         List<String> lines = new ArrayList<>();

@@ -152,9 +152,14 @@ public final class DocumentMerge implements RecordSink, Closeable {
      * Reads the documents, and compares them with the records.
      *
      * @param rule has the margin for counters whose documents are archived
+     * @param beyond the margin that every counter skips beyond its documents
+     * @param lostRows whether the newest documents may be missing
      * @throws StartupException if there is a conflict, or a doubt that the user has not accepted
      */
-    public MergeSummary merge(DocumentSources.Given given, PositionRule rule) throws IOException {
+    public MergeSummary merge(
+            DocumentSources.Given given, PositionRule rule, long beyond, boolean lostRows)
+            throws IOException {
+        summary.lostRows = lostRows;
         try (Documents documents = new Documents()) {
             documents.read(given, definition, purpose, () -> {});
             OldRows old = new OldRows(firstAccounts, definition, moves, join::add);
@@ -187,7 +192,8 @@ public final class DocumentMerge implements RecordSink, Closeable {
             Evidence.similar(counters.keySet(), known::hasSeries).forEach(objections::add);
         }
         if (moves) {
-            counters.forEach((choice, counter) -> merger.judge(choice, counter, given.accepted()));
+            counters.forEach(
+                    (choice, counter) -> merger.judge(choice, counter, given.accepted(), beyond));
         }
         objections.requireNone(given.accepted(), purpose);
         summary.remarks.addAll(join.remarks());
@@ -488,7 +494,7 @@ public final class DocumentMerge implements RecordSink, Closeable {
                     counter.jump != null || isOld
                             ? counter.jump
                             : evidence.jump(choice, counter, document, next);
-            if (document.number() != next && !isOld) {
+            if (document.number() != next && !isOld && !summary.lostRows) {
                 announcements.skipped(
                         next, document.number() - definition.increment(), evidence.shown(choice));
             }
@@ -549,21 +555,22 @@ public final class DocumentMerge implements RecordSink, Closeable {
             }
         }
 
-        void judge(CounterChoice choice, CounterFacts counter, Set<Acceptance> accepted) {
-            Doubt missing = evidence.missing(choice, counter);
+        void judge(
+                CounterChoice choice, CounterFacts counter, Set<Acceptance> accepted, long beyond) {
+            Doubt missing = summary.lostRows ? null : evidence.missing(choice, counter);
+            boolean isOpen = missing != null && !Acceptance.covers(accepted, missing);
+            boolean isArchived = isOpen && evidence.isArchived(choice, counter, firstDay);
+            boolean skips = isArchived || (beyond > 0 && !rule.isClosed(choice.day()));
             Long next = CounterPositions.next(definition, counter.position);
-            if (counter.moved && next != null) {
-                // The range is empty unless an interrupted restore has moved the counter further.
+            if (next != null && (counter.moved || skips)) {
+                // Without a margin, the range is empty unless an earlier restore has moved further.
                 skipFrom(choice, counter, next);
+                counter.position = skips ? rule.continued(counter.position) : counter.position;
+                summary.archivedCounters += isArchived ? 1 : 0;
             }
-            if (missing == null
-                    || Acceptance.covers(accepted, missing)
-                    || !evidence.isArchived(choice, counter, firstDay)) {
-                objections.add(missing);
-            } else if (next != null) {
-                skipFrom(choice, counter, next);
-                counter.position = rule.continued(counter.position);
-                summary.archivedCounters++;
+            objections.add(isArchived ? null : missing);
+            if (isOpen && !isArchived && summary.later == 0 && evidence.endsEarly(counter)) {
+                objections.suggestLostRows();
             }
             objections.add(evidence.subject(choice), counter.jump);
             objections.add(evidence.subject(choice), counter.misdated);

@@ -1,6 +1,7 @@
 package io.nextval.server.cli.documents;
 
 import io.nextval.server.config.StartupException;
+import io.nextval.sql.Identifier;
 import io.nextval.sql.QualifiedName;
 
 import java.util.List;
@@ -33,8 +34,9 @@ public record DocumentSources(Map<QualifiedName, Given> bySequence) {
      * Refuses documents of a sequence that does not exist.
      *
      * @param place where the sequences come from, such as "the dump"
+     * @param ifRenamed the remedy for a sequence that has another name there; %s is its new name
      */
-    public void requireKnown(Predicate<QualifiedName> known, String place) {
+    public void requireKnown(Predicate<QualifiedName> known, String place, String ifRenamed) {
         for (QualifiedName name : bySequence.keySet()) {
             if (!known.test(name)) {
                 throw new StartupException(
@@ -42,7 +44,9 @@ public record DocumentSources(Map<QualifiedName, Given> bySequence) {
                         place
                                 + " has no sequence "
                                 + name.toSql()
-                                + ". Correct the name if it is misspelled. If the sequence is newer than "
+                                + ". Correct the name if it is misspelled. If the sequence was renamed, "
+                                + ifRenamed.formatted(Identifier.quoteIfNeeded(name.name()))
+                                + "; creating it anew would issue its numbers again. Only if it was created after "
                                 + place
                                 + ", write its CREATE SEQUENCE statement, and any later ALTER SEQUENCE, to a file, and add --changes FILE");
             }

@@ -95,6 +95,13 @@ record Evidence(PositionRule rule, int today) {
         return new Doubt(Doubt.Kind.MISSING, subject(choice), shown(choice) + found);
     }
 
+    /** Whether the documents end before a number whose account shows that it is in use. */
+    boolean endsEarly(CounterFacts counter) {
+        return counter.lastInUse != null
+                && (counter.lastDocument == null
+                        || isAfter(counter.lastInUse, counter.lastDocument));
+    }
+
     /** The last issued number, apart from those that are known to be void or skipped. */
     private @Nullable Long lastRequired(CounterFacts counter) {
         Position at = counter.recorded;

@@ -30,6 +30,7 @@ public final class MergeSummary {
     long unchecked;
     boolean hasKeys;
     boolean hasExports;
+    boolean lostRows;
     List<String> announcements = List.of();
     List<String> newSeries = List.of();
     String acceptedDoubts = "";
@@ -63,7 +64,9 @@ public final class MergeSummary {
         add(
                 lines,
                 settledWithoutDocument,
-                "warning: check that the missing documents are archived; settled numbers without a document: %,d");
+                lostRows
+                        ? "settled numbers whose documents are lost or archived: %,d"
+                        : "warning: check that the missing documents are archived; settled numbers without a document: %,d");
 
         add(
                 lines,
@@ -73,13 +76,14 @@ public final class MergeSummary {
         return lines;
     }
 
-    /** What the operator must check, line by line. */
-    List<String> verdict() {
+    /** Whether the documents decide every counter, without a doubt. */
+    boolean isProof() {
+        return acceptedDoubts.isEmpty() && archivedCounters == 0;
+    }
+
+    /** What the verdict tells the operator about the sequence, line by line. */
+    List<String> notes() {
         List<String> lines = new ArrayList<>();
-        if (later == 0 && hasExports) {
-            lines.add(
-                    "  warning: check that the export is current: no document lies beyond the last known position.");
-        }
         add(lines, skipped, "numbers that are skipped, because the newer documents have gaps: %,d");
         add(
                 lines,
@@ -87,17 +91,30 @@ public final class MergeSummary {
                 "counters of old periods that have no documents, and skip "
                         + String.format(Locale.ROOT, "%,d", margin)
                         + " values: %,d");
+        announcements.stream()
+                .filter(line -> !Announcements.needsAction(line))
+                .forEach(line -> lines.add("  " + line));
+        return lines;
+    }
+
+    /** What the operator must do, line by line. */
+    List<String> actions() {
+        List<String> lines = new ArrayList<>();
+        if (later == 0 && hasExports && !lostRows) {
+            lines.add(
+                    "check that the export is current: no document lies beyond the last known position.");
+        }
         add(
                 lines,
                 hasKeys ? laterWithoutKey : 0,
-                "warning: give the keys of the documents, unless they were numbered after their commit; otherwise a retry would get a second number. Newer documents without an idempotency key: %,d");
+                "give the keys of the documents, unless they were numbered after their commit; otherwise a retry would get a second number. Newer documents without an idempotency key: %,d");
         add(
                 lines,
                 misdated,
-                "warning: check that the column has the date of issue; documents with another date than their number: %,d");
+                "check that the column has the date of issue; documents with another date than their number: %,d");
         if (!newSeries.isEmpty()) {
             lines.add(
-                    "  check that these new series are not other spellings of known ones: "
+                    "check that these new series are not other spellings of known ones: "
                             + newSeries.stream()
                                     .limit(SERIES_NAMED_MAX)
                                     .map(LogText::quoted)
@@ -106,13 +123,17 @@ public final class MergeSummary {
                                     ? " and " + (newSeries.size() - SERIES_NAMED_MAX) + " more"
                                     : ""));
         }
-        announcements.forEach(line -> lines.add("  " + line));
-        cautions.forEach(caution -> lines.add("  warning: check the documents: " + caution));
+        announcements.stream().filter(Announcements::needsAction).forEach(lines::add);
+        cautions.forEach(caution -> lines.add("check the documents: " + caution));
         if (!acceptedDoubts.isEmpty()) {
             lines.add(
-                    "  warning: check the doubts that you have accepted without evidence: "
-                            + acceptedDoubts);
+                    "check the doubts that you have accepted without evidence: "
+                            + acceptedDoubts
+                            + (lostRows
+                                    ? ""
+                                    : ". If the database has lost rows, run this command with --lost-rows."));
         }
+        lines.replaceAll(String::strip);
         return lines;
     }
 

@@ -24,6 +24,8 @@ final class Objections {
     /** A counter has at most one doubt of each kind. */
     private final Map<Doubt.Kind, List<Doubt>> doubts = new EnumMap<>(Doubt.Kind.class);
 
+    private boolean suggestsLostRows;
+
     private static final class Listing {
         final StringBuilder lines = new StringBuilder();
         long count;
@@ -64,6 +66,11 @@ final class Objections {
         add(doubt == null ? null : doubt.about(counter));
     }
 
+    /** Notes that the documents end before numbers that the records show to be in use. */
+    void suggestLostRows() {
+        suggestsLostRows = true;
+    }
+
     /** Throws with exit code 1, unless there are only doubts that the user accepts. */
     void requireNone(Set<Acceptance> accepted, Purpose purpose) {
         StringBuilder text = new StringBuilder();
@@ -82,7 +89,7 @@ final class Objections {
                             all.stream()
                                     .filter(doubt -> !Acceptance.covers(accepted, doubt))
                                     .toList();
-                    text.append(open.isEmpty() ? "" : refusal(kind, open));
+                    text.append(open.isEmpty() ? "" : refusal(kind, open, purpose));
                 });
         if (!text.isEmpty()) {
             throw StartupException.ofLines(
@@ -96,16 +103,33 @@ final class Objections {
     }
 
     /** The option accepts only the doubts that are listed, so the user has seen each of them. */
-    private String refusal(Doubt.Kind kind, List<Doubt> open) {
+    private String refusal(Doubt.Kind kind, List<Doubt> open, Purpose purpose) {
         List<String> subjects =
                 open.stream().limit(LISTED_MAX).map(Doubt::subject).distinct().toList();
-        return "\n\n"
-                + kind.heading
-                + ":"
-                + Listing.of(open).text()
-                + "\nLikely cause: "
-                + kind.likelyCause
+        String finding =
+                "\n\n"
+                        + kind.heading
+                        + ":"
+                        + Listing.of(open).text()
+                        + "\nLikely cause: "
+                        + kind.likelyCause;
+        boolean mayBeLost =
+                kind == Doubt.Kind.MISSING
+                        && purpose == Purpose.RESTORE
+                        && !subjects.equals(List.of(Doubt.SOURCES));
+        if (mayBeLost) {
+            finding +=
+                    ".\nIf the database was restored from a backup, or is a replica, add --lost-rows, which skips a margin beyond the documents";
+        }
+        if (mayBeLost && suggestsLostRows) {
+            // Accepting this doubt would repeat the numbers of all rows that are newer than the
+            // records.
+            return finding
+                    + ".\nIf these documents were deleted on purpose, see docs/incidents/restore-refusals.md#missing";
+        }
+        return finding
                 + ".\nOnly if "
+                + (mayBeLost ? "the database has lost no rows, and " : "")
                 + kind.acceptableIf
                 + ", add --accept "
                 + argument(kind, subjects)

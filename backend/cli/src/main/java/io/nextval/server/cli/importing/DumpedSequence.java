@@ -1,17 +1,23 @@
 package io.nextval.server.cli.importing;
 
+import io.nextval.server.cli.backup.DumpPositions;
 import io.nextval.server.cli.backup.DumpedAccess;
+import io.nextval.server.cli.backup.Margin;
+import io.nextval.server.cli.backup.MarginRule;
 import io.nextval.server.cli.backup.PositionRule;
+import io.nextval.sql.Days;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SequenceOptions;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.statement.AccountCall;
+import io.nextval.sql.statement.AdvanceCounters;
 import io.nextval.sql.statement.AlterSequence;
 import io.nextval.sql.statement.CreateSequence;
 import io.nextval.sql.statement.Select;
 import io.nextval.sql.statement.Statement;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -50,10 +56,31 @@ final class DumpedSequence {
     }
 
     /** Its import, with the privileges of the users that the cluster has. */
-    SequenceLoad load(DumpRecords.Survey survey, DumpedAccess access, ImportOptions options)
+    SequenceLoad load(DumpRecords.Survey survey, DumpedAccess access, ImportOptions given)
             throws SqlException {
         QualifiedName name = name();
         SequenceDefinition dumped = create.options().resolve();
+        ImportOptions options = given;
+        DumpPositions dump = given.dump();
+        if (dump != null) {
+            long position =
+                    dump.exact(
+                                    name,
+                                    dumped,
+                                    new AdvanceCounters.Position(
+                                            "", Days.NONE, dumped.start(), exhausted))
+                            .value();
+            Margin margin =
+                    MarginRule.byDefault(
+                            dump.known(
+                                    name,
+                                    dumped,
+                                    position,
+                                    survey.withRecords().contains(name),
+                                    Instant.now()));
+            // The statements already include the dump's own margin.
+            options = given.withMargin(margin.values() - dump.margin());
+        }
         SequenceLoad load =
                 new SequenceLoad(
                         "sequence " + name.schema() + "." + name.name(),

@@ -1,5 +1,10 @@
 package io.nextval.server.cli.importing;
 
+import io.nextval.server.cli.backup.DumpPositions;
+import io.nextval.server.cli.backup.MarginRule;
+
+import org.jspecify.annotations.Nullable;
+
 /**
  * How the import creates sequences in the cluster.
  *
@@ -9,8 +14,26 @@ package io.nextval.server.cli.importing;
  *     Nextval source, and otherwise none
  * @param dryRun whether nothing is written
  * @param privileges whether a cluster in use gets the users and privileges of a dump
+ * @param byRule whether a sequence of Nextval gets the default of {@link MarginRule}, in place of
+ *     the margin
+ * @param dump the positions and rates of the dump that is loaded by that rule; otherwise null
  */
-public record ImportOptions(long margin, int cache, boolean dryRun, boolean privileges) {
+public record ImportOptions(
+        long margin,
+        int cache,
+        boolean dryRun,
+        boolean privileges,
+        boolean byRule,
+        @Nullable DumpPositions dump) {
+    /** Options with one margin for all sequences. */
+    public ImportOptions(long margin, int cache, boolean dryRun, boolean privileges) {
+        this(margin, cache, dryRun, privileges, false, null);
+    }
+
+    /** The options for one sequence whose margin is decided. */
+    ImportOptions withMargin(long values) {
+        return new ImportOptions(values, cache, dryRun, privileges);
+    }
 
     /** Options that leave the users and privileges of a cluster in use alone. */
     public ImportOptions(long margin, int cache, boolean dryRun) {

@@ -121,9 +121,9 @@ final class CounterMargin {
         return skip;
     }
 
-    /** Notes that the documents have made a skip unnecessary. */
-    void endSkip() {
-        skip = 0;
+    /** Notes the skip that is left after the documents. */
+    void skipOnly(long values) {
+        skip = values;
     }
 
     /** Describes the changes for the operator. */

@@ -4,8 +4,8 @@ import io.nextval.server.cli.backup.CounterPositions;
 import io.nextval.server.cli.backup.CounterSettings;
 import io.nextval.server.cli.backup.PositionRule;
 import io.nextval.server.cli.documents.DocumentMerge;
-import io.nextval.server.cli.documents.DocumentSources;
 import io.nextval.server.cli.documents.MergeSummary;
+import io.nextval.server.cli.documents.PositionSources;
 import io.nextval.server.cli.documents.Purpose;
 import io.nextval.server.command.AccountEntry;
 import io.nextval.server.command.CounterChoice;
@@ -29,7 +29,7 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.util.Objects;
 
-/** Continues a recovered sequence directly after its documents, in place of a margin. */
+/** Continues a recovered sequence after its documents. */
 final class RecoveredDocuments {
     static final String REASON = "on no document at nextval recover";
 
@@ -48,20 +48,31 @@ final class RecoveredDocuments {
     }
 
     /** Moves the sequence, and adds its accounts and keys. */
-    MergeSummary apply(DocumentSources documents, long margin) {
+    MergeSummary apply(PositionSources sources, RecoveredMargins.Decision decision) {
+        long beyond = decision.margin().values();
+        String reason = beyond == 0 ? REASON : sources.margins().reason(RecoveredGroups.REASON);
         try (DocumentMerge merge =
-                new DocumentMerge(name, sequence.definition(), Purpose.RESTORE, REASON)) {
+                new DocumentMerge(name, sequence.definition(), Purpose.RESTORE, reason)) {
             collect(merge);
+            PositionRule rule =
+                    new PositionRule(
+                            sequence.definition(),
+                            CounterSettings.of(sequence),
+                            decision.withoutEvidence());
             MergeSummary summary =
                     merge.merge(
-                            documents.of(name),
-                            new PositionRule(
-                                    sequence.definition(), CounterSettings.of(sequence), margin));
-            OfflineWriter writer = new OfflineWriter(group, sequence, REASON, this::check);
+                            sources.documents().of(name),
+                            rule,
+                            beyond,
+                            sources.margins().lostRows());
+            OfflineWriter writer = new OfflineWriter(group, sequence, reason, this::check);
             if (sequence.counters() != null) {
                 writer.take(new AlterCounters(name, AlterCounters.Setting.NEW_COUNTERS_SKIP, 0));
             }
             merge.writeTo(writer);
+            if (sequence.counters() != null && beyond > 0) {
+                writer.skipInNewCounters(rule.newCountersSkip());
+            }
             return summary;
         } catch (IOException | SQLException e) {
             throw new StartupException(

@@ -3,13 +3,16 @@ package io.nextval.server.cli.recovery;
 import static java.util.Objects.requireNonNull;
 
 import io.nextval.server.cli.backup.CounterPositions;
+import io.nextval.server.cli.backup.CounterSettings;
+import io.nextval.server.cli.backup.DumpMarks;
 import io.nextval.server.cli.backup.Position;
 import io.nextval.server.cli.backup.PositionRule;
 import io.nextval.server.cli.backup.SequenceChanges;
 import io.nextval.server.cli.documents.Continuation;
-import io.nextval.server.cli.documents.DocumentSources;
 import io.nextval.server.cli.documents.MergeSummary;
+import io.nextval.server.cli.documents.PositionSources;
 import io.nextval.server.cli.documents.Verdict;
+import io.nextval.server.cli.ids.IdEvidence;
 import io.nextval.server.command.CheckSequencesCommand;
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.command.NodeRecord;
@@ -26,19 +29,19 @@ import io.nextval.sql.statement.AdvanceCounters;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * The groups of the new cluster: the replayed states, made consistent with each other and advanced
  * by the margin. It touches no files. Not thread-safe.
  */
 final class RecoveredGroups {
-    private static final String REASON = "margin of nextval recover";
+    static final String REASON = "margin of nextval recover";
 
     private final List<OfflineGroup> groups = new ArrayList<>();
     private final EarlierPositions earlier = new EarlierPositions();
@@ -48,8 +51,10 @@ final class RecoveredGroups {
     private final List<String> notes = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private final Set<String> schemas;
-    private final Verdict verdict = new Verdict("before you confirm");
-    private final DocumentSources documents;
+    private final Verdict verdict;
+    private final PositionSources sources;
+    private final RecoveredMargins margins;
+    private final Map<SequenceName, RecoveredMargins.Decision> decided = new HashMap<>();
 
     /**
      * @param newest the newest replay of each group that some survivor has, the catalog first
@@ -63,10 +68,12 @@ final class RecoveredGroups {
             List<GroupState> older,
             TransferHistory history,
             NodeRecord survivor,
-            long margin,
-            DocumentSources documents,
+            RecoveredMargins margins,
             SequenceChanges changes) {
-        this.documents = documents;
+        changes.requireNoRename();
+        this.margins = margins;
+        this.sources = margins.sources();
+        this.verdict = new Verdict("before you confirm", sources.margins().lostRows());
         Replay catalog = newest.get(0);
         history.addCatalog(catalog);
         for (Replay replay : newest) {
@@ -91,9 +98,18 @@ final class RecoveredGroups {
         reconciler.skipIds();
         this.schemas = reconciler.createSchemas();
         new RecoveredChanges(groups, changes).apply();
-        advance(margin);
-        followDocuments(margin);
-        verdict.requireCheckOfChanges("the surviving logs");
+        sources.requireKnown(
+                states().stream()
+                        .skip(1)
+                        .flatMap(state -> state.sequenceInfos().stream())
+                        .map(RecoveredDocuments::nameOf)
+                        .collect(Collectors.toSet()),
+                "the recovered state",
+                "give its documents under its former name, and rename it to %s before you start the applications");
+        advance();
+        followDocuments();
+        conclude();
+        verdict.assumeNoChanges("the surviving logs");
     }
 
     private void reconcileTransfers(
@@ -115,6 +131,8 @@ final class RecoveredGroups {
                             + SlotOwners.text(audit.movedOn())
                             + " are restored from before their last move: the margin must cover"
                             + " all numbers since then");
+            verdict.require(
+                    "Check that the margins cover all numbers since the last slot move; see docs/reference/recovery.md");
         }
         notes.addAll(renames.notes());
         warnings.addAll(renames.warnings());
@@ -126,7 +144,7 @@ final class RecoveredGroups {
         }
     }
 
-    private void advance(long margin) {
+    private void advance() {
         Map<SequenceName, EarlierPositions.Positions> positions = earlier.byFinalName();
         EarlierPositions.Positions none = new EarlierPositions.Positions();
         for (OfflineGroup group : groups.subList(1, groups.size())) {
@@ -139,8 +157,9 @@ final class RecoveredGroups {
                             now,
                             positions
                                     .getOrDefault(now.fullName(), none)
-                                    .of(now, group.state().group()),
-                            marginOf(now, margin));
+                                    .of(now, group.state().group()));
+                } else {
+                    decided.put(now.fullName(), margins.decide(group.state().group(), now, now));
                 }
             }
             group.stampNow();
@@ -156,7 +175,7 @@ final class RecoveredGroups {
                                         .getOrDefault(name, none)
                                         .of(list.sequence(), group.state().group())
                                         .counters());
-                move.apply(writer(group, list.sequence()), marginOf(list.sequence(), margin));
+                move.apply(writer(group, list.sequence()), marginOf(list.sequence()));
                 counterMoves.add(move);
             }
             reportDamage(group, sequences);
@@ -167,22 +186,23 @@ final class RecoveredGroups {
         counterMoves.sort(Comparator.comparing(CounterMargin::name));
     }
 
-    private void advance(
-            OfflineGroup group, SequenceInfo now, EarlierPositions.Positions before, long margin) {
+    private void advance(OfflineGroup group, SequenceInfo now, EarlierPositions.Positions before) {
         SequenceInfo current = now.repaired();
         SequenceInfo furthest = before.furthest(current);
-        PositionRule rule = new PositionRule(current.definition(), margin);
-        Position to = rule.recovered(furthest.lastValue(), furthest.isCalled());
+        RecoveredMargins.Decision decision =
+                margins.decide(group.state().group(), current, furthest);
+        decided.put(now.fullName(), decision);
+        Position to = decision.to();
         writer(group, now).move(to);
         moves.add(new RecoveryMargin(furthest, !furthest.equals(current), to));
     }
 
-    private static OfflineWriter writer(OfflineGroup group, SequenceInfo sequence) {
+    private OfflineWriter writer(OfflineGroup group, SequenceInfo sequence) {
         String name = sequence.fullName().qualified();
         return new OfflineWriter(
                 group,
                 sequence,
-                REASON,
+                sources.margins().reason(REASON),
                 answer -> {
                     if (!(answer instanceof Answer.Granted)) {
                         throw new IllegalStateException(name + " cannot be advanced: " + answer);
@@ -190,28 +210,54 @@ final class RecoveredGroups {
                 });
     }
 
-    private long marginOf(SequenceInfo sequence, long margin) {
-        return documents.has(RecoveredDocuments.nameOf(sequence)) ? 0 : margin;
+    private RecoveredMargins.Decision decision(SequenceInfo sequence) {
+        return requireNonNull(decided.get(sequence.fullName()));
     }
 
-    private void followDocuments(long margin) {
-        Set<QualifiedName> found = new HashSet<>();
+    private long marginOf(SequenceInfo sequence) {
+        return sources.documents().has(RecoveredDocuments.nameOf(sequence))
+                ? 0
+                : decision(sequence).margin().values();
+    }
+
+    private void followDocuments() {
+        boolean mayLoseKeys = false;
         for (OfflineGroup group : groups.subList(1, groups.size())) {
             for (SequenceInfo sequence : group.state().sequenceInfos()) {
                 QualifiedName name = RecoveredDocuments.nameOf(sequence);
-                if (documents.has(name)) {
-                    found.add(name);
+                RecoveredMargins.Decision decision = decision(sequence);
+                IdEvidence ids = decision.ids();
+                if (sources.documents().has(name)) {
                     MergeSummary summary =
-                            new RecoveredDocuments(group, sequence).apply(documents, margin);
+                            new RecoveredDocuments(group, sequence).apply(sources, decision);
                     notes.addAll(summary.lines(name));
-                    verdict.add(name, summary, continuation(group, sequence));
+                    verdict.add(name, summary, decision.margin(), continuation(group, sequence));
                     reportPosition(group, sequence);
+                    continue;
+                } else if (ids != null) {
+                    verdict.add(name, ids, decision.margin(), decision.to());
                 } else {
-                    verdict.add(name, sequence.definition(), margin);
+                    verdict.add(name, sequence.definition(), decision.margin());
                 }
+                mayLoseKeys |= sequence.sequenceUsage().keys() > 0;
             }
         }
-        documents.requireKnown(found::contains, "the recovered state");
+        if (mayLoseKeys) {
+            verdict.require(DumpMarks.LOST_KEYS.formatted("the last entry in this log"));
+        }
+    }
+
+    private void conclude() {
+        moves.stream()
+                .filter(move -> move.to().cut())
+                .forEach(move -> verdict.requireWiderRange(move.name()));
+        if (counterMoves.stream().anyMatch(move -> move.skip() > 0)) {
+            verdict.requireEndOfSkip("the last entry in this log");
+        }
+        if (!warnings.isEmpty() || !dropped.isEmpty()) {
+            verdict.require(
+                    "Check the sequences that the plan above reports as dropped or with a warning; see docs/reference/recovery.md");
+        }
     }
 
     /** Reads the positions back from the state that the recovery will write. */
@@ -257,7 +303,7 @@ final class RecoveredGroups {
                                 : move);
         counterMoves.stream()
                 .filter(move -> move.name().equals(name))
-                .forEach(CounterMargin::endSkip);
+                .forEach(move -> move.skipOnly(CounterSettings.of(now).skip()));
     }
 
     /** The margin repairs a damaged sequence, unless that would delete accounts. */

@@ -1,7 +1,9 @@
 package io.nextval.server.cli.recovery;
 
+import io.nextval.server.cli.backup.MarginRule;
 import io.nextval.server.cli.backup.SequenceChanges;
 import io.nextval.server.cli.documents.DocumentSources;
+import io.nextval.server.cli.documents.PositionSources;
 import io.nextval.server.cluster.directory.StoppedNode;
 import io.nextval.server.command.NodeRecord;
 import io.nextval.server.config.HostPort;
@@ -14,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -47,7 +50,11 @@ public final class Recovery {
      *     none has the state of some slot
      */
     public Recovery(StoppedNode node, List<StoppedNode> retired, long margin) {
-        this(node, retired, margin, DocumentSources.NONE, new SequenceChanges());
+        this(
+                node,
+                retired,
+                new PositionSources(DocumentSources.NONE, null, MarginRule.exactly(margin)),
+                new SequenceChanges());
     }
 
     /**
@@ -57,8 +64,7 @@ public final class Recovery {
     public Recovery(
             StoppedNode node,
             List<StoppedNode> retired,
-            long margin,
-            DocumentSources documents,
+            PositionSources given,
             SequenceChanges changes) {
         this.node = node;
         retired.forEach(this::addSurvivor);
@@ -80,8 +86,16 @@ public final class Recovery {
                         address.host(),
                         0,
                         "");
+        Map<Integer, Instant> ends = new HashMap<>();
+        lastWritten.forEach((group, written) -> ends.put(group, written.time()));
         this.groups =
-                new RecoveredGroups(replays, older, history, survivor, margin, documents, changes);
+                new RecoveredGroups(
+                        replays,
+                        older,
+                        history,
+                        survivor,
+                        new RecoveredMargins(given, ends, Instant.now()),
+                        changes);
     }
 
     /** A survivor that could start again could form a quorum, and issue the same numbers. */
@@ -178,11 +192,6 @@ public final class Recovery {
     /** The node whose log is used, by group; empty if only one directory was read. */
     Map<Integer, String> sources() {
         return survivors.isEmpty() ? Map.of() : sources;
-    }
-
-    /** Whether a sequence has NEW COUNTERS SKIP in effect. */
-    public boolean skipsInNewCounters() {
-        return groups.counterMoves().stream().anyMatch(move -> move.skip() > 0);
     }
 
     RecoveredGroups groups() {

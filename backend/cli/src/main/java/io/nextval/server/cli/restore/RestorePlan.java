@@ -4,10 +4,9 @@ import io.nextval.server.cli.backup.DumpPages;
 import io.nextval.server.cli.backup.DumpPositions;
 import io.nextval.server.cli.backup.DumpSource;
 import io.nextval.server.cli.backup.LivePositions;
-import io.nextval.server.cli.backup.MarginEstimate;
 import io.nextval.server.cli.backup.RecordSpool;
 import io.nextval.server.cli.backup.SequenceChanges;
-import io.nextval.server.cli.documents.DocumentSources;
+import io.nextval.server.cli.documents.PositionSources;
 import io.nextval.server.cli.documents.Verdict;
 import io.nextval.server.config.StartupException;
 import io.nextval.sql.QualifiedName;
@@ -17,6 +16,7 @@ import io.nextval.sql.statement.AddKeys;
 import io.nextval.sql.statement.AdvanceCounters;
 import io.nextval.sql.statement.AlterCounters;
 import io.nextval.sql.statement.AlterSequence;
+import io.nextval.sql.statement.CommentOnSequence;
 import io.nextval.sql.statement.CreateSequence;
 import io.nextval.sql.statement.Statement;
 
@@ -45,15 +45,17 @@ import java.util.Set;
 public final class RestorePlan implements Closeable {
 
     private final DumpPositions positions;
-    private final DocumentSources documents;
-    private final @Nullable Long chosenMargin;
-    private final Duration age;
-    private final Verdict verdict = new Verdict("before you start the applications");
+    private final PositionSources sources;
+    private final Instant now;
+    private final Verdict verdict;
     private final RestoreScope scope;
     private final Map<QualifiedName, RestoredSequence> sequences = new LinkedHashMap<>();
 
     /** The sequences that are newer than the dump. */
     private final Set<QualifiedName> added = new LinkedHashSet<>();
+
+    /** All sequences of the dump and of the changes. */
+    private final Set<QualifiedName> names = new LinkedHashSet<>();
 
     /** How many sequences of the dump the user has selected, the kept ones included. */
     private long selected;
@@ -61,24 +63,14 @@ public final class RestorePlan implements Closeable {
     /** The sequence whose CREATE SEQUENCE was read last. */
     private @Nullable QualifiedName created;
 
-    /**
-     * @param margin null to estimate one for each sequence
-     */
     public RestorePlan(
-            DumpPositions positions,
-            DocumentSources documents,
-            RestoreScope scope,
-            @Nullable Long margin,
-            Instant now) {
-
+            DumpPositions positions, PositionSources sources, RestoreScope scope, Instant now) {
         this.positions = positions;
-        this.documents = documents;
+        this.sources = sources;
         this.scope = scope;
-        this.chosenMargin = margin;
-        this.age =
-                now.isBefore(positions.taken())
-                        ? Duration.ZERO
-                        : Duration.between(positions.taken(), now);
+        this.now = now;
+        this.verdict =
+                new Verdict("before you start the applications", sources.margins().lostRows());
     }
 
     /** Reads the dump and the documents, and writes the statements of the restore. */
@@ -95,9 +87,17 @@ public final class RestorePlan implements Closeable {
                             (statement instanceof AddKeys ? keys : others).take(statement);
                         }
                     });
-            documents.requireKnown(
-                    name -> sequences.containsKey(name) || scope.kept().contains(name), "the dump");
-            if (!documents.bySequence().isEmpty()) {
+            if (names.isEmpty()) {
+                return;
+            }
+            sources.requireKnown(
+                    names,
+                    "the dump",
+                    "write ALTER SEQUENCE former_name RENAME TO %s to a file, and add --changes FILE");
+            for (RestoredSequence sequence : sequences.values()) {
+                sequence.decideMargin(now);
+            }
+            if (!sources.documents().bySequence().isEmpty()) {
                 others.read(this::collect);
                 keys.read(this::collect);
             }
@@ -131,7 +131,7 @@ public final class RestorePlan implements Closeable {
         if (sequence == null) {
             out.take(statement);
         } else {
-            sequence.rewrite(statement, out);
+            sequence.rewrite(statement, now, out);
         }
     }
 
@@ -140,22 +140,24 @@ public final class RestorePlan implements Closeable {
         try {
             if (statement instanceof CreateSequence create) {
                 QualifiedName name = qualified(create.name());
+                names.add(name);
                 selected += scope.selected().test(name) ? 1 : 0;
                 if (scope.loads(name)) {
                     sequences.put(
                             name,
                             new RestoredSequence(
-                                    name,
-                                    create,
-                                    positions,
-                                    margin(name),
-                                    dump.isNew(name),
-                                    documents));
+                                    name, create, positions, dump.isNew(name), sources));
                     if (dump.isNew(name)) {
                         added.add(name);
                     }
                 } else if (scope.selected().test(name)) {
                     verdict.addKept(name);
+                    if (sources.idsOf(name) != null) {
+                        verdict.note(
+                                "The ids of "
+                                        + name.toSql()
+                                        + " were not read, because it is kept; nextval reconcile --id-file compares them.");
+                    }
                 }
             } else if (sequence != null) {
                 sequence.survey(statement);
@@ -182,6 +184,7 @@ public final class RestorePlan implements Closeable {
 
     private @Nullable QualifiedName nameOf(Statement statement) {
         if (statement instanceof CreateSequence
+                || statement instanceof CommentOnSequence
                 || (statement instanceof AlterSequence alter && alter.name().equals(created))
                 || RestoredSequence.marksExhausted(statement)) {
             return created;
@@ -199,18 +202,6 @@ public final class RestorePlan implements Closeable {
         return new QualifiedName(Objects.requireNonNullElse(name.schema(), "public"), name.name());
     }
 
-    private MarginEstimate estimate(QualifiedName name) {
-        return MarginEstimate.of(
-                positions.rates().getOrDefault(name, DumpPositions.Rate.NONE), age);
-    }
-
-    /** The dump's own margin is a minimum too, because the operator chose it. */
-    private long margin(QualifiedName name) {
-        return chosenMargin != null
-                ? chosenMargin
-                : Math.max(positions.margin(), estimate(name).values());
-    }
-
     /**
      * Refuses a cluster in which a sequence has already passed its documents; after {@link #write}.
      */
@@ -221,7 +212,7 @@ public final class RestorePlan implements Closeable {
                         StartupException.EXIT_FAILURE,
                         "nothing was written: sequence "
                                 + each.getKey().toSql()
-                                + " of this cluster has skipped a margin or issued later numbers, and never moves back. To keep its gap, leave it out with --exclude, and check it with nextval audit. Only if no client has drawn from it in this cluster, drop it and run the command again");
+                                + " of this cluster has skipped a margin or issued later numbers, and never moves back. If the database has lost rows, add --lost-rows. To keep its gap, leave it out with --exclude, and check it with nextval audit. Only if the database has lost no rows, and no client has drawn from it in this cluster, drop it and run the command again");
             }
         }
     }
@@ -229,73 +220,26 @@ public final class RestorePlan implements Closeable {
     /** What the restore does and why, line by line; after {@link #write}. */
     public List<String> report() {
         List<String> lines = new ArrayList<>(verdict.headline());
+        Duration age = Duration.between(positions.taken(), now);
         lines.add(
                 String.format(
                         Locale.ROOT,
-                        "The dump was taken at %s, %d h %d min ago.",
+                        "The dump was taken at %s, %d h %d min %s.",
                         positions.taken(),
-                        age.toHours(),
-                        age.toMinutesPart()));
-        long idle = 0;
-        long idleMargin = 0;
-        for (Map.Entry<QualifiedName, RestoredSequence> each : sequences.entrySet()) {
-            QualifiedName name = each.getKey();
-            MarginEstimate estimate = estimate(name);
-            if (documents.has(name)) {
-                lines.addAll(each.getValue().report());
-            } else if (added.contains(name)) {
-                lines.add(
-                        String.format(
-                                Locale.ROOT,
-                                "warning: set --margin or give the documents of %s if it has issued more than %,d values. It is newer than the dump, so its rate is unknown.",
-                                name.toSql(),
-                                margin(name)));
-            } else if (positions
-                    .rates()
-                    .getOrDefault(name, DumpPositions.Rate.NONE)
-                    .equals(DumpPositions.Rate.NONE)) {
-                idle++;
-                idleMargin = margin(name);
-            } else if (margin(name) == estimate.values()) {
-                lines.add(
-                        String.format(
-                                Locale.ROOT,
-                                "%s skips %,d values: %s",
-                                name.toSql(),
-                                margin(name),
-                                estimate.calculation()));
-            } else {
-                lines.add(
-                        String.format(
-                                Locale.ROOT,
-                                "%s%s skips %,d values, as %s says. The estimate is %,d: %s",
-                                margin(name) < estimate.values()
-                                        ? "warning: check that this margin is enough: "
-                                        : "",
-                                name.toSql(),
-                                margin(name),
-                                chosenMargin != null ? "--margin" : "the dump",
-                                estimate.values(),
-                                estimate.calculation()));
-            }
-            if (each.getValue().isExhaustedByMargin()) {
-                lines.add(
-                        "warning: give the documents of "
-                                + name.toSql()
-                                + ", or widen its range afterwards: the margin exhausts it or some of its counters");
-            }
-        }
-        if (idle > 0) {
+                        age.abs().toHours(),
+                        age.abs().toMinutesPart(),
+                        age.isNegative() ? "in the future" : "ago"));
+        if (!positions.hasRates()) {
             lines.add(
-                    String.format(
-                            Locale.ROOT,
-                            positions.hasRates()
-                                    ? "Sequences that issued nothing in the day before the dump skip %,d values: %,d of them."
-                                    : "warning: set --margin if a sequence has issued more than %,d values since the dump. That is what sequences without documents skip, because the dump has no rates: %,d of them.",
-                            idleMargin,
-                            idle));
+                    "The margins ignore how busy each sequence was, because the dump has no rates.");
         }
+        sequences.values().forEach(sequence -> lines.addAll(sequence.report()));
         return lines;
+    }
+
+    /** Whether neither the dump nor the changes have a sequence; after {@link #write}. */
+    public boolean isEmpty() {
+        return names.isEmpty();
     }
 
     /** Whether the user has selected any sequence of the dump; after {@link #write}. */
@@ -317,6 +261,21 @@ public final class RestorePlan implements Closeable {
                             here == null ? null : LivePositions.read(cluster, here),
                             dryRun,
                             verdict);
+        }
+        for (QualifiedName name : added) {
+            RestoredSequence newer = Objects.requireNonNull(sequences.get(name));
+            sequences.entrySet().stream()
+                    .filter(
+                            each ->
+                                    !added.contains(each.getKey())
+                                            && newer.maySucceed(each.getValue()))
+                    .findFirst()
+                    .ifPresent(
+                            twin ->
+                                    verdict.require(
+                                            "Check that %s is not %s under a new name. If it is, give --changes its RENAME in place of the CREATE, which can issue numbers twice."
+                                                    .formatted(
+                                                            name.toSql(), twin.getKey().toSql())));
         }
         if (!added.isEmpty()) {
             verdict.require(

@@ -1,7 +1,5 @@
 package io.nextval.server.cli.restore;
 
-import static java.util.Objects.requireNonNull;
-
 import io.nextval.server.cli.backup.CounterPages;
 import io.nextval.server.cli.backup.CounterPositions;
 import io.nextval.server.cli.backup.CounterSettings;
@@ -9,9 +7,12 @@ import io.nextval.server.cli.backup.Definitions;
 import io.nextval.server.cli.backup.DumpPositions;
 import io.nextval.server.cli.backup.LivePositions;
 import io.nextval.server.cli.backup.LiveSequence;
+import io.nextval.server.cli.backup.Margin;
+import io.nextval.server.cli.backup.MarginRule;
 import io.nextval.server.cli.backup.PackedKey;
 import io.nextval.server.cli.backup.Position;
 import io.nextval.server.cli.backup.PositionRule;
+import io.nextval.server.cli.backup.RateNote;
 import io.nextval.server.cli.backup.RecordBatches;
 import io.nextval.server.cli.backup.RecordSink;
 import io.nextval.server.cli.backup.RecordSpool;
@@ -19,8 +20,11 @@ import io.nextval.server.cli.documents.Continuation;
 import io.nextval.server.cli.documents.DocumentMerge;
 import io.nextval.server.cli.documents.DocumentSources;
 import io.nextval.server.cli.documents.MergeSummary;
+import io.nextval.server.cli.documents.PositionSources;
 import io.nextval.server.cli.documents.Purpose;
 import io.nextval.server.cli.documents.Verdict;
+import io.nextval.server.cli.ids.IdColumns;
+import io.nextval.server.cli.ids.IdEvidence;
 import io.nextval.server.command.AccountBatch;
 import io.nextval.server.command.AccountEntry;
 import io.nextval.server.command.CounterChoice;
@@ -35,6 +39,7 @@ import io.nextval.sql.statement.AdvanceCounters;
 import io.nextval.sql.statement.AlterCounters;
 import io.nextval.sql.statement.AlterCounters.Setting;
 import io.nextval.sql.statement.AlterSequence;
+import io.nextval.sql.statement.CommentOnSequence;
 import io.nextval.sql.statement.CreateSequence;
 import io.nextval.sql.statement.Select;
 import io.nextval.sql.statement.Statement;
@@ -45,9 +50,11 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
 
@@ -60,9 +67,17 @@ final class RestoredSequence implements Closeable {
     private final CreateSequence create;
     private final SequenceDefinition definition;
     private final DumpPositions positions;
-    private final long margin;
+
     private final boolean isNew;
+    private final PositionSources sources;
     private final DocumentSources documents;
+    private Margin margin = Margin.NONE;
+
+    /** The margin of the counters for which there is no evidence. */
+    private long marginWithoutEvidence;
+
+    private @Nullable IdEvidence ids;
+    private @Nullable String comment;
     private @Nullable DocumentMerge merge;
     private @Nullable MergeSummary summary;
 
@@ -92,16 +107,15 @@ final class RestoredSequence implements Closeable {
             QualifiedName name,
             CreateSequence create,
             DumpPositions positions,
-            long margin,
             boolean isNew,
-            DocumentSources documents)
+            PositionSources sources)
             throws SqlException {
         this.name = name;
         this.create = create;
         this.definition = create.options().resolve();
         this.positions = positions;
-        this.documents = documents;
-        this.margin = margin;
+        this.sources = sources;
+        this.documents = sources.documents();
         this.isNew = isNew;
         this.original = definition;
     }
@@ -114,7 +128,7 @@ final class RestoredSequence implements Closeable {
         return new PositionRule(
                 original,
                 settings.withSkip(Math.max(0, settings.skip() - positions.margin())),
-                margin);
+                marginWithoutEvidence);
     }
 
     /** A dump draws from a sequence or advances it only to use up its last value. */
@@ -129,6 +143,8 @@ final class RestoredSequence implements Closeable {
             original = create.options().withStart(alter.options().start()).resolve();
         } else if (statement instanceof AlterCounters alter) {
             settings = settings.with(alter);
+        } else if (statement instanceof CommentOnSequence described) {
+            comment = described.comment();
         } else if (statement instanceof AddKeys keys) {
             hasKeys = true;
             PackedKey.unpack(keys.packed()).forEach(key -> reach(key.number()));
@@ -153,6 +169,31 @@ final class RestoredSequence implements Closeable {
                 .toList();
     }
 
+    /** Reads the stored ids, if there are any, and decides the margin; after {@link #survey}. */
+    void decideMargin(Instant now) throws IOException {
+        IdColumns columns = sources.idsOf(name);
+        if (columns != null) {
+            AdvanceCounters.Position own = ownPosition();
+            ids = columns.evidence(name, original, comment, own.value(), own.called());
+        }
+        MarginRule.Known known = known(now);
+        margin =
+                sources.margins()
+                        .of(name, known, documents.has(name) || (ids != null && ids.isProven()));
+        marginWithoutEvidence = sources.margins().withoutEvidence(name, known);
+    }
+
+    private MarginRule.Known known(Instant now) {
+        return positions.known(name, original, knownPosition().value(), hasKeys, now);
+    }
+
+    /** The position of a sequence without counters, after its stored ids. */
+    private AdvanceCounters.Position knownPosition() {
+        return ids == null
+                ? ownPosition()
+                : new AdvanceCounters.Position("", Days.NONE, ids.lastValue(), ids.called());
+    }
+
     /** Gives the merge what the dump knows of the sequence. */
     void collect(Statement statement) {
         if (!documents.has(name)) {
@@ -163,7 +204,13 @@ final class RestoredSequence implements Closeable {
                             name,
                             original,
                             Purpose.RESTORE,
-                            "on no document at the restore from the dump of " + positions.taken());
+                            margin.values() == 0
+                                    ? "on no document at the restore from the dump of "
+                                            + positions.taken()
+                                    : sources.margins()
+                                            .reason(
+                                                    "margin of a restore from the dump of "
+                                                            + positions.taken()));
         }
         if (statement instanceof CreateSequence && !hasCounters()) {
             merge.position(ownPosition());
@@ -176,10 +223,17 @@ final class RestoredSequence implements Closeable {
 
     /** Compares the documents, if there are any, or adds the margin to the verdict. */
     void merge(Verdict verdict) throws IOException {
-        if (merge == null) {
-            verdict.add(name, definition, margin);
+        if (merge != null) {
+            summary =
+                    merge.merge(
+                            documents.of(name),
+                            rule(),
+                            margin.values(),
+                            sources.margins().lostRows());
+        } else if (ids != null) {
+            verdict.add(name, ids, margin, continued());
         } else {
-            summary = merge.merge(documents.of(name), rule());
+            verdict.add(name, definition, margin);
         }
     }
 
@@ -197,9 +251,18 @@ final class RestoredSequence implements Closeable {
     }
 
     /** Writes the statements that replace one of the dump. */
-    void rewrite(Statement statement, RecordSpool out) throws IOException, SQLException {
-        if (statement instanceof CreateSequence && !hasCounters()) {
-            begin(out);
+    void rewrite(Statement statement, Instant now, RecordSpool out)
+            throws IOException, SQLException {
+        if (statement instanceof CreateSequence) {
+            if (hasCounters()) {
+                out.take(statement);
+            } else {
+                begin(out);
+            }
+            String noted = RateNote.comment(known(now), comment, now);
+            if (noted != null) {
+                out.take(new CommentOnSequence(name, noted));
+            }
         } else if (statement instanceof AdvanceCounters advance) {
             if (merge == null) {
                 List<AdvanceCounters.Position> to =
@@ -210,9 +273,10 @@ final class RestoredSequence implements Closeable {
         } else if (statement instanceof AlterCounters alter
                 && alter.setting() != Setting.CLOSE_BEFORE) {
             // Each sequence with counters has the statement about its quota, but not always a skip.
-            // Documents show every counter that was used, so a new one then starts at START.
+            // Complete documents show every counter that was used, so a new one then starts at
+            // START.
             if (alter.setting() == Setting.QUOTA) {
-                long skip = merge == null ? rule().newCountersSkip() : 0;
+                long skip = merge == null || margin.values() > 0 ? rule().newCountersSkip() : 0;
                 out.take(alter);
                 out.take(new AlterCounters(name, Setting.NEW_COUNTERS_SKIP, skip));
             }
@@ -222,17 +286,22 @@ final class RestoredSequence implements Closeable {
             List<AccountEntry> kept =
                     rule().isClosed(batch.counter().day()) ? batch.entries() : withoutMargin(batch);
             out.takeAll(RecordBatches.accounts(name, batch.counter(), kept));
-        } else {
+        } else if (!(statement instanceof CommentOnSequence)) {
             out.take(statement);
         }
     }
 
+    /** Where a sequence without counters continues. A merge has added the margin itself. */
+    private Position continued() {
+        AdvanceCounters.Position from = merge == null ? knownPosition() : merge.ownPosition();
+        return new PositionRule(definition, merge == null ? margin.values() : 0)
+                .continued(from.value(), from.called());
+    }
+
     private void begin(RecordSpool out) {
-        AdvanceCounters.Position from = merge == null ? ownPosition() : merge.ownPosition();
-        long skip = merge == null ? margin : 0;
-        Position to = new PositionRule(definition, skip).continued(from.value(), from.called());
+        Position to = continued();
         planned.add(new AdvanceCounters.Position("", Days.NONE, to.value(), to.ended()));
-        exhaustedByMargin = to.cut() && skip > 0;
+        exhaustedByMargin = margin.values() > 0 && (merge == null ? to.cut() : to.ended());
         out.take(new CreateSequence(create.name(), false, create.options().withStart(to.value())));
         if (to.ended()) {
             // As in a dump, this says that the last value is used too.
@@ -261,6 +330,14 @@ final class RestoredSequence implements Closeable {
                             out.take(record);
                         } else if (hasCounters()) {
                             planned.addAll(advance.positions());
+                            exhaustedByMargin |=
+                                    margin.values() > 0
+                                            && advance.positions().stream()
+                                                    .anyMatch(
+                                                            at ->
+                                                                    CounterPositions.next(
+                                                                                    definition, at)
+                                                                            == null);
                             out.take(record);
                         }
                     });
@@ -272,7 +349,8 @@ final class RestoredSequence implements Closeable {
      * document.
      */
     boolean isPastDocuments(Connection cluster) throws SQLException {
-        SequenceDefinition here = merge == null ? null : Definitions.of(cluster, name);
+        SequenceDefinition here =
+                merge == null || margin.values() > 0 ? null : Definitions.of(cluster, name);
         if (merge == null || here == null || here.numbering().hasCounters() != hasCounters()) {
             return false;
         } else if (hasCounters()) {
@@ -334,16 +412,43 @@ final class RestoredSequence implements Closeable {
         Continuation continuation = new Continuation(original, wanted, found);
         verdict.verify(name, continuation);
         if (summary != null) {
-            verdict.add(name, summary, continuation);
+            verdict.add(name, summary, margin, continuation);
+        }
+        if (exhaustedByMargin) {
+            verdict.requireWiderRange(name.toSql());
         }
     }
 
+    /** What the documents show, and how a margin follows from the rate. */
     List<String> report() {
-        return requireNonNull(summary).lines(name);
+        List<String> lines = new ArrayList<>(summary == null ? List.of() : summary.lines(name));
+        if (margin.basis() == Margin.Basis.CHOICE && margin.isNarrow()) {
+            lines.add(
+                    String.format(
+                            Locale.ROOT,
+                            "warning: check that this margin is enough: %s skips %,d values, as --margin says. The estimate is %s",
+                            name.toSql(),
+                            margin.values(),
+                            margin.calculation()));
+        } else if (margin.basis() == Margin.Basis.RATE && margin.values() > MarginRule.VALUES_MIN) {
+            lines.add(
+                    String.format(
+                            Locale.ROOT,
+                            "%s skips %,d values: %s",
+                            name.toSql(),
+                            margin.values(),
+                            margin.calculation()));
+        }
+        return lines;
     }
 
-    boolean isExhaustedByMargin() {
-        return exhaustedByMargin;
+    /** Whether this sequence has documents that another one, which has none, could have issued. */
+    boolean maySucceed(RestoredSequence other) {
+        return merge != null
+                && other.merge == null
+                && (definition.accounts() || !definition.numbering().isNone())
+                && definition.accounts() == other.definition.accounts()
+                && definition.numbering().numbersLike(other.definition.numbering());
     }
 
     boolean mayLoseKeys() {

@@ -2,8 +2,10 @@ package io.nextval.server.cli.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.server.cli.backup.MarginRule;
 import io.nextval.server.cli.backup.SequenceChanges;
 import io.nextval.server.cli.documents.DocumentSources;
+import io.nextval.server.cli.documents.PositionSources;
 import io.nextval.server.command.AddGroupCommand;
 import io.nextval.server.command.AdoptSlotsCommand;
 import io.nextval.server.command.AssignSlotsCommand;
@@ -39,6 +41,7 @@ import io.nextval.wire.Ticket;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -307,8 +310,10 @@ final class RecordedCluster implements TransferProtocol.Groups<RuntimeException>
                 List.of(older),
                 history,
                 survivor,
-                MARGIN,
-                DocumentSources.NONE,
+                new RecoveredMargins(
+                        new PositionSources(DocumentSources.NONE, null, MarginRule.exactly(MARGIN)),
+                        Map.of(),
+                        Instant.EPOCH),
                 new SequenceChanges());
     }
 }

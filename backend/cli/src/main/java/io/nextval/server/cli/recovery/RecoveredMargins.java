@@ -1,0 +1,95 @@
+package io.nextval.server.cli.recovery;
+
+import io.nextval.server.cli.backup.DumpPositions;
+import io.nextval.server.cli.backup.Margin;
+import io.nextval.server.cli.backup.MarginRule;
+import io.nextval.server.cli.backup.Position;
+import io.nextval.server.cli.backup.PositionRule;
+import io.nextval.server.cli.backup.RateNote;
+import io.nextval.server.cli.documents.PositionSources;
+import io.nextval.server.cli.ids.IdColumns;
+import io.nextval.server.cli.ids.IdEvidence;
+import io.nextval.server.config.StartupException;
+import io.nextval.server.state.view.SequenceInfo;
+import io.nextval.sql.QualifiedName;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+
+/**
+ * Applies the {@link MarginRule} and the stored ids to the sequences of a recovery.
+ *
+ * @param ends when the last surviving entry was written, by group
+ */
+record RecoveredMargins(PositionSources sources, Map<Integer, Instant> ends, Instant now) {
+
+    /**
+     * What was decided for one sequence.
+     *
+     * @param withoutEvidence the margin of the counters whose documents are archived
+     * @param to where it continues if it has neither counters nor documents
+     */
+    record Decision(Margin margin, long withoutEvidence, @Nullable IdEvidence ids, Position to) {}
+
+    /**
+     * Decides the margin of a sequence.
+     *
+     * @param furthest the same sequence at the furthest position that the logs show
+     */
+    Decision decide(int group, SequenceInfo sequence, SequenceInfo furthest) {
+        QualifiedName name = RecoveredDocuments.nameOf(sequence);
+        IdEvidence ids = ids(name, sequence, furthest);
+        long last = ids == null ? furthest.lastValue() : ids.lastValue();
+        boolean called = ids == null ? furthest.isCalled() : ids.called();
+        Instant end = ends.getOrDefault(group, now);
+        DumpPositions.Rate counted =
+                new DumpPositions.Rate(sequence.drawnLastHour(), sequence.drawnLastDay());
+        MarginRule.Known known =
+                new MarginRule.Known(
+                        sequence.definition(),
+                        last,
+                        sequence.sequenceUsage().keys() > 0,
+                        RateNote.of(sequence.comment()).or(counted, end),
+                        Duration.between(end, now),
+                        0);
+        MarginRule rule = sources.margins();
+        boolean hasDocuments = sources.documents().has(name);
+        boolean hasIds = ids != null && ids.isProven();
+        Margin margin = rule.of(name, known, hasDocuments || hasIds);
+        // The merge of the documents adds their margin later.
+        PositionRule move =
+                new PositionRule(sequence.definition(), hasDocuments ? 0 : margin.values());
+        boolean isProven =
+                hasIds
+                        && !rule.lostRows()
+                        && last >= sequence.definition().minValue()
+                        && last <= sequence.definition().maxValue();
+        return new Decision(
+                margin,
+                rule.withoutEvidence(name, known),
+                ids,
+                isProven ? move.continued(last, called) : move.recovered(last, called));
+    }
+
+    private @Nullable IdEvidence ids(
+            QualifiedName name, SequenceInfo sequence, SequenceInfo furthest) {
+        IdColumns columns = sources.idsOf(name);
+        try {
+            return columns == null
+                    ? null
+                    : columns.evidence(
+                            name,
+                            sequence.definition(),
+                            sequence.comment(),
+                            furthest.lastValue(),
+                            furthest.isCalled());
+        } catch (IOException e) {
+            throw new StartupException(
+                    StartupException.EXIT_USAGE, "nothing was changed: " + e.getMessage(), e);
+        }
+    }
+}
