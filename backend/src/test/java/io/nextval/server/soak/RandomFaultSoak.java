@@ -29,6 +29,9 @@ class RandomFaultSoak {
     /** A longer run has more rounds, each with a new cluster. */
     private static final Duration CYCLE_MAX = Duration.ofMinutes(15);
 
+    /** A shorter run has the heavy faults only on request. */
+    static final Duration HEAVY_RUN_MIN = Duration.ofMinutes(5);
+
     @RegisterExtension final Clusters clusters = new Clusters();
 
     /** Every wait of the harness has a limit of its own; the run's length is the user's choice. */
@@ -57,7 +60,7 @@ class RandomFaultSoak {
     private List<Round> run(long seed, Duration time, Equipment equipment) throws SQLException {
         Deck deck =
                 new Deck(
-                        kinds().stream()
+                        kinds(time).stream()
                                 .filter(kind -> equipment.includes(kind.needs()))
                                 .filter(kind -> always().stream().allMatch(kind::combinesWith))
                                 .toList());
@@ -87,12 +90,15 @@ class RandomFaultSoak {
         return size == 1 ? 1 : 4;
     }
 
-    private static List<FaultKind> kinds() {
+    /** The heavy faults come twice, because they do not apply to every cluster. */
+    private static List<FaultKind> kinds(Duration time) {
         List<String> names = setting("faults.kinds", "");
         boolean guards = Boolean.getBoolean("faults.guards");
         return names.isEmpty()
                 ? Stream.of(FaultKind.values())
                         .filter(kind -> guards || !kind.triggersAGuard())
+                        .filter(kind -> !kind.isHeavy() || time.compareTo(HEAVY_RUN_MIN) >= 0)
+                        .flatMap(kind -> kind.isHeavy() ? Stream.of(kind, kind) : Stream.of(kind))
                         .toList()
                 : names.stream()
                         .map(name -> FaultKind.valueOf(name.toUpperCase(Locale.ROOT)))

@@ -3,6 +3,7 @@ package io.nextval.server.soak;
 import com.google.errorprone.annotations.FormatMethod;
 
 import io.nextval.server.soak.faults.FaultKind;
+import io.nextval.testkit.history.Silence;
 
 import java.util.Collections;
 import java.util.Comparator;
@@ -47,7 +48,7 @@ final class ReportPage {
         add(
                 "<h1 class='%s'>%s</h1><p>%s</p>",
                 report.verdict(), report.verdict(), report.headline());
-        add("<p>%s</p>", report.transfers());
+        add("<pre>%s</pre><p>%s</p>", escape(report.explanations()), report.transfers());
         add("<table><tr><th>fault<th>fired<th>");
         for (FaultKind kind : FaultKind.values()) {
             add(
@@ -94,6 +95,11 @@ final class ReportPage {
                                         escape(event.nodes()),
                                         escape(event.evidence().orElse("none"))));
         add("</table></details>");
+        add("<details><summary>Silences of more than %d s</summary>", Silence.NOTABLE.toSeconds());
+        round.silences().stream()
+                .filter(each -> each.silence().waited().compareTo(Silence.NOTABLE) > 0)
+                .forEach(each -> add("<pre>%s</pre>", escape(each.text())));
+        add("</details>");
     }
 
     private void throughput(Round round) {

@@ -20,6 +20,7 @@ import io.nextval.testkit.history.Violation;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -31,6 +32,7 @@ import java.util.concurrent.TimeUnit;
  *
  * @param size of the cluster at its start
  * @param answersPerSecond from the first second of the round on
+ * @param silences the longest first
  */
 record Round(
         int size,
@@ -40,6 +42,7 @@ record Round(
         List<Schedule.Event> events,
         Tally moves,
         Tally renames,
+        List<Explainer.Explained> silences,
         Report report) {
 
     /**
@@ -99,6 +102,12 @@ record Round(
             due.addAll(bed.quorum().narrowSpans());
             History history = new History(seed, rules, recorded.operations(), List.of(), due);
             Report report = HistoryChecker.check(history, Schedule::silenceMax, observed);
+            Explainer explainer =
+                    new Explainer(
+                            bed.logs().events(),
+                            schedule.events(),
+                            bed.slotMoves().history(),
+                            Instant.now().minusNanos(System.nanoTime()));
             return new Round(
                     size,
                     begin,
@@ -107,6 +116,7 @@ record Round(
                     schedule.events(),
                     bed.slotMoves().tally(),
                     bed.renamed().tally(),
+                    explainer.explain(report.silences()),
                     report);
         }
     }

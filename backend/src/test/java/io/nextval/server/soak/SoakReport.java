@@ -1,5 +1,6 @@
 package io.nextval.server.soak;
 
+import io.nextval.server.soak.Explainer.Explained;
 import io.nextval.server.soak.faults.FaultKind;
 import io.nextval.server.soak.testbed.Equipment;
 import io.nextval.server.soak.testbed.Tally;
@@ -7,9 +8,12 @@ import io.nextval.server.soak.workloads.ForwardedLoad;
 import io.nextval.server.soak.workloads.Load;
 import io.nextval.testkit.history.Outcome;
 import io.nextval.testkit.history.Report;
+import io.nextval.testkit.history.Silence;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -56,7 +60,43 @@ record SoakReport(long seed, Equipment equipment, List<FaultKind> always, List<R
         if (always.contains(kind)) {
             return "in effect during the whole run";
         }
-        return count(kind, true) == 0 ? "not reached in this run" : "";
+        if (count(kind, true) > 0) {
+            return "";
+        }
+        return kind.isHeavy()
+                ? "not reached in this run; by default it needs one of %d minutes"
+                        .formatted(RandomFaultSoak.HEAVY_RUN_MIN.toMinutes())
+                : "not reached in this run";
+    }
+
+    private static boolean isOrdinary(String sequence) {
+        return Schedule.silenceMax(sequence).equals(Schedule.SILENCE_MAX);
+    }
+
+    /**
+     * Explains the longest silence, the longest among the sequences with the ordinary bound, and
+     * each one that exceeds its bound.
+     */
+    String explanations() {
+        List<Explained> all =
+                rounds.stream()
+                        .flatMap(round -> round.silences().stream())
+                        .sorted(
+                                Comparator.comparing((Explained each) -> each.silence().waited())
+                                        .reversed())
+                        .toList();
+        return Stream.of(
+                        all.stream().limit(1),
+                        all.stream().filter(each -> isOrdinary(each.silence().sequence())).limit(1),
+                        all.stream().filter(each -> exceedsItsBound(each.silence())))
+                .flatMap(some -> some)
+                .distinct()
+                .map(Explained::text)
+                .collect(Collectors.joining("\n", "the longest silences:\n", "\n"));
+    }
+
+    private static boolean exceedsItsBound(Silence silence) {
+        return silence.waited().compareTo(Schedule.silenceMax(silence.sequence())) > 0;
     }
 
     String headline() {
@@ -70,11 +110,7 @@ record SoakReport(long seed, Equipment equipment, List<FaultKind> always, List<R
                                 rounds.stream()
                                         .mapToLong(r -> r.report().count(Outcome.DEFINITE))
                                         .sum(),
-                                longestSeconds(
-                                        sequence ->
-                                                !List.of(Load.DDL, Load.RENAMED).contains(sequence)
-                                                        && !sequence.startsWith(
-                                                                ForwardedLoad.PREFIX)),
+                                longestSeconds(SoakReport::isOrdinary),
                                 Schedule.SILENCE_MAX.toSeconds(),
                                 longestSeconds(Load.RENAMED::equals),
                                 Schedule.RENAMED_SILENCE_MAX.toSeconds(),
@@ -93,9 +129,9 @@ record SoakReport(long seed, Equipment equipment, List<FaultKind> always, List<R
 
     private double longestSeconds(Predicate<String> sequences) {
         return rounds.stream()
-                .flatMap(round -> round.report().silences().entrySet().stream())
-                .filter(silence -> sequences.test(silence.getKey()))
-                .mapToDouble(silence -> silence.getValue().toMillis() / 1e3)
+                .flatMap(round -> round.report().silences().stream())
+                .filter(silence -> sequences.test(silence.sequence()))
+                .mapToDouble(silence -> silence.waited().toMillis() / 1e3)
                 .max()
                 .orElse(0);
     }
@@ -110,7 +146,7 @@ record SoakReport(long seed, Equipment equipment, List<FaultKind> always, List<R
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder(headline()).append('\n');
-        text.append(transfers()).append('\n');
+        text.append(explanations()).append(transfers()).append('\n');
         for (FaultKind kind : FaultKind.values()) {
             text.append(
                             "  %-22s %3d  %s"

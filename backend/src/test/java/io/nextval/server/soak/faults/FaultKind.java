@@ -37,7 +37,9 @@ public enum FaultKind {
     AT_A_MESSAGE(NONE),
     COPIED_CLIENT(NONE),
     CORRUPTED_REPLICA(NONE),
-    GROUP_OUTAGE(NONE);
+    GROUP_OUTAGE(NONE),
+    CALLER_SURGE(NONE),
+    DEATH_DURING_REPLAY(NONE);
 
     private final Equipment needs;
 
@@ -72,6 +74,8 @@ public enum FaultKind {
             case COPIED_CLIENT -> CopiedClient.inject(bed, random);
             case CORRUPTED_REPLICA -> CorruptedReplica.inject(bed, random);
             case GROUP_OUTAGE -> GroupOutage.inject(bed, random);
+            case CALLER_SURGE -> CallerSurge.inject(bed, random);
+            case DEATH_DURING_REPLAY -> LongReplay.inject(bed, random);
         };
     }
 
@@ -94,15 +98,23 @@ public enum FaultKind {
         return this == COPIED_CLIENT || this == CORRUPTED_REPLICA || this == GROUP_OUTAGE;
     }
 
+    /** Such a fault takes the machine's processors for many seconds, which a short run lacks. */
+    public boolean isHeavy() {
+        return this == CALLER_SURGE || this == DEATH_DURING_REPLAY;
+    }
+
     /**
      * Whether both can be in effect at once. A group outage must know which groups have a quorum. A
      * corrupted replica is outvoted only while the others are healthy, and need no snapshot of it.
+     * A replay needs its bulk load to stay in one group.
      */
     public boolean combinesWith(FaultKind other) {
         if (this == other || this == GROUP_OUTAGE || other == GROUP_OUTAGE) {
             return false;
         } else if (this == CORRUPTED_REPLICA || other == CORRUPTED_REPLICA) {
             return transfers() || other.transfers();
+        } else if (this == DEATH_DURING_REPLAY || other == DEATH_DURING_REPLAY) {
+            return this != MOVE_SLOTS && other != MOVE_SLOTS && !(isHeavy() && other.isHeavy());
         }
         return !(changesMembers() && other.changesMembers()) && !(transfers() && other.transfers());
     }

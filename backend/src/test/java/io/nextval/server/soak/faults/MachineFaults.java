@@ -132,13 +132,13 @@ final class MachineFaults {
         List<FaultyMachine> machines = victims.stream().map(bed::machine).toList();
         LongSupplier hits = () -> machines.stream().mapToLong(FaultyMachine::clockHits).sum();
         long before = hits.getAsLong();
-        for (FaultyMachine machine : machines) {
+        for (NodeProcess victim : victims) {
             Duration jump = JUMPS.get(random.nextInt(JUMPS.size()));
-            machine.clockOffset(random.nextBoolean() ? jump : jump.negated());
+            bed.setClock(victim, random.nextBoolean() ? jump : jump.negated());
         }
         return Injection.of(
                 victims,
-                () -> machines.forEach(machine -> machine.clockOffset(Duration.ZERO)),
+                () -> victims.forEach(victim -> bed.setClock(victim, Duration.ZERO)),
                 () -> Injection.counted(hits.getAsLong() - before, "wrong times read"));
     }
 }

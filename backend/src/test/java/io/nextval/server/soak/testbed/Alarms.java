@@ -42,12 +42,7 @@ public final class Alarms {
 
     /** Whether the node has marked its replica of this group as differing. Thread-safe. */
     public static boolean isMarked(NodeProcess node, int group) {
-        try {
-            Object stored = ReplicaStates.stored(node.address().data(), group);
-            return Files.exists(((Path) Internals.get(stored, "directory")).resolve(MARK));
-        } catch (IOException | ReflectiveOperationException e) {
-            throw new IllegalStateException("cannot find group " + group + " of " + node.id(), e);
-        }
+        return Files.exists(ReplicaStates.directory(node, group).resolve(MARK));
     }
 
     /** Whether the node has marked one of its replicas as differing. Thread-safe. */

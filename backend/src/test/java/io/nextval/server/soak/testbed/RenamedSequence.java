@@ -27,6 +27,9 @@ public final class RenamedSequence {
     private static final String MIDDLE = "public.coupons";
     private static final String ARCHIVED = "archive.coupons";
 
+    /** All names that the sequence has between the faults. */
+    public static final List<String> NAMES = List.of(FIRST, MIDDLE, ARCHIVED);
+
     private volatile String name = FIRST;
     private volatile List<String> candidates = List.of(FIRST, MIDDLE);
     private final AtomicLong commits = new AtomicLong();

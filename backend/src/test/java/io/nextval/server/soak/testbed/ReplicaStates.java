@@ -145,6 +145,15 @@ public final class ReplicaStates {
         return new StoredGroup(data.resolve("raft"), cluster, group);
     }
 
+    /** The directory of a group on a node. */
+    public static Path directory(NodeProcess node, int group) {
+        try {
+            return (Path) Internals.get(stored(node.address().data(), group), "directory");
+        } catch (IOException | ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot find group " + group + " of " + node.id(), e);
+        }
+    }
+
     private record Replica(GroupState state, List<Batch> log) {
         static Replica read(Path data, int group) throws IOException {
             List<GroupState> snapshot = new ArrayList<>();

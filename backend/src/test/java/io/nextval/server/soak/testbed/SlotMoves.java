@@ -40,6 +40,8 @@ public final class SlotMoves {
     /** The state of each decided move by its number. The view keeps only the latest ones. */
     private final Map<Long, String> decided = new ConcurrentHashMap<>();
 
+    private final SlotHistory history = new SlotHistory();
+
     private volatile boolean automatic = true;
 
     /** The number that was set last; 0 before that. */
@@ -63,6 +65,11 @@ public final class SlotMoves {
         groups = automatic ? groups : number;
     }
 
+    /** The answers that {@link #spread} has had. */
+    public SlotHistory history() {
+        return history;
+    }
+
     public boolean isAutomatic() {
         return automatic;
     }
@@ -74,6 +81,7 @@ public final class SlotMoves {
             try (WireClient client = WireClient.connect(node, ASK_LIMIT)) {
                 if (client.request(new GetTopology()) instanceof Topology topology
                         && !topology.slots().isEmpty()) {
+                    history.note(System.nanoTime(), topology.slots());
                     return Optional.of(new Spread(topology));
                 }
             } catch (IOException e) {

@@ -83,6 +83,7 @@ public final class Testbed implements AutoCloseable {
     private final SlotMoves slotMoves;
     private final RenamedSequence renamed = new RenamedSequence();
     private final Alarms alarms;
+    private final NodeLogs logs;
     private final List<Entrance> entrances = new ArrayList<>();
     private final Queue<Violation> observed = new ConcurrentLinkedQueue<>();
     private volatile @Nullable HistoryRecorder history;
@@ -102,6 +103,7 @@ public final class Testbed implements AutoCloseable {
         quorum = new Quorum(size);
         victims = new Victims(cluster, quorum);
         alarms = new Alarms(cluster);
+        logs = new NodeLogs(directory, addresses.stream().map(NodeAddress::id).toList());
         slotMoves = new SlotMoves(this, addresses);
     }
 
@@ -156,6 +158,13 @@ public final class Testbed implements AutoCloseable {
                 .pollInterval(Duration.ofMillis(200))
                 .failFast(this::assertAllRun)
                 .untilAsserted(() -> cluster.nodes().forEach(this::assertWholeAt));
+        slotMoves
+                .history()
+                .note(
+                        System.nanoTime(),
+                        TestCluster.topology(cluster.nodes().get(0))
+                                .map(Topology::slots)
+                                .orElse(List.of()));
     }
 
     private void assertAllRun() {
@@ -252,6 +261,16 @@ public final class Testbed implements AutoCloseable {
 
     public Alarms alarms() {
         return alarms;
+    }
+
+    public NodeLogs logs() {
+        return logs;
+    }
+
+    /** Sets how far a node's clock is ahead. */
+    public void setClock(NodeProcess node, Duration offset) {
+        logs.clockJumps(node.id(), offset);
+        machine(node).clockOffset(offset);
     }
 
     public SlotMoves slotMoves() {

@@ -26,6 +26,9 @@ public final class FaultSequences implements Load {
     /** For a corrupted replica. It has this name between the faults, and always in the history. */
     public static final String CORRUPTED = "corrupted";
 
+    /** For a surge of callers. Its keys expire soon, so that the nodes' memory stays small. */
+    public static final String SURGE = "surge";
+
     /** Copies that draw at once may lose numbers, so their sequences promise uniqueness only. */
     @Override
     public List<SequenceRule> create(Testbed bed) throws SQLException {
@@ -34,6 +37,8 @@ public final class FaultSequences implements Load {
         for (SequenceRule rule : rules) {
             Sql.execute(bed.url(), "CREATE SEQUENCE " + rule.sequence());
         }
+        Sql.execute(bed.url(), "CREATE SEQUENCE " + SURGE + " KEEP KEYS '2 minutes'");
+        rules.add(SequenceRule.ascending(SURGE));
         return rules;
     }
 

@@ -1,6 +1,7 @@
 package io.nextval.server.soak.workloads;
 
 import io.nextval.server.soak.testbed.Entrance;
+import io.nextval.server.soak.testbed.RenamedSequence;
 import io.nextval.server.soak.testbed.Testbed;
 import io.nextval.testkit.Workload;
 import io.nextval.testkit.history.HistoryRecorder;
@@ -32,6 +33,7 @@ public interface Load {
                                 new MultiRowLoad(),
                                 new CacheLoad(),
                                 new PipelineLoad(),
+                                new BatchLoad(),
                                 KeysLoad.overJdbc(),
                                 KeysLoad.overPostgres(),
                                 KeysLoad.overHttp(),
@@ -47,6 +49,15 @@ public interface Load {
             }
         }
         return loads;
+    }
+
+    /** The qualified names of the sequences that a name in the history stands for. */
+    static List<String> namesOf(String recorded) {
+        return switch (recorded) {
+            case DDL -> List.of("shop.a", "shop.b");
+            case RENAMED -> RenamedSequence.NAMES;
+            default -> List.of("public." + (recorded.contains("/") ? "codes" : recorded));
+        };
     }
 
     /** Creates the workload's sequences before the first fault, and returns their guarantees. */

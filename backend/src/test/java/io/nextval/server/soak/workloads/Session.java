@@ -29,6 +29,9 @@ public final class Session implements AutoCloseable {
         void run(Session session) throws SQLException;
     }
 
+    /** Connections share a client if their settings are equal, so each client adds its number. */
+    private static final int CONNECT_MILLIS = 2_000;
+
     private final String url;
     private final HistoryRecorder history;
     private final Random random;
@@ -58,7 +61,10 @@ public final class Session implements AutoCloseable {
         List<Workload.Client> clients = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             Session session =
-                    new Session(url + "?connectTimeout=" + (2000 + i), history, seeds.nextLong());
+                    new Session(
+                            url + "?connectTimeout=" + (CONNECT_MILLIS + i),
+                            history,
+                            seeds.nextLong());
             session.driver = drivers.apply(i);
             clients.add(
                     new Workload.Client() {
@@ -74,6 +80,16 @@ public final class Session implements AutoCloseable {
                     });
         }
         return clients;
+    }
+
+    /** A session that shares its sockets with the first client of each workload. */
+    public static Session sharingTheFirstClient(Testbed bed) {
+        return new Session(bed.url() + "?connectTimeout=" + CONNECT_MILLIS, bed.history(), 0);
+    }
+
+    /** Connects now, instead of at the first call. */
+    public void open() throws SQLException {
+        Connection unused = connection();
     }
 
     Random random() {
@@ -94,7 +110,7 @@ public final class Session implements AutoCloseable {
         return recorded(history.invoke(sequence, rows), rows, sql);
     }
 
-    long numberFor(String sequence, String key) throws SQLException {
+    public long numberFor(String sequence, String key) throws SQLException {
         return recorded(
                 history.invoke(sequence, 1, key),
                 1,

@@ -52,7 +52,7 @@ public final class HistoryChecker {
         }
         new Tickets(findings).fold(history.operations()).forEach(this::sort);
         sequences.forEach(this::checkSequence);
-        Map<String, Duration> silences = LivenessCheck.run(history, silenceMax, findings);
+        List<Silence> silences = LivenessCheck.run(history, silenceMax, findings);
         return new Report(
                 history.seed(),
                 outcomes(),

@@ -1,8 +1,11 @@
 package io.nextval.testkit.history;
 
+import org.jspecify.annotations.Nullable;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -20,6 +23,8 @@ final class LivenessCheck {
     private final long[] answers;
     private final long limitNanos;
     private final Findings findings;
+    private final List<Silence> notable = new ArrayList<>();
+    private @Nullable Silence longest;
     private long longestNanos;
 
     private LivenessCheck(List<Operation> operations, long limitNanos, Findings findings) {
@@ -35,15 +40,15 @@ final class LivenessCheck {
         this.findings = findings;
     }
 
-    /** Checks each sequence against its limit, and returns the longest silence of each. */
-    static Map<String, Duration> run(
+    /** Checks each sequence against its limit, and returns its notable silences, or its longest. */
+    static List<Silence> run(
             History history, Function<String, Duration> limits, Findings findings) {
         Map<String, List<Operation>> bySequence =
                 history.operations().stream()
                         .collect(
                                 Collectors.groupingBy(
                                         Operation::sequence, TreeMap::new, Collectors.toList()));
-        Map<String, Duration> longest = new TreeMap<>();
+        List<Silence> silences = new ArrayList<>();
         bySequence.forEach(
                 (sequence, operations) -> {
                     LivenessCheck check =
@@ -52,9 +57,12 @@ final class LivenessCheck {
                     history.healthy().stream()
                             .filter(span -> span.sequences().test(sequence))
                             .forEach(check::run);
-                    longest.put(sequence, Duration.ofNanos(check.longestNanos));
+                    silences.addAll(check.notable);
+                    if (check.notable.isEmpty() && check.longest != null) {
+                        silences.add(check.longest);
+                    }
                 });
-        return longest;
+        return silences;
     }
 
     private void run(HealthySpan span) {
@@ -68,9 +76,10 @@ final class LivenessCheck {
         checkSilence(silentSince, span.untilNanos());
     }
 
-    /** Scans the operations only for a silence that may exceed the limit or be the longest. */
+    /** Scans the operations only for a silence that may be notable or the longest. */
     private void checkSilence(long from, long until) {
-        if (until - from <= Math.min(limitNanos, longestNanos)) {
+        long notableNanos = Math.min(limitNanos, Silence.NOTABLE.toNanos());
+        if (until - from <= Math.min(notableNanos, longestNanos)) {
             return;
         }
         long waited = 0;
@@ -88,8 +97,23 @@ final class LivenessCheck {
                 waiting = waiting == null ? operation : waiting;
             }
         }
-        longestNanos = Math.max(longestNanos, waited);
-        if (waited > limitNanos && waiting != null) {
+        if (waiting == null) {
+            return;
+        }
+        Silence silence =
+                new Silence(
+                        waiting.sequence(),
+                        Math.max(from, waiting.invokeNanos()),
+                        covered,
+                        Duration.ofNanos(waited));
+        if (waited > longestNanos) {
+            longestNanos = waited;
+            longest = silence;
+        }
+        if (waited > notableNanos) {
+            notable.add(silence);
+        }
+        if (waited > limitNanos) {
             findings.add(
                     Violation.Kind.LIVENESS,
                     "%s was silent for %.1f s from %s on, although a quorum was healthy"
@@ -97,9 +121,7 @@ final class LivenessCheck {
                                     waiting.sequence(),
                                     waited / 1e9,
                                     Instant.now()
-                                            .minusNanos(
-                                                    System.nanoTime()
-                                                            - Math.max(from, waiting.invokeNanos()))
+                                            .minusNanos(System.nanoTime() - silence.fromNanos())
                                             .truncatedTo(ChronoUnit.MILLIS)),
                     waiting);
         }

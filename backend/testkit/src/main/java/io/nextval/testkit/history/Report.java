@@ -7,7 +7,8 @@ import java.util.Map;
 /**
  * The checker's verdict and its evidence. {@link #toString} is human-readable.
  *
- * @param silences the longest of each sequence while a quorum was healthy and a caller waited
+ * @param silences the longest of each sequence, and all that exceed {@link Silence#NOTABLE} or
+ *     their bound
  */
 public record Report(
         long seed,
@@ -15,13 +16,13 @@ public record Report(
         Map<Violation.Kind, Long> counts,
         List<Violation> violations,
         List<Fault> faults,
-        Map<String, Duration> silences) {
+        List<Silence> silences) {
     public Report {
         outcomes = Map.copyOf(outcomes);
         counts = Map.copyOf(counts);
         violations = List.copyOf(violations);
         faults = List.copyOf(faults);
-        silences = Map.copyOf(silences);
+        silences = List.copyOf(silences);
     }
 
     /** The three verdicts. */
@@ -46,7 +47,10 @@ public record Report(
 
     /** The longest silence of any sequence. */
     public Duration longestSilence() {
-        return silences.values().stream().max(Duration::compareTo).orElse(Duration.ZERO);
+        return silences.stream()
+                .map(Silence::waited)
+                .max(Duration::compareTo)
+                .orElse(Duration.ZERO);
     }
 
     /** Number of operations with an outcome, retries counted. */

@@ -464,6 +464,7 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint, Dive
     @Override
     public void notifyLeaderChanged(RaftGroupMemberId in, RaftPeerId leader) {
         replica.meters().leaderChanged();
+        LeaderLog.elected(group, leader, getServer().join(), in, getLastAppliedTermIndex());
         if (!leader.equals(in.getPeerId())) {
             replica.ledByOther();
         }

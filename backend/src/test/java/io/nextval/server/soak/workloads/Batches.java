@@ -1,0 +1,81 @@
+package io.nextval.server.soak.workloads;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nextval.testkit.history.HistoryRecorder;
+import io.nextval.testkit.history.HistoryRecorder.Call;
+import io.nextval.testkit.history.Range;
+
+import java.sql.BatchUpdateException;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Sends a JDBC batch, and records each of its statements as an operation that lasts as long as the
+ * batch. If the batch fails, the statements that succeeded keep their numbers, and the outcome of
+ * all others is unknown, because the driver may have sent them.
+ */
+final class Batches {
+    private Batches() {}
+
+    static void plain(Connection connection, HistoryRecorder history, String sequence, int size)
+            throws SQLException {
+        try (PreparedStatement batch =
+                connection.prepareStatement("SELECT nextval('" + sequence + "')")) {
+            List<Call> calls = new ArrayList<>();
+            for (int i = 0; i < size; i++) {
+                batch.addBatch();
+                calls.add(history.invoke(sequence, 1));
+            }
+            execute(batch, calls);
+        }
+    }
+
+    static void keyed(
+            Connection connection, HistoryRecorder history, String sequence, List<String> keys)
+            throws SQLException {
+        try (PreparedStatement batch =
+                connection.prepareStatement("SELECT number_for('" + sequence + "', ?)")) {
+            List<Call> calls = new ArrayList<>();
+            for (String key : keys) {
+                batch.setString(1, key);
+                batch.addBatch();
+                calls.add(history.invoke(sequence, 1, key));
+            }
+            execute(batch, calls);
+        }
+    }
+
+    private static void execute(Statement batch, List<Call> calls) throws SQLException {
+        List<Call> open = new ArrayList<>(calls);
+        try {
+            grant(batch, batch.executeBatch(), calls, open);
+            assertThat(open).as("statements without a number in a batch that succeeded").isEmpty();
+        } catch (BatchUpdateException e) {
+            grant(batch, e.getUpdateCounts(), calls, open);
+            throw e;
+        } finally {
+            open.forEach(Call::unknown);
+        }
+    }
+
+    /** Gives each statement that succeeded its number, and removes it from {@code open}. */
+    private static void grant(Statement batch, int[] counts, List<Call> calls, List<Call> open)
+            throws SQLException {
+        try (ResultSet numbers = batch.getGeneratedKeys()) {
+            for (int i = 0; i < counts.length; i++) {
+                if (counts[i] != Statement.EXECUTE_FAILED) {
+                    assertThat(numbers.next()).as("statement %d has a number", i + 1).isTrue();
+                    calls.get(i).granted(Range.of(numbers.getLong(1)));
+                    open.remove(calls.get(i));
+                }
+            }
+            assertThat(numbers.next()).as("more numbers than statements that succeeded").isFalse();
+        }
+    }
+}
