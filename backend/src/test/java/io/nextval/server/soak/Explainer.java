@@ -156,7 +156,7 @@ record Explainer(
         if (event instanceof Elected elected) {
             return String.format(
                     Locale.ROOT,
-                    "%s %s in term %d, with %,d entries left to apply",
+                    "%s %s in term %d, with %,d of its entries left to apply",
                     event.node(),
                     isWin(event) ? "was elected" : "followed " + elected.leader(),
                     elected.term(),

@@ -1,6 +1,9 @@
 package io.nextval.server.soak;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.nextval.server.soak.faults.FaultKind;
+import io.nextval.server.soak.testbed.LeaderEvent;
 import io.nextval.server.soak.testbed.ReplicaStates;
 import io.nextval.server.soak.testbed.Tally;
 import io.nextval.server.soak.testbed.Testbed;
@@ -54,6 +57,9 @@ record Round(
             Testbed bed, Deck deck, List<FaultKind> always, Duration time, long seed, Random seeds)
             throws SQLException {
         bed.start();
+        assertThat(bed.logs().events())
+                .as("the lines that the explanations need")
+                .hasAtLeastOneElementOfType(LeaderEvent.Elected.class);
         int size = bed.quorum().size();
         List<Load> loads = Load.all();
         List<SequenceRule> rules = new ArrayList<>();

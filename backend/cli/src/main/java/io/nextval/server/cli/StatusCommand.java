@@ -31,7 +31,7 @@ import java.util.concurrent.Callable;
         description = "Show the health of a cluster: nodes, Raft groups, throughput and problems.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:The cluster is healthy.",
+            "0:The cluster is healthy. It may have a warning.",
             "1:The cluster has a problem, no node is reachable, or authentication failed.",
             "2:Invalid arguments."
         })
@@ -64,6 +64,12 @@ final class StatusCommand implements Callable<Integer> {
                     "Output format: text or json. json prints one line with one object"
                             + " for each refresh. Default: text.")
     private Format format = Format.TEXT;
+
+    @Option(
+            names = "--strict",
+            description =
+                    "Also exit with 1 for a warning, such as memory that will be full in some months.")
+    private boolean strict;
 
     /** The values of {@code --format}. */
     enum Format {
@@ -138,7 +144,9 @@ final class StatusCommand implements Callable<Integer> {
         }
     }
 
-    private static int exitCode(@Nullable ClusterStatus status) {
-        return status != null && status.healthy() ? 0 : StartupException.EXIT_FAILURE;
+    private int exitCode(@Nullable ClusterStatus status) {
+        boolean passes =
+                status != null && (strict ? status.problems().isEmpty() : status.healthy());
+        return passes ? 0 : StartupException.EXIT_FAILURE;
     }
 }

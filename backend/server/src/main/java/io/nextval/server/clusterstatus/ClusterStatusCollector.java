@@ -21,10 +21,12 @@ import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -238,9 +240,11 @@ public final class ClusterStatusCollector implements AutoCloseable {
                 leading = in;
             }
         }
-        Response presumedLeader = heard.get(replica.leader());
+        String presumed =
+                replica.leader().isEmpty() ? heardByOthers(heard, group) : replica.leader();
+        Response presumedLeader = heard.get(presumed);
         if (leading == null && presumedLeader != null && presumedLeader.nodeStatus() == null) {
-            leader = replica.leader(); // the leader is too busy or too old a version to report
+            leader = presumed; // too busy or too old a version to report, or cut off from this node
         }
 
         return new GroupReport(
@@ -252,6 +256,16 @@ public final class ClusterStatusCollector implements AutoCloseable {
                 slots,
                 leading == null ? 0 : leading.numbersPerSecond(),
                 leading == null ? List.of() : leading.followers());
+    }
+
+    /** The leader that the responding nodes hear, in their latest term; empty if they hear none. */
+    private static String heardByOthers(Map<String, Response> heard, int group) {
+        return heard.values().stream()
+                .map(node -> membership(node, group))
+                .filter(Objects::nonNull)
+                .max(Comparator.comparingLong(Membership::term).thenComparing(Membership::leader))
+                .map(Membership::leader)
+                .orElse("");
     }
 
     private static @Nullable Membership membership(Response node, int group) {

@@ -34,7 +34,7 @@ public record FaultTolerance(int failures) {
     /** A sentence for operators, in lower case and without a period. */
     public String text() {
         if (failures < 0) {
-            return "at least one group has no quorum";
+            return "too few voters answer for a quorum; the others are down, or cut off from here";
         } else if (failures == 0) {
             return "the cluster cannot tolerate a node failure";
         }

@@ -139,7 +139,9 @@ final class HealthChecks {
                     "an election takes a few seconds; if this lasts, a majority of its voters must be running and able to reach each"
                             + " other: "
                             + String.join(", ", group.members())
-                            + "; if too many are permanently lost, use nextval recover: see"
+                            + ". Nodes that do not answer may still serve beyond a network"
+                            + " partition, so check each on its own machine. Only if too many are"
+                            + " permanently lost, use nextval recover: see"
                             + " docs/incidents/lost-quorum.md");
             return;
         }

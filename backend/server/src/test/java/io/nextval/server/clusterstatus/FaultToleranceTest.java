@@ -22,7 +22,7 @@ class FaultToleranceTest {
         "abcde abcde,   abcd,  1,  the cluster tolerates 1 more node failure",
         "abcde abc,     abcde, 1,  the cluster tolerates 1 more node failure",
         "abc abc,       abc,   1,  the cluster tolerates 1 more node failure",
-        "abcde abc cde, abc,   -1, at least one group has no quorum"
+        "abcde abc cde, abc,   -1, 'too few voters answer for a quorum; the others are down, or cut off from here'"
     })
     void followsTheWeakestGroup(String groups, String live, int failures, String text) {
         List<List<String>> voters =

@@ -131,7 +131,7 @@ final class LostGroupFaultIT {
                 .untilAsserted(
                         () ->
                                 assertThat(shell.output("status", status))
-                                        .contains("at least one group has no quorum")
+                                        .contains("too few voters answer for a quorum")
                                         .containsPattern(
                                                 "group 1: .*docs/incidents/lost-quorum.md"));
         assertThat(Sql.failure(cluster.url(), "ALTER CLUSTER REMOVE NODE n2").getMessage())

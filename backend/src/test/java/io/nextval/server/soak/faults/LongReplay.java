@@ -31,17 +31,16 @@ import java.util.concurrent.Future;
 final class LongReplay {
     private static final String SEQUENCE = "bulk";
     private static final int INVOICES = 200_000;
-
-    /** One batch is at least one log entry. */
+    private static final int LOADERS = 4;
     private static final int BATCH = 500;
 
     private static final Duration LOAD_LIMIT = Duration.ofSeconds(25);
     private static final Duration CONTACT_LIMIT = Duration.ofSeconds(10);
 
     /** The follower receives the entries that it has missed during its restart. */
-    private static final int CATCH_UP_MILLIS_MIN = 200;
+    private static final int CATCH_UP_MILLIS_MIN = 400;
 
-    private static final int CATCH_UP_MILLIS_MAX = 800;
+    private static final int CATCH_UP_MILLIS_MAX = 1_200;
 
     private final Testbed bed;
     private final int group;
@@ -88,7 +87,7 @@ final class LongReplay {
                 new KeptLog(
                         ReplicaStates.directory(follower, group),
                         Files.createTempDirectory(bed.directory(), "kept-log"));
-        Future<Integer> load = Patience.inBackground(this::load);
+        Future<Integer> load = Patience.inBackground(() -> load());
         while (!Patience.within(Duration.ofMillis(20), load::isDone)) {
             kept.keepSegments();
         }
@@ -149,22 +148,29 @@ final class LongReplay {
         try (Connection connection = bed.connect();
                 Statement statement = connection.createStatement()) {
             statement.execute(
-                    "CREATE SEQUENCE "
-                            + SEQUENCE
-                            + " WITH SERIES PER YEAR FORMAT 'B-{YYYY}-{N}' WITH ACCOUNTS");
-            long end = System.nanoTime() + LOAD_LIMIT.toNanos();
+                    "CREATE SEQUENCE " + SEQUENCE + " WITH SERIES FORMAT 'B-{N}' WITH ACCOUNTS");
+        }
+        long end = System.nanoTime() + LOAD_LIMIT.toNanos();
+        List<Future<Integer>> loaders = new ArrayList<>();
+        for (int i = 0; i < LOADERS; i++) {
+            String tenant = "tenant " + i;
+            loaders.add(Patience.inBackground(() -> load(tenant, end)));
+        }
+        return loaders.stream().mapToInt(Patience::result).sum();
+    }
+
+    private int load(String tenant, long endNanos) throws SQLException {
+        String sql = "SELECT nextcode('" + SEQUENCE + "', key => ?, series => ?)";
+        try (Connection connection = bed.connect();
+                PreparedStatement batch = connection.prepareStatement(sql)) {
             int drawn = 0;
-            try (PreparedStatement batch =
-                    connection.prepareStatement(
-                            "SELECT nextcode('" + SEQUENCE + "', key => ?, series => ?)")) {
-                while (drawn < INVOICES && System.nanoTime() - end < 0) {
-                    for (int i = 0; i < BATCH; i++, drawn++) {
-                        batch.setString(1, "invoice " + drawn);
-                        batch.setString(2, "tenant " + drawn % 100);
-                        batch.addBatch();
-                    }
-                    batch.executeBatch();
+            while (drawn < INVOICES / LOADERS && System.nanoTime() - endNanos < 0) {
+                for (int i = 0; i < BATCH; i++, drawn++) {
+                    batch.setString(1, tenant + ", invoice " + drawn);
+                    batch.setString(2, tenant);
+                    batch.addBatch();
                 }
+                batch.executeBatch();
             }
             return drawn;
         }

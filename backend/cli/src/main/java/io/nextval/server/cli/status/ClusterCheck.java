@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -31,56 +32,97 @@ import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
 /**
- * Probes every node of a cluster directly, from the client's side of the network. A node may still
- * name a leader that has failed, so a node counts as the leader only if it reports that itself,
- * which it does only if a quorum has responded to it recently.
+ * Probes every node of a cluster directly, from the client's side of the network. A failed probe
+ * does not show that a node is down, because the client may have only a tunnel to one node. So a
+ * node is down only if the other nodes do not hear it either. A node may still name a leader that
+ * has failed, so a leader that can be reached must report itself, which it does only if a quorum
+ * has responded to it recently. One thread.
  */
 final class ClusterCheck {
     private final Map<String, NodeProbe> answers = new TreeMap<>();
     private final Map<String, String> silences = new TreeMap<>();
+    private final Map<HostPort, NodeProbe> witnesses = new LinkedHashMap<>();
     private final List<Problem> rivals = new ArrayList<>();
+    private final List<String> hosts;
 
     /** The result of probing an address: the response, or the reason why there was none. */
     private record Heard(String address, @Nullable NodeProbe answer, String silence) {}
 
-    private ClusterCheck() {}
+    private ClusterCheck(List<HostPort> hosts) {
+        this.hosts = hosts.stream().map(HostPort::toString).toList();
+    }
 
-    /**
-     * Probes every address of the status's nodes and of the URL's hosts in parallel, and adds the
-     * results.
-     */
-    static ClusterStatus complete(
-            ClusterStatus status, List<HostPort> hosts, ClientSettings settings) {
+    /** Probes every address of the status's nodes and of the URL's hosts in parallel. */
+    static ClusterCheck probe(ClusterStatus status, List<HostPort> hosts, ClientSettings settings) {
         ExecutorService threads = Executors.newCachedThreadPool(DaemonThreads.named("status"));
         try {
+            ClusterCheck check = new ClusterCheck(hosts);
             Map<String, CompletableFuture<List<Heard>>> asked = new LinkedHashMap<>();
-            Stream.concat(
-                            status.nodes().stream().map(Node::address),
-                            hosts.stream().map(HostPort::toString))
-                    .distinct()
-                    .forEach(
-                            address ->
-                                    asked.put(
-                                            address,
-                                            CompletableFuture.supplyAsync(
-                                                    () -> askAll(address, settings, threads),
-                                                    threads)));
-            ClusterCheck check = new ClusterCheck();
-            status.nodes()
-                    .forEach(
-                            node ->
-                                    check.note(
-                                            node,
-                                            Objects.requireNonNull(asked.get(node.address()))
-                                                    .join(),
-                                            status.cluster()));
-            asked.values().stream()
-                    .flatMap(host -> host.join().stream())
-                    .forEach(heard -> check.noteRival(heard.address, heard.answer, status));
-            return check.onto(status);
+            for (String address :
+                    Stream.concat(status.nodes().stream().map(Node::address), check.hosts.stream())
+                            .distinct()
+                            .toList()) {
+                asked.put(
+                        address,
+                        CompletableFuture.supplyAsync(
+                                () -> askAll(address, settings, threads), threads));
+            }
+            for (Node node : status.nodes()) {
+                check.note(
+                        node,
+                        Objects.requireNonNull(asked.get(node.address())).join(),
+                        status.cluster());
+            }
+            asked.forEach(
+                    (host, results) ->
+                            results.join().forEach(heard -> check.noteHost(host, heard, status)));
+            return check;
         } finally {
             threads.shutdownNow();
         }
+    }
+
+    private void noteHost(String host, Heard heard, ClusterStatus status) {
+        noteRival(heard.address, heard.answer, status);
+        if (heard.answer != null
+                && heard.answer.welcome().clusterId().toString().equals(status.cluster())) {
+            witnesses.putIfAbsent(HostPort.parse(host), heard.answer);
+        }
+    }
+
+    /**
+     * The address of a node that knows more leaders than the status has. The status then comes from
+     * a node that is cut off from the others.
+     */
+    Optional<HostPort> betterWitness(ClusterStatus status) {
+        HostPort best = null;
+        long fewest = status.leaderless().size();
+        for (Map.Entry<HostPort, NodeProbe> witness : witnesses.entrySet()) {
+            long leaderless =
+                    status.groups().stream()
+                            .filter(
+                                    group ->
+                                            !status.isIdle(group)
+                                                    && believed(witness.getValue(), group.id())
+                                                            .isEmpty())
+                            .count();
+            if (leaderless < fewest) {
+                fewest = leaderless;
+                best = witness.getKey();
+            }
+        }
+        return Optional.ofNullable(best);
+    }
+
+    /** The nodes that did not answer the probe, but are up according to the status. */
+    List<Node> disputed(ClusterStatus status) {
+        return status.nodes().stream()
+                .filter(
+                        node ->
+                                silences.containsKey(node.id())
+                                        && node.up()
+                                        && node.activity() != null)
+                .toList();
     }
 
     /** Returns the result for each address of a host; at least one. */
@@ -107,7 +149,7 @@ final class ClusterCheck {
         }
     }
 
-    /** A node is down unless it answers itself, at one of the addresses of its host. */
+    /** A node must answer itself, at one of the addresses of its host. */
     private void note(Node node, List<Heard> addresses, String cluster) {
         String silence = addresses.get(0).silence;
         for (Heard heard : addresses) {
@@ -166,19 +208,17 @@ final class ClusterCheck {
         }
     }
 
-    private ClusterStatus onto(ClusterStatus status) {
-        List<Node> nodes = status.nodes().stream().map(this::complete).toList();
+    /** Adds the results of the probes to a status. */
+    ClusterStatus onto(ClusterStatus status) {
+        List<Node> disputed = disputed(status);
+        List<Node> nodes =
+                status.nodes().stream()
+                        .map(node -> complete(node, disputed.contains(node)))
+                        .toList();
         List<Group> groups = status.groups().stream().map(this::complete).toList();
         Map<String, Problem> problems = new LinkedHashMap<>();
         rivals.forEach(rival -> problems.put(rival.text(), rival));
-        silences.keySet()
-                .forEach(
-                        id ->
-                                add(
-                                        problems,
-                                        Kind.NODE_DOWN,
-                                        "node " + id,
-                                        "node " + id + " does not answer"));
+        nodes.forEach(node -> check(node, problems));
         groups.stream()
                 .filter(group -> !status.isIdle(group))
                 .forEach(group -> check(group, problems));
@@ -201,31 +241,49 @@ final class ClusterCheck {
         problems.put(text, new Problem(kind.label(), subject, text, ""));
     }
 
-    private Node complete(Node node) {
+    private Node complete(Node node, boolean heardByOthers) {
         NodeProbe answer = answers.get(node.id());
-        Activity known = node.activity();
         String version = answer == null ? "" : answer.welcome().serverVersion();
+        String failure = silences.getOrDefault(node.id(), answer == null ? node.silence() : "");
         return new Node(
                 node.id(),
                 node.address(),
-                silences.getOrDefault(node.id(), ""),
+                heardByOthers ? "" : failure,
                 node.zone(),
                 node.learner(),
                 node.leaving(),
                 node.behind(),
-                known != null && known.rates() != null
-                        ? known
-                        : new Activity(version, null, null, null, null, null));
+                node.reports() || heardByOthers
+                        ? node.activity()
+                        : new Activity(version, null, null, null, null, null),
+                heardByOthers ? failure : "");
     }
 
+    /** Keeps the reported leader if it has reported its rate, or cannot be asked from here. */
     private Group complete(Group group) {
         String leader = leader(group.id());
+        boolean stands = group.numbers() != null || silences.containsKey(group.leader());
         return new Group(
                 group.id(),
                 group.slots(),
-                leader.isEmpty() && group.numbers() != null ? group.leader() : leader,
+                leader.isEmpty() && stands ? group.leader() : leader,
                 group.numbers(),
                 group.members());
+    }
+
+    /** A node that is up is a problem only if the user expects to reach it. */
+    private void check(Node node, Map<String, Problem> problems) {
+        String name = "node " + node.id();
+        if (!node.up()) {
+            add(problems, Kind.NODE_DOWN, name, name + " does not answer");
+        } else if (!node.unreachable().isEmpty() && hosts.contains(node.address())) {
+            String text = name + " is up, but not reachable from here";
+            String advice =
+                    "check the network path to "
+                            + node.address()
+                            + ", or remove that address from the URL";
+            problems.put(text, new Problem("node_unreachable", name, text, advice));
+        }
     }
 
     private void check(Group group, Map<String, Problem> problems) {

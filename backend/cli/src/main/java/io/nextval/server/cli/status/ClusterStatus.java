@@ -71,9 +71,14 @@ public record ClusterStatus(
                 cluster, seenBy, nodes, groups, history, found, events, all, moves, planner);
     }
 
-    /** Whether the cluster is healthy. */
+    /** Whether the cluster has no problem other than {@linkplain Warnings warnings}. */
     public boolean healthy() {
-        return problems.isEmpty();
+        return problems.stream().allMatch(Warnings::includes);
+    }
+
+    /** The groups that are in use and have no leader. */
+    List<Group> leaderless() {
+        return groups.stream().filter(group -> !isIdle(group) && group.leader().isEmpty()).toList();
     }
 
     /**
@@ -85,22 +90,29 @@ public record ClusterStatus(
                 && groups.stream().anyMatch(other -> other.slots() > 0);
     }
 
-    /** How many more nodes may fail; null if the voters of some group are not known. */
+    /**
+     * How many more nodes may fail; null if that is not known. A group with a leader has a quorum,
+     * even if too few of its voters answer.
+     */
     public @Nullable FaultTolerance tolerance() {
         List<List<String>> voters =
                 groups.stream().filter(group -> !isIdle(group)).map(Group::voters).toList();
         List<String> live = nodes.stream().filter(Node::up).map(Node::id).toList();
-        return voters.isEmpty() || voters.contains(List.<String>of())
-                ? null
-                : FaultTolerance.of(voters, live::contains);
+        if (voters.isEmpty() || voters.contains(List.<String>of())) {
+            return null;
+        }
+        FaultTolerance tolerance = FaultTolerance.of(voters, live::contains);
+        return tolerance.failures() < 0 && leaderless().isEmpty() ? null : tolerance;
     }
 
     /**
      * The status of a node.
      *
-     * @param silence why it is unreachable; empty if it is reachable
+     * @param silence why it answers neither this command nor the other nodes; empty if it is up
      * @param behind its replication lag in log entries; null if unknown
      * @param activity null if the node reports none
+     * @param unreachable why this command cannot connect to a node that is up; empty if it can, or
+     *     has not tried
      */
     public record Node(
             String id,
@@ -110,7 +122,26 @@ public record ClusterStatus(
             boolean learner,
             boolean leaving,
             @Nullable Long behind,
-            @Nullable Activity activity) {
+            @Nullable Activity activity,
+            String unreachable) {
+        /** A node as another node reports it. */
+        public Node(
+                String id,
+                String address,
+                String silence,
+                String zone,
+                boolean learner,
+                boolean leaving,
+                @Nullable Long behind,
+                @Nullable Activity activity) {
+            this(id, address, silence, zone, learner, leaving, behind, activity, "");
+        }
+
+        /** Whether it has sent its own status, instead of just having been heard recently. */
+        boolean reports() {
+            return activity != null && activity.rates() != null;
+        }
+
         public boolean up() {
             return silence.isEmpty();
         }

@@ -104,7 +104,7 @@ final class ScreenText {
     /** Lists the problems in at most half of the screen, with their advice if it fits. */
     private List<String> problems(String prefix) {
         List<String> lines = new ArrayList<>();
-        if (status.healthy()) {
+        if (status.problems().isEmpty()) {
             lines.add(StatusText.HEALTHY);
             return lines;
         }

@@ -53,6 +53,7 @@ public final class StatusJson {
         fields.put("subject", problem.subject());
         fields.put("problem", problem.text());
         fields.put("advice", nullIfEmpty(problem.advice()));
+        fields.put("warning", Warnings.includes(problem));
         return fields;
     }
 
@@ -89,6 +90,7 @@ public final class StatusJson {
         fields.put("disk_free", activity == null ? null : activity.diskFree());
         fields.put("disk_size", activity == null ? null : activity.diskSize());
         fields.put("certificate_ends", activity == null ? null : activity.certificateEnds());
+        fields.put("unreachable_from_here", nullIfEmpty(node.unreachable()));
         return fields;
     }
 

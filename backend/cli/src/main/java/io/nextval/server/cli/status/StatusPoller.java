@@ -14,10 +14,12 @@ import io.nextval.server.config.StartupException;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
@@ -28,6 +30,14 @@ import java.util.concurrent.TimeUnit;
  */
 public final class StatusPoller implements AutoCloseable {
     private static final long EXHAUSTION_REFRESH_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    /** A node collects the status of the others at most once in this time. */
+    private static final long REPORT_AGE_MILLIS_MAX = 1_000;
+
+    private static final int CONFIRMATIONS_MAX = 4;
+
+    private static final String UNKNOWN_STATE =
+            "the cluster's state is unknown, and it may be serving other clients; check the URL, the login and the network path";
 
     private final Target target;
     private final ClientSettings settings;
@@ -57,16 +67,7 @@ public final class StatusPoller implements AutoCloseable {
         String hint = "";
         for (HostPort address : List.copyOf(addresses)) {
             try {
-                boolean first = connection == null;
-                Connection open = connected(address);
-                ClusterStatus status = StatusQueries.read(open, cluster, first);
-                remember(address, status);
-                boolean older = status.nodes().stream().allMatch(n -> n.activity() == null);
-                return (probeAll || older
-                                ? ClusterCheck.complete(
-                                        status, ClusterUrl.addresses(target.url()), settings)
-                                : status)
-                        .with(endings(open));
+                return pollAt(address, probeAll);
             } catch (IOException | SQLException e) {
                 close();
                 failures.add(address + ": " + e.getMessage());
@@ -80,6 +81,54 @@ public final class StatusPoller implements AutoCloseable {
                 "cannot connect to any node of the URL (" + failures + ")" + hint);
     }
 
+    private ClusterStatus pollAt(HostPort first, boolean probeAll)
+            throws IOException, SQLException {
+        HostPort address = first;
+        ClusterStatus status = read(address);
+        boolean completes = probeAll || status.nodes().stream().allMatch(n -> n.activity() == null);
+        if (completes || !status.leaderless().isEmpty()) {
+            ClusterCheck check =
+                    ClusterCheck.probe(status, ClusterUrl.addresses(target.url()), settings);
+            Optional<HostPort> better = check.betterWitness(status);
+            if (better.isPresent()) {
+                close();
+                address = better.get();
+                status = read(address);
+            }
+            status = completes ? check.onto(confirmed(status, check, address)) : status;
+        }
+        return status.with(endings(connected(address)));
+    }
+
+    /**
+     * A node that has just died is still up in a cached report, and counts as heard for two more
+     * seconds. So a node that failed its probe must send its status afterwards, or stay heard.
+     */
+    private ClusterStatus confirmed(ClusterStatus first, ClusterCheck check, HostPort address)
+            throws IOException, SQLException {
+        ClusterStatus status = first;
+        boolean doubt = !check.disputed(status).isEmpty();
+        for (int i = 0; doubt && i < CONFIRMATIONS_MAX; i++) {
+            try {
+                Thread.sleep(REPORT_AGE_MILLIS_MAX);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new InterruptedIOException("interrupted");
+            }
+            status = read(address);
+            doubt = !check.disputed(status).stream().allMatch(ClusterStatus.Node::reports);
+        }
+        return status;
+    }
+
+    private ClusterStatus read(HostPort address) throws IOException, SQLException {
+        boolean first = connection == null;
+        Connection open = connected(address);
+        ClusterStatus status = StatusQueries.read(open, cluster, first);
+        remember(address, status);
+        return status;
+    }
+
     /** Like {@link #poll}, but reports an unreachable cluster as a problem in the status. */
     public ClusterStatus pollOrUnreachable(boolean probeAll) {
         try {
@@ -89,7 +138,11 @@ public final class StatusPoller implements AutoCloseable {
                 throw e;
             }
             Problem unreachable =
-                    new Problem("no_answer", "the cluster", String.valueOf(e.getMessage()), "");
+                    new Problem(
+                            "no_answer",
+                            "the cluster",
+                            String.valueOf(e.getMessage()),
+                            UNKNOWN_STATE);
             return new ClusterStatus(
                     cluster,
                     "",

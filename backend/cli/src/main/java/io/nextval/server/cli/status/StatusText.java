@@ -36,6 +36,8 @@ public final class StatusText {
     /** Precedes the problems, unless they all end by themselves. */
     static final String ACTION_NEEDED = "action needed: ";
 
+    private static final String WARNING = "healthy, with a warning: ";
+
     private static final String STARTING = "starting, check again shortly: ";
 
     /** Explains the terms in the table of groups. */
@@ -93,7 +95,7 @@ public final class StatusText {
 
     List<String> head() {
         List<String> lines = new ArrayList<>();
-        if (!status.cluster().isEmpty()) {
+        if (!status.cluster().isEmpty() && !status.seenBy().isEmpty()) {
             lines.add("cluster " + status.cluster() + ", seen by node " + status.seenBy());
         }
         String now = now();
@@ -144,7 +146,13 @@ public final class StatusText {
             }
             table.row(row);
         }
-        return table.lines(width);
+        List<String> lines = new ArrayList<>(table.lines(width));
+        for (Node node : status.nodes()) {
+            if (!node.unreachable().isEmpty()) {
+                lines.add(node.id() + " is up, but not reachable from here: " + node.unreachable());
+            }
+        }
+        return lines;
     }
 
     /** Describes a node: whether it is up, its version and zone, and any special role. */
@@ -274,8 +282,12 @@ public final class StatusText {
 
     /** The words in front of the problems, which say whether the user must do anything. */
     String problemPrefix() {
+        if (status.healthy()) {
+            return WARNING;
+        }
         boolean starting =
                 status.problems().stream()
+                        .filter(problem -> !Warnings.includes(problem))
                         .allMatch(problem -> problem.kind().equals(Kind.NO_SLOTS.label()));
         return starting ? STARTING : ACTION_NEEDED;
     }
@@ -284,7 +296,7 @@ public final class StatusText {
      * Says that the cluster is healthy, or gives all problems on one line and then their advice.
      */
     private List<String> verdict() {
-        if (status.healthy()) {
+        if (status.problems().isEmpty()) {
             return List.of(HEALTHY);
         }
         List<String> lines = new ArrayList<>();

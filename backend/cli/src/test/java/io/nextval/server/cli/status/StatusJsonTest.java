@@ -22,14 +22,14 @@ class StatusJsonTest {
                                 + "\", \"seen_by\": \"n1\", \"well\": false, \"problems\":"
                                 + " [{\"kind\": \"node_down\", \"subject\": \"node n2\","
                                 + " \"problem\": \"node n2 does not answer\", \"advice\":"
-                                + " \"look whether it runs\"}], \"nodes\": [{\"node\": \"n1\","
+                                + " \"look whether it runs\", \"warning\": false}], \"nodes\": [{\"node\": \"n1\","
                                 + " \"address\": \"db1:7650\", \"up\": true, \"silence\": null,"
                                 + " \"zone\": \"east\", \"role\": \"member\", \"leaving\": false,"
                                 + " \"behind\": 0, \"version\": \"0.1.0\","
                                 + " \"numbers_per_second\": 12345.6, \"calls_per_second\": 1234.5,"
                                 + " \"median_ms\": 0.812, \"p99_ms\": 13.107, \"connections\": 12,"
                                 + " \"disk_free\": 1099511627776, \"disk_size\": 2199023255552,"
-                                + " \"certificate_ends\": \"2004-01-10T13:37:04Z\"}")
+                                + " \"certificate_ends\": \"2004-01-10T13:37:04Z\", \"unreachable_from_here\": null}")
                 .contains(
                         "\"silence\": \"Connection refused\"",
                         "{\"group_id\": 1, \"slots\": 4096, \"leader\": \"n1\","

@@ -19,7 +19,8 @@ final class GroupRemovalPlan {
     private static final int STEPS_MAX = 1_000;
 
     private static final String RECOVERY =
-            " If that is impossible, use nextval recover: see docs/incidents/lost-quorum.md.";
+            " If they are running, repair the network. Only if they are permanently lost, use"
+                    + " nextval recover: see docs/incidents/lost-quorum.md.";
 
     private final String node;
     private final NodeRemovalPlan.Group group;
@@ -51,7 +52,8 @@ final class GroupRemovalPlan {
             return new NodeRemovalPlan.Blocked(
                     "this node does not have " + name() + " yet", "Try again in a moment.");
         } else if (tolerableFailures() < 0) {
-            NodeRemovalPlan.Blocked lost = blocked(" has no quorum", now.voters(), false);
+            NodeRemovalPlan.Blocked lost =
+                    blocked(" has no quorum that this node can reach", now.voters(), false);
             return new NodeRemovalPlan.Blocked(lost.cause(), lost.remedy() + RECOVERY);
         } else if (!now.settled()) {
             return new NodeRemovalPlan.Blocked(

@@ -105,8 +105,8 @@ class NodeRemovalPlanTest {
         assertThat(planText("n5", cluster))
                 .isEqualTo(
                         """
-                        Not possible: group 1 has no quorum: n4 and n5 do not answer
-                          Start n4 or n5 again. If that is impossible, use nextval recover: see docs/incidents/lost-quorum.md.""");
+                        Not possible: group 1 has no quorum that this node can reach: n4 and n5 do not answer
+                          Start n4 or n5 again. If they are running, repair the network. Only if they are permanently lost, use nextval recover: see docs/incidents/lost-quorum.md.""");
     }
 
     @Test
