@@ -32,7 +32,7 @@ public record CapacityWarning(Limit limit, double daysLeft, CapacityRemedy remed
         return isOfMemory() ? other.isOfMemory() : sequence().id() == other.sequence().id();
     }
 
-    /** What happens, and when. */
+    /** What happens, and when. {@code nextval status} reads the days from this text. */
     public String text(boolean named) {
         String name = named ? "sequence " + sequence().fullName().display() : "a sequence";
         String draws =
