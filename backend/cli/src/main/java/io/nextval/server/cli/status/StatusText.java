@@ -149,7 +149,12 @@ public final class StatusText {
         List<String> lines = new ArrayList<>(table.lines(width));
         for (Node node : status.nodes()) {
             if (!node.unreachable().isEmpty()) {
-                lines.add(node.id() + " is up, but not reachable from here at " + node.address() + ": " + node.unreachable());
+                lines.add(
+                        node.id()
+                                + " is up, but not reachable from here at "
+                                + node.address()
+                                + ": "
+                                + node.unreachable());
             }
         }
         return lines;
