@@ -63,6 +63,7 @@ final class BackupRetentionIT {
                         .redirectErrorStream(true)
                         .redirectOutput(output.toFile());
         builder.environment().put("NEXTVAL_URL", "jdbc:nextval:mem:backup");
+        builder.environment().put("NEXTVAL_BACKUP_FORMAT", "sql.gz");
         Process process = builder.start();
         try {
             assertThat(process.waitFor(Timeouts.seconds(180), TimeUnit.SECONDS)).isTrue();
@@ -137,5 +138,57 @@ final class BackupRetentionIT {
                 .contains("has no space for a new dump beside the last good one")
                 .contains("exit 1\nleft: nextval-20200101T000000Z.sql.gz other\n")
                 .containsPattern("exit 0\nleft: nextval-20200101T000000Z.sql.gz nextval-\\S+\n");
+    }
+
+    @Test
+    void aFullVolumeCostsCopiesBeforeDumps() throws Exception {
+        String output =
+                onASmallVolume(
+                        """
+                        for time in 20200202T010000 20200202T020000 20200202T030000; do
+                            good $time
+                            gzip -dk dumps/nextval-${time}Z.sql.gz
+                        done
+                        export NEXTVAL_BACKUP_FORMAT=both
+                        fill; backup; left
+                        """);
+
+        assertThat(output)
+                .contains("20200202T010000Z.sql was deleted early", "exit 0")
+                .containsPattern(
+                        "left: (nextval-20200202T\\S+gz ){3}(nextval-\\S+Z.sql) \\2.gz other\n");
+    }
+
+    @Test
+    void aCopyThatDoesNotFitFailsTheJobAndKeepsTheDump() throws Exception {
+        String output =
+                onASmallVolume(
+                        """
+                        good 20200101T000000
+                        good 20200102T000000
+                        export NEXTVAL_BACKUP_FORMAT=both
+                        fill; backup; left
+                        """);
+
+        assertThat(output)
+                .contains("Z.sql is missing", "NEXTVAL_BACKUP_FORMAT=sql.gz")
+                .containsPattern(
+                        "exit 1\nleft: nextval-20200102T000000Z.sql.gz nextval-\\S+gz other\n");
+    }
+
+    @Test
+    void aFullVolumeCostsDumpsFromTheFutureBeforeRecentOnes() throws Exception {
+        String output =
+                onASmallVolume(
+                        """
+                        for time in 20200101T010000 20200101T020000 29990101T010000 29990101T020000; do
+                            good $time
+                        done
+                        fill; backup; left
+                        """);
+
+        assertThat(output)
+                .contains("29990101T010000Z.sql.gz was deleted early", "exit 0")
+                .contains("left: nextval-20200101T010000Z.sql.gz nextval-20200101T020000Z.sql.gz");
     }
 }

@@ -169,9 +169,10 @@ final class ScheduledBackupIT {
                     job.at(Manifest.CONTAINER).list("command").stream()
                             .map(word -> word.content().toString())
                             .toList();
-            assertThat(run(command, ofJob)).startsWith("0 ");
-            assertThat(names(volume)).hasSize(1).doesNotContain(LATER);
-            assertThat(text(volume.resolve(names(volume).get(0))))
+            assertThat(run(command, ofJob)).startsWith("0 ").contains("dated in the future");
+            assertThat(names(volume)).hasSize(3).endsWith(LATER);
+            assertThat(text(volume.resolve(names(volume).get(1))))
+                    .isEqualTo(Files.readString(volume.resolve(names(volume).get(0))))
                     .contains("invoices", "START WITH 1018 ");
 
             // The unit.
@@ -200,8 +201,8 @@ final class ScheduledBackupIT {
 
             Files.writeString(password, "open sesame\n");
             assertThat(run(command, ofUnit)).startsWith("0 ");
-            assertThat(names(dumps)).hasSize(3).startsWith(OLD).endsWith("nextval-mine.sql");
-            assertThat(text(dumps.resolve(names(dumps).get(1))))
+            assertThat(names(dumps)).hasSize(4).startsWith(OLD).endsWith("nextval-mine.sql");
+            assertThat(text(dumps.resolve(names(dumps).get(2))))
                     .contains("invoices", "START WITH 50018 ");
         }
     }
