@@ -87,15 +87,16 @@ record Explainer(
         List<String> lines = new ArrayList<>();
         for (Schedule.Event fault : faults) {
             Instant begin = origin.plusNanos(fault.fromNanos());
-            Instant end = origin.plusNanos(fault.untilNanos());
+            Instant end = origin.plusNanos(fault.recoveredNanos());
             if (begin.isBefore(until) && end.plus(AFTERMATH).isAfter(from)) {
                 lines.add(
-                        "  %s: %s (%s), from %s until %s"
+                        "  %s: %s (%s), from %s, repaired at %s, recovered at %s"
                                 .formatted(
                                         end.isAfter(from) ? "fault" : "earlier fault",
                                         fault.kind().label(),
                                         fault.nodes(),
                                         since(from, begin),
+                                        since(from, origin.plusNanos(fault.untilNanos())),
                                         since(from, end)));
             }
         }

@@ -34,12 +34,18 @@ class ExplainerTest {
                     new NodeLogs(LOGS, List.of("n1", "n2", "n3", "n4")).events(),
                     List.of(
                             new Schedule.Event(
-                                    FaultKind.PAUSE, "n3", nanos(1), nanos(2), Optional.empty()),
+                                    FaultKind.PAUSE,
+                                    "n3",
+                                    nanos(1),
+                                    nanos(2),
+                                    nanos(2),
+                                    Optional.empty()),
                             new Schedule.Event(
                                     FaultKind.KILL,
                                     "n2",
                                     nanos(21.5),
                                     nanos(26.5),
+                                    nanos(38.5),
                                     Optional.empty())),
                     slots,
                     ORIGIN);
@@ -54,7 +60,7 @@ class ExplainerTest {
                 .isEqualTo(
                         """
                         orders was silent for 1.8 s, from 2027-01-03T01:21:21.500Z until +1.8 s
-                          fault: kill (n2), from +0.0 s until +5.0 s
+                          fault: kill (n2), from +0.0 s, repaired at +5.0 s, recovered at +17.0 s
                           group 1:
                             -48.4 s n2 was elected in term 2, with 1 of its entries left to apply
                             -47.9 s n2 had applied its log, and began to serve

@@ -69,6 +69,8 @@ final class Schedule {
     /**
      * A fault on the time line.
      *
+     * @param untilNanos when it was repaired
+     * @param recoveredNanos when the nodes of its episode were back
      * @param evidence empty if it did not fire
      */
     record Event(
@@ -76,6 +78,7 @@ final class Schedule {
             String nodes,
             long fromNanos,
             long untilNanos,
+            long recoveredNanos,
             Optional<String> evidence) {}
 
     private final Testbed bed;
@@ -139,6 +142,7 @@ final class Schedule {
                             fault.injection().nodes(),
                             fault.fromNanos(),
                             until,
+                            until,
                             fault.injection().recovery().complete()));
         }
         bed.slotMoves().awaitFinished();
@@ -190,6 +194,7 @@ final class Schedule {
                                 fault.injection().nodes(),
                                 fault.fromNanos(),
                                 until,
+                                System.nanoTime(),
                                 Optional.ofNullable(evidence.get(fault.kind()))));
             }
         }

@@ -1,11 +1,11 @@
 package io.nextval.server.cli.status;
 
+import static io.nextval.server.cli.status.StatusForecastIT.run;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.nextval.server.cli.Launcher;
 import io.nextval.server.cli.connect.Target;
-import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.Advertised;
 import io.nextval.server.config.NodeConfig;
 import io.nextval.server.fixtures.ThreeNodes;
@@ -15,10 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-import java.io.BufferedReader;
-import java.io.PrintWriter;
-import java.io.StringReader;
-import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -26,7 +22,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
 /** Three nodes advertise an address that refuses connections, and the client reaches only n1. */
 @Timeout(300)
@@ -45,7 +40,7 @@ class StatusThroughATunnelIT {
                 isHealthy(tunnel, "127.0.0.1:" + nowhere.getLocalPort());
 
                 nodes.node(3).close();
-                assertThat(status(tunnel))
+                assertThat(run("status", tunnel))
                         .as("at once")
                         .contains("node n3 does not answer")
                         .endsWith("exit code 1");
@@ -84,7 +79,7 @@ class StatusThroughATunnelIT {
         await().atMost(LIMIT)
                 .untilAsserted(
                         () ->
-                                assertThat(status("--format=json", tunnel))
+                                assertThat(run("status", "--format=json", tunnel))
                                         .contains(
                                                 "\"well\": true",
                                                 "\"tolerated_failures\": 1",
@@ -122,24 +117,10 @@ class StatusThroughATunnelIT {
     }
 
     private static void awaitStatus(String url, String... parts) {
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(status(url)).contains(parts));
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(run("status", url)).contains(parts));
     }
 
     private static String screen(ClusterStatus status) {
-        String screen = String.join("\n", ScreenText.of(status, "12:00:00", 100, 30));
-        System.out.println(screen);
-        return screen;
-    }
-
-    private static String status(String... arguments) {
-        StringWriter out = new StringWriter();
-        PrintWriter writer = new PrintWriter(out);
-        int code =
-                new Launcher(new Streams(new BufferedReader(new StringReader("")), writer, writer))
-                        .run(
-                                Stream.concat(Stream.of("status"), Stream.of(arguments))
-                                        .toArray(String[]::new));
-        System.out.println(out);
-        return out + "exit code " + code;
+        return String.join("\n", ScreenText.of(status, "12:00:00", 100, 30));
     }
 }
