@@ -184,6 +184,7 @@ final class BackupRetentionIT {
                         for time in 20200101T010000 20200101T020000 29990101T010000 29990101T020000; do
                             good $time
                         done
+                        touch -d tomorrow dumps/nextval-29990101T020000Z.sql.gz
                         fill; backup; left
                         """);
 
