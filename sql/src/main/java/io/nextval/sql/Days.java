@@ -22,10 +22,14 @@ public final class Days {
     public static final int MAX = of(LocalDate.of(9998, 12, 31));
 
     /**
-     * pgjdbc sends a {@code java.sql.Date} with the offset of its JVM, which does not change it.
+     * Go and Laravel send a date with a time of midnight, and pgjdbc with the offset of its JVM. As
+     * in PostgreSQL, neither changes the day. Any other time marks a timestamp, whose day depends
+     * on a zone.
      */
     private static final Pattern DATE =
-            Pattern.compile("(\\d{4})-(\\d\\d?)-(\\d\\d?)(?: ?[+-]\\d\\d(?::\\d\\d){0,2})?");
+            Pattern.compile(
+                    "(?i)(\\d{4})-(\\d\\d?)-(\\d\\d?)(?:[ T]00:00(?::00(?:\\.0+)?)?)?"
+                            + "(?: ?(?:Z|UTC|[+-]\\d\\d(?::?\\d\\d){0,2}))?");
 
     private Days() {}
 

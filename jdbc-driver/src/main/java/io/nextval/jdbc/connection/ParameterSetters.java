@@ -25,6 +25,8 @@ import java.sql.Time;
 import java.sql.Timestamp;
 import java.sql.Types;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.Calendar;
 
@@ -45,9 +47,13 @@ abstract class ParameterSetters extends StatementBase implements PreparedStateme
 
     /** Sets a date as its text if the parameter is one; any other parameter needs its midnight. */
     private boolean setIfDate(int index, @Nullable Object value) throws SQLException {
-        boolean date = (value instanceof LocalDate || value instanceof Date) && isDate(index);
+        Object day =
+                value instanceof LocalDateTime time && time.toLocalTime().equals(LocalTime.MIDNIGHT)
+                        ? time.toLocalDate()
+                        : value;
+        boolean date = (day instanceof LocalDate || day instanceof Date) && isDate(index);
         if (date) {
-            set(index, String.valueOf(value));
+            set(index, String.valueOf(day));
         }
         return date;
     }

@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Date;
+import java.sql.DriverManager;
 import java.sql.ParameterMetaData;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -277,5 +278,34 @@ final class NextcodeIT {
                         "acme-202603-03",
                         "acme|2026-03-31|2",
                         "acme|2026-04-30|1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {SIMPLE, EXTENDED})
+    void aTimeOfMidnightMeansTheDayThatIsWritten(String mode) throws SQLException {
+        String peek = "SELECT peekcode('inv', series => 'midnight', on_date => %s)";
+        try (Connection postgres = connect(mode);
+                Connection own = DriverManager.getConnection(node.nativeUrl())) {
+            for (Connection c : List.of(postgres, own)) {
+                for (String time :
+                        List.of(
+                                " 00:00:00",
+                                " 00:00:00Z",
+                                "T00:00:00.000+14:00",
+                                " 00:00:00-0800")) {
+                    assertThat(value(c, peek.formatted("?"), FIRST_DAY + time))
+                            .isEqualTo("26-27/0401/001");
+                    assertThat(value(c, peek.formatted("'" + FIRST_DAY + time + "'::date")))
+                            .isEqualTo("26-27/0401/001");
+                }
+                assertThatThrownBy(() -> value(c, peek.formatted("?"), "2026-03-31 23:00:00Z"))
+                        .hasFieldOrPropertyWithValue("SQLState", "22007");
+                assertThat(value(c, "SHOW server_version_num")).isEqualTo("150000");
+                assertThat(value(c, "SELECT current_setting('server_version_num')"))
+                        .isEqualTo("150000");
+            }
+            assertThat(value(own, peek.formatted("?"), FIRST_DAY.atStartOfDay()))
+                    .isEqualTo("26-27/0401/001");
+        }
     }
 }

@@ -3,6 +3,7 @@ package io.nextval.server.endpoint.postgres;
 import io.netty.buffer.ByteBuf;
 import io.nextval.jdbc.rows.Session;
 import io.nextval.server.config.ServerVersion;
+import io.nextval.server.query.view.PgSettings;
 import io.nextval.wire.program.SessionVariable;
 
 import java.util.HashMap;
@@ -13,11 +14,7 @@ import java.util.Map;
  * at a time.
  */
 final class ReportedParameters {
-    /**
-     * The PostgreSQL version that the server reports. Clients reject a version that is too old and
-     * use newer features with a newer one; psql warns if the server is newer than itself.
-     */
-    static final String POSTGRES_VERSION = "15.0";
+    static final String POSTGRES_VERSION = PgSettings.POSTGRES_MAJOR + ".0";
 
     private static final Map<String, SessionVariable> VARIABLES =
             Map.of(

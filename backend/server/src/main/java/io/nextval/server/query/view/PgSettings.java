@@ -18,6 +18,12 @@ import java.util.stream.Stream;
  * session variables, and SHOW returns them.
  */
 public final class PgSettings {
+    /**
+     * The PostgreSQL version that the server reports. Clients reject a version that is too old and
+     * use newer features with a newer one; psql warns if the server is newer than itself.
+     */
+    public static final int POSTGRES_MAJOR = 15;
+
     private record Fixed(String name, String value, String type, String description) {}
 
     private static final List<Fixed> FIXED =
@@ -48,6 +54,11 @@ public final class PgSettings {
                             ServerVersion.current(),
                             "string",
                             "Version of the node that answers."),
+                    new Fixed(
+                            "server_version_num",
+                            Integer.toString(POSTGRES_MAJOR * 10_000),
+                            "integer",
+                            "PostgreSQL version whose SQL clients should send, as a number."),
                     new Fixed(
                             "standard_conforming_strings",
                             "on",
