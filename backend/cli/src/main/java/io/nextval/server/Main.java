@@ -2,6 +2,7 @@ package io.nextval.server;
 
 import io.nextval.server.cli.Launcher;
 import io.nextval.server.cli.Logging;
+import io.nextval.server.cli.OutOfMemory;
 import io.nextval.server.cli.terminal.Streams;
 
 import java.security.Security;
@@ -13,7 +14,13 @@ public final class Main {
     public static void main(String[] args) {
         forgetAddressesSoon();
         Logging.configure(args);
-        System.exit(new Launcher(Streams.ofProcess()).run(args));
+        Streams streams = Streams.ofProcess();
+        if (OutOfMemory.appliesTo(args)) {
+            Thread.setDefaultUncaughtExceptionHandler(
+                    OutOfMemory.handler(
+                            streams, () -> Runtime.getRuntime().halt(OutOfMemory.EXIT_CODE)));
+        }
+        System.exit(new Launcher(streams).run(args));
     }
 
     /**

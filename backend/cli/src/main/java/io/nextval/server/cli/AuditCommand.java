@@ -61,6 +61,7 @@ import java.util.concurrent.Callable;
             "0:Every document in the scope was checked, and there is no discrepancy.",
             "1:There are discrepancies, the audit could not decide something in the scope, or a request to the cluster failed.",
             "2:Invalid arguments, an unknown sequence, or unreadable documents.",
+            "3:The command has run out of memory.",
             ConnectionOptions.EXIT_HELP
         })
 final class AuditCommand implements Callable<Integer> {
@@ -97,7 +98,7 @@ final class AuditCommand implements Callable<Integer> {
             paramLabel = "NAME",
             description =
                     "Zone of the times in the report, and of the date of a number without"
-                            + " on_date. Default: the sequence's TIME ZONE, or UTC.")
+                            + " on_date. For a sequence without a TIME ZONE, also of the timestamps in the documents. Default: the sequence's TIME ZONE, or UTC.")
     private @Nullable String zone;
 
     @Option(names = "--all", description = "List the settled numbers too.")
@@ -185,7 +186,10 @@ final class AuditCommand implements Callable<Integer> {
                             Duration.ofMinutes(openMinutes),
                             Duration.ofSeconds(waitingSeconds),
                             streams)) {
-                AuditReport report = audit.run(given, new KeyOptions(ignoreKeys, keyPrefixes));
+                AuditReport report =
+                        audit.run(
+                                zone == null ? given : given.inZone(zone),
+                                new KeyOptions(ignoreKeys, keyPrefixes));
                 write(report, audit.now());
                 if (!report.passed()) {
                     streams.warn("nextval: " + report.findings());

@@ -90,6 +90,9 @@ public final class Launcher {
     }
 
     private int failed(Exception e, String... args) {
+        if (OutOfMemory.appliesTo(args) && OutOfMemory.caused(e)) {
+            return report(e, OutOfMemory.MESSAGE, OutOfMemory.EXIT_CODE, args);
+        }
         if (e instanceof StartupException startup) {
             boolean verbatim =
                     startup.hasLines() || (args.length > 0 && STARTING_NODES.contains(args[0]));

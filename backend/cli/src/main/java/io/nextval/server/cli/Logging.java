@@ -41,9 +41,6 @@ public final class Logging {
                     LaunchSettings.LOG_FILE_PROPERTY,
                     server ? operatorsFile() : LaunchSettings.LOG_RESOURCE);
         }
-        if (Arrays.stream(args).anyMatch(arg -> arg.contains("jdbc:postgresql:"))) {
-            QuietLog.apply();
-        }
         if (System.getProperty(STATUS_PROPERTY) == null) {
             System.setProperty(STATUS_PROPERTY, NO_STATUS);
         }

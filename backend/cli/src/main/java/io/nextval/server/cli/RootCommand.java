@@ -23,7 +23,7 @@ import java.util.Map;
             "0:Success.",
             "1:A failure that has no code of its own.",
             "2:Invalid arguments or configuration.",
-            "3:The data directory is in use, is unreadable, or has lost its log.",
+            "3:The data directory is in use, is unreadable, or has lost its log; or a command other than server has run out of memory.",
             "4:Cannot listen on an address, or cannot connect."
         })
 final class RootCommand implements Runnable {

@@ -4,8 +4,9 @@ import io.nextval.server.text.NearestName;
 import io.nextval.server.text.TextFile;
 import io.nextval.server.text.UnreadableTextException;
 
+import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.Reader;
+import java.io.StringReader;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,6 +18,8 @@ import java.util.TreeMap;
 
 /** Reads a properties file with settings. Unknown keys and keys given twice are refused. */
 final class ConfigFile {
+    private static final int CHARS_MAX = 1 << 22;
+
     private ConfigFile() {}
 
     /** The settings in {@code file}, each with its text. */
@@ -52,8 +55,18 @@ final class ConfigFile {
 
     private static Map<String, String> entries(Path file) {
         UniqueProperties properties = new UniqueProperties();
-        try (Reader reader = TextFile.open(file)) {
-            properties.load(reader);
+        try (BufferedReader reader = TextFile.open(file)) {
+            StringBuilder text = new StringBuilder();
+            for (int c = reader.read(); c >= 0; c = reader.read()) {
+                if (text.append((char) c).length() > CHARS_MAX) {
+                    throw new UnreadableTextException(
+                            file
+                                    + " has more than "
+                                    + CHARS_MAX
+                                    + " characters; check that it is the right file");
+                }
+            }
+            properties.load(new StringReader(text.toString()));
         } catch (NoSuchFileException e) {
             throw new StartupException(
                     StartupException.EXIT_USAGE,

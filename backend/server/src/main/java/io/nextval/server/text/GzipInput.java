@@ -7,6 +7,8 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.SeekableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -24,6 +26,12 @@ import java.util.zip.ZipException;
  */
 final class GzipInput extends InputStream {
     private static final int BLOCK_BYTES = 1 << 16;
+
+    /** Text compresses to between a third and a fiftieth, and one repeated byte to under 1/200. */
+    private static final int RATIO_MAX = 200;
+
+    /** Content up to this size may have any ratio. */
+    private static final long GRACE_BYTES = 256L << 20;
 
     private record Version(Path file, long bytes, FileTime modified) {}
 
@@ -83,9 +91,21 @@ final class GzipInput extends InputStream {
     }
 
     private void check(Path compressed) throws IOException {
-        try (InputStream bytes = Files.newInputStream(compressed);
-                InputStream text = new GZIPInputStream(bytes, BLOCK_BYTES)) {
-            text.transferTo(OutputStream.nullOutputStream());
+        try (SeekableByteChannel bytes = Files.newByteChannel(compressed);
+                InputStream text =
+                        new GZIPInputStream(Channels.newInputStream(bytes), BLOCK_BYTES)) {
+            byte[] block = new byte[BLOCK_BYTES];
+            long total = 0;
+            for (int count = 0; count >= 0; count = text.read(block)) {
+                total += count;
+                if (total > GRACE_BYTES && total / RATIO_MAX > bytes.position()) {
+                    throw new UnreadableTextException(
+                            name
+                                    + " expands to more than "
+                                    + RATIO_MAX
+                                    + " times its size, so none of it was used. If it is the right file, decompress it with gunzip first");
+                }
+            }
         } catch (EOFException e) {
             throw new UnreadableTextException(
                     name

@@ -34,7 +34,8 @@ public final class TextFile {
      */
     public static BufferedReader open(Path file, @Nullable Charset encoding) throws IOException {
         TextReader.Mode mode = TextReader.Mode.STRICT_WITH_OPTION;
-        return new BufferedReader(new TextReader(bytes(file), file.toString(), encoding, mode));
+        return new LineReader(
+                new TextReader(bytes(file), file.toString(), encoding, mode), file.toString());
     }
 
     /**
@@ -67,7 +68,7 @@ public final class TextFile {
     }
 
     private static BufferedReader strict(InputStream in, String name) {
-        return new BufferedReader(new TextReader(in, name, null, TextReader.Mode.STRICT));
+        return new LineReader(new TextReader(in, name, null, TextReader.Mode.STRICT), name);
     }
 
     /** Returns the first line of a file that holds a secret; empty if there is none. */

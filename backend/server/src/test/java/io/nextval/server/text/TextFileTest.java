@@ -20,6 +20,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.zip.GZIPOutputStream;
 
@@ -156,6 +157,32 @@ final class TextFileTest {
                 text.append(some, 0, count);
             }
             return text.toString();
+        }
+    }
+
+    @Test
+    void refusesAHugeLineAndEndlessGzip() throws IOException {
+        Path line = Files.writeString(directory.resolve("line"), "a".repeat(5_000_000));
+        assertThatThrownBy(() -> TextFile.firstLine(line))
+                .hasMessageContaining("has a line of more than");
+
+        Path packed = directory.resolve("packed");
+        try (GZIPOutputStream out = new GZIPOutputStream(Files.newOutputStream(packed))) {
+            out.write("a\n".repeat(1 << 22).getBytes(StandardCharsets.UTF_8));
+        }
+        byte[] member = Files.readAllBytes(packed);
+        for (int i = 0; i < 40; i++) {
+            Files.write(packed, member, StandardOpenOption.APPEND);
+        }
+        assertThatThrownBy(() -> TextFile.firstLine(packed))
+                .hasMessageContaining("expands to more than 200 times");
+    }
+
+    @Test
+    void aLineEndingOfTwoCharactersIsReadWithItsLine() throws IOException {
+        try (BufferedReader reader =
+                TextFile.open(Files.writeString(directory.resolve("a"), "a\r\n\r\nb\rc"))) {
+            assertThat(reader.lines()).containsExactly("a", "", "b", "c");
         }
     }
 }

@@ -1,4 +1,4 @@
-package io.nextval.server.cli;
+package io.nextval.server.cli.connect;
 
 import java.util.logging.Level;
 import java.util.logging.Logger;

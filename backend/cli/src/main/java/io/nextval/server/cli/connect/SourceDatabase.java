@@ -79,14 +79,27 @@ public record SourceDatabase(
             throw new StartupException(
                     StartupException.EXIT_ADDRESS,
                     "cannot connect to " + shown() + ": " + words(e) + " (" + e.getSQLState() + ")",
-                    e);
+                    masked(e));
         } catch (RuntimeException e) {
             throw new StartupException(
                     StartupException.EXIT_FAILURE,
                     "the driver failed for " + shown() + ": " + words(e),
-                    e);
+                    masked(e));
         }
         throw noDriver();
+    }
+
+    /**
+     * Copies a driver's exception for {@code --verbose}, without causes, which may quote the URL.
+     */
+    private Exception masked(Exception e) {
+        String text = e.getClass().getName() + ": " + words(e);
+        Exception copy =
+                e instanceof SQLException sql
+                        ? new SQLException(text, sql.getSQLState(), sql.getErrorCode())
+                        : new IllegalStateException(text);
+        copy.setStackTrace(e.getStackTrace());
+        return copy;
     }
 
     /** Returns the driver for the URL. Each call loads the jars again. */
@@ -112,6 +125,7 @@ public record SourceDatabase(
 
     /** Drivers in the given jars take precedence. */
     private List<Driver> drivers() throws IOException {
+        QuietLog.apply();
         List<Driver> drivers = new ArrayList<>();
         if (!jars.isEmpty()) {
             drivers.addAll(DriverJars.load(jars));

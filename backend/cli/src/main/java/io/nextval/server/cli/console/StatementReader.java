@@ -1,5 +1,6 @@
 package io.nextval.server.cli.console;
 
+import io.nextval.server.text.UnreadableTextException;
 import io.nextval.sql.Script;
 
 import org.jspecify.annotations.Nullable;
@@ -33,10 +34,18 @@ public final class StatementReader {
 
     private static final Pattern COMMENT = Pattern.compile("\\s*(--.*\\R|/\\*(?s:.*?)\\*/)\\s*");
 
+    /**
+     * Each search for the end of a statement reads all of it again, which takes quadratic time
+     * after a missing quote. Once the failed searches have read this much, they become rarer.
+     */
+    private static final long FAILED_CHARS_MAX = 1 << 24;
+
     private final BufferedReader in;
     private final Deque<String> complete = new ArrayDeque<>();
     private final StringBuilder pending = new StringBuilder();
     private final StringBuilder beginning = new StringBuilder();
+    private long failedChars;
+    private int nextCheck;
     private int lines;
     private boolean returnsAreText;
     private boolean afterReturn;
@@ -75,7 +84,14 @@ public final class StatementReader {
                 returnsAreText |= lines == 0 && c == '\n';
                 return line.toString();
             }
-            line.append((char) c);
+            if (line.append((char) c).length() > PENDING_CHARS_MAX) {
+                throw new UnreadableTextException(
+                        "line "
+                                + (lines + 1)
+                                + " of the SQL has more than "
+                                + PENDING_CHARS_MAX
+                                + " characters; write each statement on a line of its own, or use nextval import for the dump of another database");
+            }
         }
         return line.isEmpty() ? null : line.toString();
     }
@@ -89,21 +105,30 @@ public final class StatementReader {
         if (line.strip().equals("/") && endsAtSlash()) {
             complete.addAll(split(pending.toString()));
             pending.setLength(0);
+            nextCheck = 0;
             return;
         }
         pending.append(line).append('\n');
         if (pending.length() > PENDING_CHARS_MAX) {
-            throw new IOException(
+            throw new UnreadableTextException(
                     "no semicolon within "
                             + PENDING_CHARS_MAX
-                            + " characters; a quote may be missing");
+                            + " characters before line "
+                            + lines
+                            + " of the SQL; a quote may be missing");
         }
-        if (line.indexOf(';') >= 0 || line.indexOf('\\') >= 0) {
+        if ((line.indexOf(';') >= 0 || line.indexOf('\\') >= 0)
+                && (pending.length() >= nextCheck || !in.ready())) {
             String text = pending.toString();
             if (endsAtSemicolon(text) || endsAtCommand(text)) {
                 complete.addAll(split(text));
                 pending.setLength(0);
+                failedChars = 0;
+            } else {
+                failedChars += text.length();
             }
+            nextCheck =
+                    failedChars < FAILED_CHARS_MAX ? 0 : pending.length() + pending.length() / 16;
         }
     }
 

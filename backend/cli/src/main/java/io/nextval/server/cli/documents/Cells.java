@@ -10,7 +10,7 @@ final class Cells {
     private static final Pattern PLAIN = Pattern.compile("([+-]?\\d+)(?:[.,]0{1,2}|[.,]0{4,})?");
     private static final Pattern GROUPED =
             Pattern.compile(
-                    "([+-]?[1-9]\\d{0,2}([.,' \u2019\u00a0\u202f])(?:\\d{2,3}\\2)*\\d{3})(?:(?!\\2)[.,]0{1,2})?");
+                    "([+-]?[1-9]\\d{0,2}([.,' \u2019\u00a0\u202f])(?:\\d{2,3}\\2){0,9}\\d{3})(?:(?!\\2)[.,]0{1,2})?");
     private static final Pattern SCIENTIFIC = Pattern.compile("[+-]?\\d([.,]\\d+)?E[+-]\\d+");
 
     /** Thousands, or a whole number with three decimals. */

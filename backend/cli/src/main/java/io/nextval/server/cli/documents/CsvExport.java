@@ -126,13 +126,16 @@ final class CsvExport {
                 export.lacksLineEnding();
             }
         } catch (CsvParseException e) {
-            boolean tooLong = (e + " " + e.getCause()).contains("buffer size");
+            String reason = e + " " + e.getCause();
+            boolean tooLong = reason.contains("buffer size");
             throw table.wrong(
                     line + 1,
                     new BadCell(
                             tooLong
                                     ? "a cell is longer than 16 million characters, here or below; leave that column out of the export, or close its quote"
-                                    : "a quoted cell is not closed properly, here or below"));
+                                    : reason.contains("maximum")
+                                            ? "a row has more than 16,384 cells or 64 million characters, here or below; export only the columns of the documents"
+                                            : "a quoted cell is not closed properly, here or below"));
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }

@@ -69,7 +69,7 @@ final class Dates {
     private final String zone;
 
     /**
-     * @param zone the sequence's TIME ZONE; empty if it has none
+     * @param zone gives a timestamp with an offset its day; empty to take the day as it is written
      */
     Dates(String zone) {
         this.zone = zone;
@@ -150,7 +150,7 @@ final class Dates {
                 : day;
     }
 
-    /** The day of an instant in the sequence's zone. Midnight is how programs write a bare date. */
+    /** The day of an instant in the zone. Midnight is how programs write a bare date. */
     private int inZone(String cell, int day, Matcher time) throws BadCell {
         int hour = Integer.parseInt(time.group("hour"));
         String half = time.group("half");

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param verbatim whether keys and series keep their padding and their capitals
  * @param lineItems whether rows that repeat a number may be line items without evidence of that
+ * @param zone gives timestamps their day if the sequence has no TIME ZONE; empty for none
  */
 public record DocumentColumns(
         @Nullable String key,
@@ -19,7 +20,26 @@ public record DocumentColumns(
         @Nullable String reason,
         States states,
         boolean verbatim,
-        boolean lineItems) {
+        boolean lineItems,
+        String zone) {
+    public DocumentColumns(
+            @Nullable String key,
+            @Nullable String number,
+            @Nullable String code,
+            @Nullable String series,
+            @Nullable String date,
+            @Nullable String state,
+            @Nullable String reason,
+            States states,
+            boolean verbatim,
+            boolean lineItems) {
+        this(key, number, code, series, date, state, reason, states, verbatim, lineItems, "");
+    }
+
+    DocumentColumns inZone(String id) {
+        return new DocumentColumns(
+                key, number, code, series, date, state, reason, states, verbatim, lineItems, id);
+    }
 
     public static final DocumentColumns USUAL =
             new DocumentColumns(

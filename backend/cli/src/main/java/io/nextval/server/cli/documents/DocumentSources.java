@@ -20,7 +20,12 @@ public record DocumentSources(Map<QualifiedName, Given> bySequence) {
 
     /** The documents of one sequence, and the doubts about them that the user accepts. */
     public record Given(
-            List<DocumentSource> sources, DocumentColumns columns, Set<Acceptance> accepted) {}
+            List<DocumentSource> sources, DocumentColumns columns, Set<Acceptance> accepted) {
+        /** The same documents, with a zone for their timestamps; see {@link DocumentColumns}. */
+        public Given inZone(String id) {
+            return new Given(sources, columns.inZone(id), accepted);
+        }
+    }
 
     public boolean has(QualifiedName name) {
         return bySequence.containsKey(name);

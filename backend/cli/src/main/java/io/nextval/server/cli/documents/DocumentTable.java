@@ -112,7 +112,8 @@ public final class DocumentTable implements Closeable {
         this.definition = definition;
         this.purpose = purpose;
         this.progress = progress;
-        this.dates = new Dates(definition.numbering().zone());
+        String zone = definition.numbering().zone();
+        this.dates = new Dates(zone.isEmpty() ? columns.zone() : zone);
     }
 
     /** Makes these the rows of a described table, and returns where those without a number go. */

@@ -24,6 +24,9 @@ final class Export {
     /** The header is among so many rows. */
     static final int HEAD_ROWS = 50;
 
+    /** The search for the header ends early after so much text, which it holds in the heap. */
+    private static final int HEAD_CHARS_MAX = 1 << 24;
+
     private final DocumentTable table;
     private final Padding padding = new Padding();
     private final Set<String> thousands = new HashSet<>();
@@ -59,10 +62,12 @@ final class Export {
 
     private void readRows(Rows rows) throws BadCell, IOException {
         List<ExportRow> head = new ArrayList<>();
+        long chars = 0;
         for (ExportRow row = rows.next();
                 row != null;
-                row = head.size() < HEAD_ROWS ? rows.next() : null) {
+                row = head.size() < HEAD_ROWS && chars < HEAD_CHARS_MAX ? rows.next() : null) {
             head.add(row);
+            chars += row.cells().stream().mapToLong(String::length).sum();
         }
         if (head.isEmpty()) {
             throw new BadCell("the file is empty, and has no row of headers");

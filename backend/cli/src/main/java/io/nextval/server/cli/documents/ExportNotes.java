@@ -2,9 +2,11 @@ package io.nextval.server.cli.documents;
 
 import io.nextval.server.instruments.LogText;
 
+import java.util.Currency;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Recognizes the rows below a file's header that are no documents: totals, footers, rules and
@@ -12,15 +14,26 @@ import java.util.regex.Pattern;
  */
 final class ExportNotes {
 
+    /** What may follow the word, as in Total EUR. Any other word may make it a customer's name. */
+    private static final String QUALIFIER =
+            "\\p{Sc}|euros?|net|netto|gross|brutto|amount|due|ht|ttc|(in|ex)cl\\.? (vat|tax)|(?-i:"
+                    + Currency.getAvailableCurrencies().stream()
+                            .map(Currency::getCurrencyCode)
+                            .collect(Collectors.joining("|"))
+                    + ")";
+
     private static final Pattern TOTAL =
             Pattern.compile(
-                    "(?iu)(.+ |sub-?|gesamt|zwischen|sous-)?(totals?|totale|totaal|sum|summe|somme|suma|gesamt|ergebnis)( (for|für|général) ?.*)?\\s*:?");
+                    "(?iu)(.{1,200} |sub-?|gesamt|zwischen|sous-)?(totals?|totale|totaal|sum|summe|somme|suma|gesamt|ergebnis)"
+                            + "(:? [(\\[]?(in |en )?("
+                            + QUALIFIER
+                            + ")[)\\]]?){0,3}( (for|für|général) ?.*)?\\s*:?");
     private static final Pattern FOOTER =
             Pattern.compile(
                     "(?isu)\\(?\\d+ (rows?|records?|zeilen?)\\b.*|[-=+_* ]{3,}|# .*|(page|seite|generated|printed|exported|source|notes?|end of)[ :].*");
     private static final Pattern SENTENCE = Pattern.compile("\\p{L}{2}[,:.]? \\p{L}{2}");
     private static final Pattern AMOUNT =
-            Pattern.compile("[-+(\\p{Sc}\\h]*[\\d.,'\\h]*[)%\\p{Sc}\\h]*");
+            Pattern.compile("[-+(\\p{Sc}\\h]*+[\\d.,'\\h]*+[)%\\p{Sc}\\h]*+");
 
     private final Header header;
     private final Predicate<String> isCode;

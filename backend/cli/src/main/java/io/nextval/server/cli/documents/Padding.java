@@ -27,7 +27,7 @@ final class Padding {
     }
 
     static String strip(String cell) {
-        return hasSpace(cell) ? cell.replaceAll("^\\h+|\\h+$", "") : cell;
+        return hasSpace(cell) ? cell.replaceAll("^\\h++|(?<!\\h)\\h++$", "") : cell;
     }
 
     private static boolean hasSpace(String cell) {

@@ -28,10 +28,14 @@ public record SettingsFile(String kind, String purpose, String example, List<Str
 
     private static final Pattern KEY = Pattern.compile("[\\w.-]{1,40}");
 
-    /** Matches a property, {@code //user:password@host}, and Oracle's {@code user/password@}. */
+    /**
+     * Matches a property, {@code //user:password@host}, the same with a slash or another delimiter
+     * in a password that cannot be a port, and Oracle's {@code user/password@}.
+     */
     private static final Pattern PASSWORD_IN_URL =
             Pattern.compile(
-                    "(?i)(password|pwd)\\s*+=|//[^/@:;?]*+:[^/@;?]*+@|^jdbc:oracle:\\w++:[^/@]++/[^@]++@");
+                    "(?i)(password|pwd)\\s*+=|//[^/@:;?]*+:[^/@;?]*+@"
+                            + "|^[\\w:+-]++//[\\w.%-]*+:(?!\\d*+[/,;?:])[^@]*+@|^jdbc:oracle:\\w++:[^/@]++/[^@]++@");
 
     private static final String NO_PASSWORD =
             "this file must not contain a password; put it into a file of its own, and name that with database-password-file";

@@ -23,6 +23,11 @@ final class NumberFormats {
     /** A spreadsheet keeps so many digits of a number. */
     private static final int DIGITS_MAX = 15;
 
+    /** Excel allows 255 characters in a format, and 65,490 styles. */
+    private static final int CODE_CHARS_MAX = 4_096;
+
+    private static final int STYLES_MAX = 2_000_000;
+
     private static final MathContext KEPT = new MathContext(DIGITS_MAX);
 
     /** 10000-01-01 in the date system of 1900. */
@@ -41,7 +46,8 @@ final class NumberFormats {
             // These ids are the dates of East Asian editions, whose codes no workbook stores.
             boolean local = code.isEmpty() || code.startsWith("reserved");
             boolean isDate =
-                    DateUtil.isADateFormat(id, code)
+                    DateFormats.isDate(code)
+                            || (code.isEmpty() && DateUtil.isInternalDateFormat(id))
                             || (local && ((id >= 27 && id <= 36) || (id >= 50 && id <= 58)));
             return new Format(isDate, LabelFormat.of(code));
         }
@@ -58,15 +64,28 @@ final class NumberFormats {
             if (styles.is("numFmts")) {
                 while (styles.nextWithin("numFmts")) {
                     int id = formatId(styles);
-                    byId.put(id, Format.of(id, styles.attribute("formatCode")));
+                    String code = styles.attribute("formatCode");
+                    if (code.length() > CODE_CHARS_MAX) {
+                        throw new TooLarge(
+                                "a number format of more than " + CODE_CHARS_MAX + " characters");
+                    }
+                    byId.put(id, Format.of(id, code));
+                    requireFew(byId.size());
                 }
             } else if (styles.is("cellXfs")) {
                 while (styles.nextWithin("cellXfs")) {
                     if (styles.is("xf")) {
                         byStyle.add(byId.computeIfAbsent(formatId(styles), NumberFormats::builtIn));
+                        requireFew(byStyle.size());
                     }
                 }
             }
+        }
+    }
+
+    private static void requireFew(int styles) {
+        if (styles > STYLES_MAX) {
+            throw new TooLarge("more than " + STYLES_MAX + " styles");
         }
     }
 
@@ -82,6 +101,9 @@ final class NumberFormats {
     /** The cell for a stored number. */
     Cell cell(String stored, int style) {
         Format format = style >= 0 && style < byStyle.size() ? byStyle.get(style) : Format.GENERAL;
+        if (stored.length() > CODE_CHARS_MAX) {
+            throw new TooLarge("a number of more than " + CODE_CHARS_MAX + " digits");
+        }
         BigDecimal exact = new BigDecimal(stored.strip());
         double value = exact.doubleValue();
         // A value below 1 is a time without a day, or a formula that refers to an empty cell.

@@ -69,6 +69,7 @@ public final class SheetReader implements Closeable {
     private List<Cell> cells() throws XMLStreamException {
         List<Cell> cells = new ArrayList<>();
         int column = -1;
+        long chars = 0;
         while (xml.nextWithin("row")) {
             if (!xml.is("c")) {
                 continue;
@@ -79,6 +80,10 @@ public final class SheetReader implements Closeable {
                 throw new XMLStreamException("row " + number + " has a cell outside the sheet");
             }
             Cell cell = cell();
+            chars += cell.text().length();
+            if (chars > PartReader.ITEM_BYTES_MAX) {
+                throw new TooLarge("more than 16 million characters in row " + number);
+            }
             if (!cell.text().isBlank()) {
                 while (cells.size() <= column) {
                     cells.add(Cell.EMPTY);

@@ -11,6 +11,9 @@ public final class UnreadableWorkbook extends IOException {
     }
 
     static UnreadableWorkbook damaged(Exception cause) {
+        if (cause instanceof TooLarge) {
+            return new UnreadableWorkbook(String.valueOf(cause.getMessage()));
+        }
         String reason = cause.getMessage() == null ? cause.toString() : cause.getMessage();
         UnreadableWorkbook damaged = damaged(reason.strip().replaceAll("\\s+", " "));
         damaged.initCause(cause);

@@ -15,7 +15,9 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.zip.ZipEntry;
 
 import javax.xml.stream.XMLStreamException;
 
@@ -23,7 +25,11 @@ import javax.xml.stream.XMLStreamException;
 public final class Workbook implements Closeable {
     private static final String SAVE_AS = "; save it as an Excel workbook (.xlsx) or as CSV";
 
+    /** POI holds the lists of parts and the properties in the heap. */
+    private static final long LIST_BYTES_MAX = 32L << 20;
+
     private final ZipSecureFile zip;
+    private final long fileBytes;
     private final IndexedSpill strings = new IndexedSpill();
     private final List<Sheet> sheets = new ArrayList<>();
     private NumberFormats formats = new NumberFormats(false);
@@ -49,8 +55,9 @@ public final class Workbook implements Closeable {
         }
     }
 
-    private Workbook(ZipSecureFile zip) {
+    private Workbook(ZipSecureFile zip, long fileBytes) {
         this.zip = zip;
+        this.fileBytes = fileBytes;
     }
 
     /** Opens a file for which {@link Container#of} is not {@link Container#NONE}. */
@@ -62,13 +69,13 @@ public final class Workbook implements Closeable {
                             : "the file has the format of Office 97 to 2003, such as .xls"
                                     + SAVE_AS);
         }
-        // POI's limits protect the heap, which a streamed part does not fill. They would refuse a
-        // workbook with many images, or with styles that compress very well.
+        // PartReader has the limits. POI's would refuse a workbook with many images, or with styles
+        // that compress very well.
         ZipSecureFile.setMinInflateRatio(0);
         ZipSecureFile.setMaxFileCount(Integer.MAX_VALUE);
         Workbook workbook;
         try {
-            workbook = new Workbook(new ZipSecureFile(file.toFile()));
+            workbook = new Workbook(new ZipSecureFile(file.toFile()), file.toFile().length());
         } catch (IOException e) {
             throw UnreadableWorkbook.damaged("its list of contents cannot be read");
         }
@@ -108,6 +115,14 @@ public final class Workbook implements Closeable {
             throw new UnreadableWorkbook(
                     "the file is a zip archive, but no .xlsx workbook; extract the export with unzip, or save the spreadsheet as .xlsx or as CSV");
         }
+        for (ZipEntry entry : Collections.list(zip.getEntries())) {
+            if (entry.getSize() > LIST_BYTES_MAX
+                    && entry.getName()
+                            .matches("(?i)\\[Content_Types].xml|.*\\.rels|docProps/core.xml")) {
+                throw new TooLarge(
+                        "a list of parts of more than " + (LIST_BYTES_MAX >> 20) + " MiB");
+            }
+        }
         OPCPackage parts = OPCPackage.open(new ZipFileZipEntrySource(zip));
         for (PackageRelationship link : parts.getRelationships()) {
             PackagePart part = leadsTo(link, "officeDocument") ? parts.getPart(link) : null;
@@ -130,7 +145,7 @@ public final class Workbook implements Closeable {
 
     private void read(PackagePart main)
             throws IOException, InvalidFormatException, XMLStreamException {
-        try (PartReader xml = new PartReader(main)) {
+        try (PartReader xml = new PartReader(main, fileBytes)) {
             while (xml.nextWithin("workbook")) {
                 if (xml.is("workbookPr") && xml.attribute("date1904").matches("1|true")) {
                     formats = new NumberFormats(true);
@@ -141,11 +156,11 @@ public final class Workbook implements Closeable {
         }
         for (PackageRelationship link : main.getRelationships()) {
             if (leadsTo(link, "styles")) {
-                try (PartReader xml = new PartReader(main.getRelatedPart(link))) {
+                try (PartReader xml = new PartReader(main.getRelatedPart(link), fileBytes)) {
                     formats.read(xml);
                 }
             } else if (leadsTo(link, "sharedStrings")) {
-                try (PartReader xml = new PartReader(main.getRelatedPart(link))) {
+                try (PartReader xml = new PartReader(main.getRelatedPart(link), fileBytes)) {
                     while (xml.nextWithin("sst")) {
                         if (xml.is("si")) {
                             strings.add(xml.richText());
@@ -182,8 +197,8 @@ public final class Workbook implements Closeable {
     /** Starts to read a sheet from its first row. */
     public SheetReader rows(Sheet sheet) throws UnreadableWorkbook {
         try {
-            return new SheetReader(new PartReader(sheet.part), strings, formats);
-        } catch (IOException | XMLStreamException e) {
+            return new SheetReader(new PartReader(sheet.part, fileBytes), strings, formats);
+        } catch (IOException | XMLStreamException | TooLarge e) {
             throw UnreadableWorkbook.damaged(e);
         }
     }

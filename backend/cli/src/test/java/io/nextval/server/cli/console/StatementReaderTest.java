@@ -138,6 +138,14 @@ final class StatementReaderTest {
     }
 
     @Test
+    void refusesAHugeLineAndAQuoteThatHidesAllLaterSemicolons() {
+        assertThatThrownBy(() -> read("a;\n" + "x".repeat(2_000_000)))
+                .hasMessageContaining("line 2 of the SQL has more than");
+        assertThatThrownBy(() -> read("select \"a;\n" + "create sequence b;\n".repeat(60_000)))
+                .hasMessageContaining("a quote may be missing");
+    }
+
+    @Test
     void refusesTextThatNeverEnds() {
         String line = "x".repeat(1000) + "\n";
         assertThatThrownBy(() -> read("select '" + line.repeat(1100)))

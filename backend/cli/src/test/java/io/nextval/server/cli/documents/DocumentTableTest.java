@@ -60,6 +60,7 @@ final class DocumentTableTest {
             strings = {
                 "a b,1001\nc,1002",
                 "Report,\na b,1001\nc,1002",
+                "number,key,sum\n1001,a b,1\n1002,c,2\nTotal EUR,,3\nSumme netto (€),,3\n",
                 "name,key,number,currency\nA,a b,1001,EUR\nB,c,1002,EUR\nTotal,,2003,EUR\n",
                 "Invoices, all\nMarch 1, 2026\n\nkey;number;sum\na b;1001;1,5\nc;1002;2,5\nTotal;;4,0\n\nPrinted by Ann\n",
                 "name,key,number\nTotal,a b,1001\nB,c,1002\nTotal,,2003\n",
@@ -285,5 +286,39 @@ final class DocumentTableTest {
             }
         }
         assertThat(accepted).isPositive();
+    }
+
+    @Test
+    void aTimestampHasItsDayInTheGivenZoneUnlessTheSequenceHasOne() throws Exception {
+        List<String> days = new ArrayList<>();
+        for (String options : List.of("PER YEAR", "PER YEAR TIME ZONE 'UTC'")) {
+            SequenceDefinition definition =
+                    ((CreateSequence) Parser.parseStored("CREATE SEQUENCE s " + options))
+                            .options()
+                            .resolve();
+            try (DocumentTable table =
+                    new DocumentTable(
+                            "f.csv",
+                            DocumentColumns.USUAL.inZone("Europe/Berlin"),
+                            definition,
+                            Purpose.AUDIT,
+                            () -> {})) {
+                new CsvExport(table)
+                        .read(
+                                new BufferedReader(
+                                        new StringReader(
+                                                "number,on_date\n1,2025-12-31 23:30:00+00\n")));
+                table.resolve(0, new KnownNames(), row -> days.add(Days.text(row.day())));
+            }
+        }
+        assertThat(days).containsExactly("2026-01-01", "2025-12-31");
+    }
+
+    @Test
+    void refusesHugeRowsAndNumbersWithTheirCause() {
+        assertThatThrownBy(() -> read("a,1\nb" + ",2".repeat(20_000)))
+                .hasMessageContaining("more than 16,384 cells");
+        assertThatThrownBy(() -> read("key;number\na;1" + ",111".repeat(50_000)))
+                .isInstanceOf(StartupException.class);
     }
 }

@@ -189,6 +189,17 @@ final class WorkbookExportTest {
     }
 
     @Test
+    void refusesATextThatWouldFillTheHeap() throws Exception {
+        Map<String, String> parts = parts("formulas");
+        parts.put(
+                SHEET,
+                "<worksheet><row><c t='inlineStr'><is><t>"
+                        + "a".repeat(17 << 20)
+                        + "</t></is></c></row></worksheet>");
+        assertRefused(zip(parts), "a row or a text of more than 16 MiB; save only");
+    }
+
+    @Test
     void readsTheStrictForm() throws Exception {
         Map<String, String> parts = parts("formulas");
         parts.replaceAll(

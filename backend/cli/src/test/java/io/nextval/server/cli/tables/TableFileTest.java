@@ -151,4 +151,19 @@ final class TableFileTest {
     private static InvoiceTable table(String text) {
         return TableFile.parse(text, Path.of("t")).table("public", LOGIN);
     }
+
+    @Test
+    void refusesAPasswordWithASlashButNoUserWithAnAtSign() {
+        Path file = Path.of("a.table");
+        assertThatThrownBy(
+                        () ->
+                                TableFile.parse(
+                                        "database = jdbc:postgresql://shop:made/up7@db/shop", file))
+                .hasMessageContaining("must not contain a password")
+                .hasMessageNotContaining("up7");
+        assertThat(
+                        TableFile.parse("database = jdbc:postgresql://db:5432/shop?user=a@b", file)
+                                .values())
+                .hasSize(1);
+    }
 }

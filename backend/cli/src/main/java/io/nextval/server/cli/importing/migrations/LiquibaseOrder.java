@@ -7,6 +7,7 @@ import io.nextval.server.config.StartupException;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -28,6 +29,9 @@ import java.util.regex.Pattern;
  * JSON may only include files; anything else in it is refused.
  */
 final class LiquibaseOrder {
+    /** The folder may also hold data files of any size. */
+    private static final int BYTES_MAX = 32 << 20;
+
     private static final String SQL = "(?i).*\\.sql";
     private static final Pattern COMMENT = Pattern.compile("(?s)<!--.*?-->|(?m)(^|[ \\t])#[^\\n]*");
 
@@ -60,8 +64,18 @@ final class LiquibaseOrder {
     List<Path> files() throws IOException {
         Map<Path, String> texts = new LinkedHashMap<>();
         for (Path file : listing.named("(?i).*\\.(xml|ya?ml|json)")) {
-            String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+            String text;
+            try (InputStream in = Files.newInputStream(file)) {
+                text = new String(in.readNBytes(BYTES_MAX), StandardCharsets.UTF_8);
+            }
             if (text.contains("databaseChangeLog")) {
+                if (Files.size(file) > BYTES_MAX) {
+                    throw Listing.refusal(
+                            file
+                                    + " is a changelog of more than "
+                                    + BYTES_MAX
+                                    + " bytes; apply the migrations to a database and import from that");
+                }
                 texts.put(file, text);
             }
         }
