@@ -60,7 +60,7 @@ final class LauncherTest {
                 "dump h:1 -o no/a.sql   | cannot write to no/a.sql: there is no directory",
                 "recover                | Missing required option: '--data=DIR'",
                 "recover --data=. --margin=-1 | bad value '-1' for --margin",
-                "recover --data=. --margin=x  | Invalid value for option '--margin'",
+                "recover --data=. --margin=x  | bad value 'x' for --margin",
                 "status --watch=x       | 'x' is not between 0.5 and 86400 seconds",
                 "status --watch 0.1     | '0.1' is not between 0.5 and 86400 seconds",
                 "help statu             | there is no command 'statu'"
