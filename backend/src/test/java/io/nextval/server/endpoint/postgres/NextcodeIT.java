@@ -308,4 +308,15 @@ final class NextcodeIT {
                     .isEqualTo("26-27/0401/001");
         }
     }
+
+    @Test
+    void aTypedTimestampCountsInTheZoneOfTheSession() throws SQLException {
+        String peek = "SELECT peekcode('inv', series => 'typed', on_date => ?)";
+        try (Connection c = connect(EXTENDED)) {
+            assertThat(value(c, peek, FIRST_DAY.atStartOfDay())).isEqualTo("26-27/0401/001");
+            // In UTC, this is midnight of the next fiscal year's first day.
+            assertThatThrownBy(() -> value(c, peek, LAST_DAY.atTime(13, 0)))
+                    .hasMessageContaining("on_date");
+        }
+    }
 }

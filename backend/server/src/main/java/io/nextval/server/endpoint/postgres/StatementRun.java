@@ -23,7 +23,13 @@ import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
 import java.sql.SQLWarning;
+import java.sql.Types;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -206,10 +212,29 @@ final class StatementRun {
         }
     }
 
+    /**
+     * A timestamp for a date counts in the session's zone, as in PostgreSQL. As an instant, it
+     * would be taken for a date whenever it falls on midnight in UTC, which may be on another day.
+     */
+    private @Nullable Object parameter(Portal portal, int index, NextvalPreparedStatement statement)
+            throws SQLException {
+        Object value = portal.values.get(index);
+        if (value instanceof Instant time
+                && statement.getParameterMetaData().getParameterType(index + 1) == Types.DATE) {
+            LocalDateTime local = LocalDateTime.ofInstant(time, connection.session().zone());
+            if (local.toLocalTime().equals(LocalTime.MIDNIGHT)) {
+                return local.toLocalDate();
+            } else if (!local.toLocalDate().equals(LocalDate.ofInstant(time, ZoneOffset.UTC))) {
+                return local.toString();
+            }
+        }
+        return value;
+    }
+
     private void start(Portal portal, NextvalPreparedStatement statement, PreparedProgram program)
             throws SQLException {
         for (int i = 0; i < portal.values.size(); i++) {
-            statement.setObject(i + 1, portal.values.get(i));
+            statement.setObject(i + 1, parameter(portal, i, statement));
         }
         portal.done = true;
         String outcome = AuditLog.OK;
