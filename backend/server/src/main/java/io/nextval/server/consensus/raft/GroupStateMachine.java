@@ -380,7 +380,10 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint, Dive
         changing.lock();
         try {
             TermIndex at = getLastAppliedTermIndex();
-            if (at != null && (request == null ? !unreported : isWanted(request, at))) {
+            if (at != null
+                    && (request == null
+                            ? !unreported && saver.hasRested()
+                            : isWanted(request, at))) {
                 save(at);
             }
         } finally {

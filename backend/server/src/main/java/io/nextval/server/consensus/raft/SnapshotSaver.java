@@ -27,6 +27,9 @@ final class SnapshotSaver {
     /** The pause after a failed snapshot, which is due again at each entry. */
     static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+    /** See {@link #hasRested}. */
+    private static final int REST_FACTOR = 10;
+
     /** Freeing so many bytes of data weighs as much as one byte of log. */
     private static final int FREED_BYTES_PER_LOG_BYTE = 4;
 
@@ -52,7 +55,8 @@ final class SnapshotSaver {
     private long applyNanos;
     private volatile boolean saving;
     private volatile boolean failed;
-    private volatile long failedNanos;
+    private volatile long endedNanos;
+    private volatile long tookNanos;
 
     /**
      * @param clock monotonic nanoseconds
@@ -72,6 +76,14 @@ final class SnapshotSaver {
     /** Whether a snapshot is being written. Thread-safe. */
     boolean saving() {
         return saving;
+    }
+
+    /**
+     * Whether ten times the duration of the last snapshot has passed. That limits the cost of
+     * snapshots that a count of entries forces, whatever the size of the state. Thread-safe.
+     */
+    boolean hasRested() {
+        return tookNanos == 0 || clock.getAsLong() - endedNanos >= REST_FACTOR * tookNanos;
     }
 
     /** Records that the state was read from this snapshot. */
@@ -111,7 +123,7 @@ final class SnapshotSaver {
     }
 
     private boolean isReady() {
-        return !saving && (!failed || clock.getAsLong() - failedNanos >= RETRY_NANOS);
+        return !saving && (!failed || clock.getAsLong() - endedNanos >= RETRY_NANOS);
     }
 
     /** Captures the state, unless it is saved, or a snapshot is under way or has just failed. */
@@ -157,7 +169,9 @@ final class SnapshotSaver {
                     meters.group(),
                     e instanceof SnapshotSpace.NoSpaceException ? e.getMessage() : e.toString());
         } finally {
-            failedNanos = clock.getAsLong();
+            long now = clock.getAsLong();
+            endedNanos = now;
+            tookNanos = now - from;
             failed = !written;
             saving = false;
         }
