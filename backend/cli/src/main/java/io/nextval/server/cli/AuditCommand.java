@@ -50,6 +50,11 @@ import java.util.concurrent.Callable;
  */
 @Command(
         name = "audit",
+        customSynopsis = {
+            "nextval audit [--table-file=FILE]... [--sequence=NAME]",
+            "         [--from=DATE] [--to=DATE] [--output=FILE] [OPTION]... [URL]"
+        },
+        modelTransformer = CommonOptionsFirst.class,
         description = {
             "Print the auditor's report on a sequence with accounts.",
             "The report has totals by series and period, and explains each open, void and"

@@ -231,10 +231,7 @@ public final class DocumentMerge implements RecordSink, Closeable {
         private int firstDay = Integer.MAX_VALUE;
 
         /** The range whose documents are being visited. */
-        private @Nullable SummarizedRange range;
-
-        private @Nullable Long documentBeforeRange;
-        private boolean hasOtherRows;
+        private @Nullable RangeMerge range;
 
         Merger(PositionRule rule) {
             this.rule = rule;
@@ -261,89 +258,16 @@ public final class DocumentMerge implements RecordSink, Closeable {
                 }
             } else if (account.summary() != null) {
                 counter.lastInUse = account.last();
-                endRange(counter, account);
+                range(counter, account).end(known, objections);
+                range = null;
             }
         }
 
-        private SummarizedRange range(CounterFacts counter, ReportedAccount account) {
+        private RangeMerge range(CounterFacts counter, ReportedAccount account) {
             if (range == null) {
-                range = new SummarizedRange(numbering, account);
-                documentBeforeRange = counter.lastDocument;
+                range = new RangeMerge(numbering, account, counter, evidence, summary);
             }
             return range;
-        }
-
-        private void addToRange(CounterFacts counter, Document document, ReportedAccount account) {
-            if (!range(counter, account).add(document)) {
-                conflict(document, "lies between two steps of " + range(counter, account).name());
-            } else if (document.state() == Account.State.VOID) {
-                conflict(document, "is settled in the sequence, and void here");
-            }
-        }
-
-        private void endRange(CounterFacts counter, ReportedAccount account) {
-            SummarizedRange ended = range(counter, account);
-            range = null;
-            summary.settledWithoutDocument += ended.missing().count();
-            counter.lastDocument = documentBeforeRange;
-            for (int i = 0; i < ended.size(); i++) {
-                Document document = ended.document(i);
-                if (document == null) {
-                    counter.lacks(ended.number(i));
-                } else {
-                    counter.lastDocument = document.number();
-                }
-            }
-            if (ended.missing().count() < ended.size()) {
-                compareKeys(ended);
-                compareDates(counter, ended);
-            }
-        }
-
-        /** As with a whole account, a row with another id or key is no reason to stop. */
-        private void compareKeys(SummarizedRange ended) {
-            Document last = ended.document(ended.size() - 1);
-            if (ended.compareKeys(known) != RangeKeys.Outcome.DIFFERENT
-                    && (last == null || !last.hasOtherKeyThan(ended.summary().lastKey()))) {
-                return;
-            }
-            String problem = shown(ended) + " were drawn with other keys than their documents have";
-            if (ended.documents()
-                            .allMatch(
-                                    document ->
-                                            !document.key().isEmpty()
-                                                    && !document.hasSerialIdAsKey())
-                    || !known.hasRowKeys()) {
-                objections.conflict(problem + "; at least one key differs");
-            } else if (!hasOtherRows) {
-                hasOtherRows = true;
-                summary.remarks.add("warning: run nextval audit, because " + problem);
-            }
-        }
-
-        private void compareDates(CounterFacts counter, SummarizedRange ended) {
-            RangeDates dates = ended.compareDates();
-            for (Document document : ended.documents().filter(dates::excludes).toList()) {
-                summary.misdated++;
-                counter.doubtDate(evidence.misdated(document, ended.dates()));
-            }
-            if (dates.hasHiddenDifference()) {
-                summary.misdated++;
-                if (ended.documents().anyMatch(evidence::dateSelectsPeriod)) {
-                    counter.doubtDate(
-                            new Doubt(
-                                    Doubt.Kind.DATES,
-                                    shown(ended)
-                                            + " were drawn for other dates than their documents have; at least one date differs"));
-                }
-            }
-        }
-
-        private String shown(SummarizedRange numbers) {
-            ReportedAccount account = numbers.account();
-            return numbers.name()
-                    + " of "
-                    + evidence.shown(choice(account.series(), account.period()));
         }
 
         @Override
@@ -385,7 +309,9 @@ public final class DocumentMerge implements RecordSink, Closeable {
                 summary.misdated += document.dateContradictsText() ? 1 : 0;
                 addNumber(choice, counter, withNewAccount(counter, document, account));
             } else if (account.summary() != null) {
-                addToRange(counter, document, account);
+                range(counter, account)
+                        .add(document)
+                        .ifPresent(problem -> conflict(document, problem));
             } else {
                 summary.misdated += document.hasOtherDateThan(account) ? 1 : 0;
                 counter.doubtDate(evidence.misdated(document, account));

@@ -183,15 +183,19 @@ final class SummaryVerdictIT {
         }
     }
 
-    /** Audits a twin after a statement, in which {@code @} stands for its table. */
+    /** Runs a statement on the intact rows of a twin, for whose table {@code @} stands. */
+    private static void damage(String twin, String statement) throws SQLException {
+        Sql.execute(
+                DATABASE,
+                ("DELETE FROM @; INSERT INTO @ SELECT * FROM @_intact; " + statement)
+                        .replace("@", twin));
+    }
+
     private static ImportRun audit(
             Kind kind, boolean summarized, Source source, String damage, String... options)
             throws Exception {
         String twin = kind.twin(summarized);
-        Sql.execute(
-                DATABASE,
-                ("DELETE FROM @; INSERT INTO @ SELECT * FROM @_intact; " + damage)
-                        .replace("@", twin));
+        damage(twin, damage);
         return ImportRun.command(
                 Stream.of(
                                 List.of("audit", CLUSTER, "--waiting-seconds=0"),
@@ -224,7 +228,7 @@ final class SummaryVerdictIT {
         Random random = new Random(SEED * 31 + kind.keyless);
         List<Integer> agreed = new ArrayList<>();
         for (int i = 0; i < CASES; i++) {
-            String damage = damage(random);
+            String damage = anyDamage(random);
             String[] scope = scope(random);
             Source source = random.nextInt(3) == 0 ? EXPORT : TABLE;
             ImportRun whole = audit(kind, false, source, damage, scope);
@@ -251,7 +255,7 @@ final class SummaryVerdictIT {
         assertThat(agreed).as("seed " + SEED).contains(0, 1).hasSizeGreaterThan(CASES * 2 / 3);
     }
 
-    private static String damage(Random random) {
+    private static String anyDamage(Random random) {
         int id = 1 + random.nextInt(ROWS);
         int other = 1 + random.nextInt(ROWS);
         String where = " WHERE id = " + id;
@@ -337,6 +341,22 @@ final class SummaryVerdictIT {
 
         assertThat(run.exitCode()).as(run.out()).isOne();
         assertThat(run.out()).contains("discrepancies: 0;", "undecided: 60", "--key-prefix");
+    }
+
+    @Test
+    void aReconciliationComparesTheSameDigestAndWarns() throws Exception {
+        String table = describe(Kind.UNKEYED.twin(true), false);
+        for (String damage : List.of(UNDAMAGED, REPLACED)) {
+            damage(Kind.UNKEYED.twin(true), damage);
+
+            ImportRun run = ImportRun.command("reconcile", CLUSTER, table);
+
+            String text = run.out() + run.err();
+            assertThat(run.exitCode()).as(text).isZero();
+            assertThat(text.contains("31 to 60 of the period 2025 were drawn with other keys"))
+                    .as(text)
+                    .isEqualTo(damage.equals(REPLACED));
+        }
     }
 
     @Test
