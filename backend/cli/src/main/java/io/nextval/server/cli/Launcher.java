@@ -50,7 +50,11 @@ public final class Launcher {
     /** Builds the model that parses {@code args}. Without arguments it has all commands. */
     CommandLine commandLine(String... args) {
         CommandLine commandLine = RootCommand.commandLine();
-        commands(args).forEach(command -> commandLine.addSubcommand(command));
+        for (Object command : commands(args)) {
+            // picocli applies a modelTransformer only in this constructor.
+            commandLine.addSubcommand(
+                    command instanceof CommandLine ? command : new CommandLine(command));
+        }
         commandLine.setOut(streams.out());
         commandLine.setErr(streams.err());
         commandLine.setCaseInsensitiveEnumValuesAllowed(true);

@@ -104,6 +104,18 @@ final class AuditVerdictIT {
     }
 
     @Test
+    void theHelpListsTheOrdinaryOptionsFirst() {
+        assertThat(Run.of("audit", "--help").done().out())
+                .containsSubsequence(
+                        "Common options:",
+                        "--table-file",
+                        "--from",
+                        "--output",
+                        "Other options:",
+                        "--all");
+    }
+
+    @Test
     void aGreaterIncrementHidesNoGap() {
         StoredState.run(
                 URL,
