@@ -34,7 +34,7 @@ import java.util.List;
 @Tag("nightly")
 final class DocumentedOperationsFaultIT {
     private static final String VERSION = "nextval-0.6.0";
-    private static final long DUMP_MARGIN = 1000;
+    private static final long DUMP_MARGIN = 10_000_000;
 
     /** Fails a health check early, before it starts a JVM next to nodes that are still starting. */
     private static final String READY = "curl -fsS http://127.0.0.1:7652/health/ready\n";

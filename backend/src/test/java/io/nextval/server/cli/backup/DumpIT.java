@@ -247,8 +247,8 @@ final class DumpIT {
                         "SELECT setval('set_back', 7, false)"));
         run(used, List.of("CREATE SEQUENCE drawn INCREMENT 10"));
         Run.of("import", "--from", old, "--to", used).done();
-        assertThat(next(used, "drawn")).isEqualTo(10_051);
-        assertThat(next(used, "set_back")).isEqualTo(1007);
+        assertThat(next(used, "drawn")).isEqualTo(10_000_051);
+        assertThat(next(used, "set_back")).isEqualTo(10_000_007);
         assertThat(Run.of("import", "--from", old, "--to", used).done().out())
                 .contains("2 sequences: 2 left alone");
     }

@@ -263,8 +263,9 @@ final class ExportedDocumentsIT {
         assertThat(plan.stream().dropWhile(line -> !line.startsWith("Verdict:")).toList())
                 .startsWith(
                         "Verdict: action is needed. Do what the following lines say before you start the applications.",
-                        "  " + plan.get(0),
-                        "  public.s continues without a margin, after number 1; next number: 2.");
+                        plan.get(0).replace("WARNING: ", "  action: "))
+                .contains(
+                        "  proven: public.s continues without a margin, after number 1; next number: 2.");
     }
 
     @Test

@@ -113,11 +113,10 @@ final class RestoreIT {
             assertThat(Sql.rows(url, "SELECT name FROM nextval.sequences")).isEmpty();
 
             assertThat(restore(url, dump, options).done().out())
-                    .contains(
-                            "public.busy skips 30,000 values: the greatest of 1,000; 30,000 in the hour");
+                    .contains("estimated: public.busy skips 10,000,000 values");
             restore(url, dump, options).done();
-            assertThat(Sql.next(url, "busy")).isEqualTo(60_001);
-            assertThat(Sql.next(url, "quiet")).isEqualTo(1_001);
+            assertThat(Sql.next(url, "busy")).isEqualTo(10_030_001);
+            assertThat(Sql.next(url, "quiet")).isEqualTo(10_000_001);
             assertThat(one(url, "SELECT number_for('builds', 'b3')")).isEqualTo("3");
             assertThat(Sql.next(url, "builds")).isEqualTo(4);
             assertContinuesAfterTheDocuments(url);
@@ -289,6 +288,7 @@ final class RestoreIT {
                         data.toString(),
                         "--yes",
                         "--margin=50",
+                        "--margin=inv=0",
                         "--line-items",
                         repeated)
                 .done();
@@ -345,7 +345,13 @@ final class RestoreIT {
     void importWarnsAboutAMarginBelowTheEstimate() throws Exception {
         try (LocalNode target = LocalNode.start(own.resolve("data"))) {
             assertThat(
-                            Run.of("import", "--from", dump.toString(), "--to", target.url())
+                            Run.of(
+                                            "import",
+                                            "--from",
+                                            dump.toString(),
+                                            "--to",
+                                            target.url(),
+                                            "--margin=0")
                                     .done()
                                     .err())
                     .contains("public.busy", "30,000", "nextval restore")
@@ -371,7 +377,7 @@ final class RestoreIT {
                     .isEqualTo("" + next);
             assertThat(one(target.url(), "SELECT number_for('invoices', 'order 2')"))
                     .isEqualTo("1001");
-            assertThat(Sql.next(target.url(), "orders")).isEqualTo(1044);
+            assertThat(Sql.next(target.url(), "orders")).isEqualTo(10_043);
         }
     }
 }

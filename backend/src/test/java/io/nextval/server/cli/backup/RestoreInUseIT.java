@@ -66,7 +66,7 @@ final class RestoreInUseIT {
         assertThat(invoices.issue(URL, "acme", DAY)).isEqualTo("INV-2026-0003");
         assertThat(invoices.issue(URL, "beta", DAY)).isEqualTo("INV-2026-0001");
         assertThat(Sql.next(URL, "idle")).isEqualTo(1);
-        assertThat(Sql.next(URL, "ids")).isEqualTo(1002);
+        assertThat(Sql.next(URL, "ids")).isEqualTo(10_000_002);
     }
 
     @Test
@@ -78,9 +78,12 @@ final class RestoreInUseIT {
 
         assertThat(Invoices.verdict(run)).startsWith("Verdict: action is needed");
         assertThat((run.out() + run.err()).lines().map(String::strip))
-                .filteredOn(line -> line.matches("(?i)warning.*"))
+                .filteredOn(line -> line.matches("(?i)(warning|action):.*"))
                 .isNotEmpty()
-                .allMatch(line -> line.matches("(?i)warning: (check|load|set) .*"));
+                .allMatch(
+                        line ->
+                                line.matches(
+                                        "(?i)(warning|action): (check|load|set|if clients) .*"));
     }
 
     @ParameterizedTest
@@ -96,7 +99,7 @@ final class RestoreInUseIT {
 
         invoices.restore(URL).done();
 
-        assertThat(Sql.next(URL, "ids")).isEqualTo(1002);
+        assertThat(Sql.next(URL, "ids")).isEqualTo(10_000_002);
     }
 
     /** No dump up to release 0.4.0 has ids, so those depend on the same rule. */
@@ -111,7 +114,7 @@ final class RestoreInUseIT {
         invoices.restore(URL).done();
 
         assertThat(Sql.next(URL, "stays")).isEqualTo(1);
-        assertThat(Sql.next(URL, "replaced")).isEqualTo(1001);
+        assertThat(Sql.next(URL, "replaced")).isEqualTo(10_000_001);
     }
 
     @Test
@@ -124,7 +127,7 @@ final class RestoreInUseIT {
 
         invoices.restore(OTHER).done();
 
-        assertThat(Sql.next(OTHER, name)).isEqualTo(1002);
+        assertThat(Sql.next(OTHER, name)).isEqualTo(10_000_002);
     }
 
     @Test

@@ -72,6 +72,8 @@ final class RestoreRefusalsIT {
         invoices.issue(SOURCE, "a, b/c", "2026-12-30");
         invoices.loseLast();
         invoices.dump(SOURCE);
+        // A newer document shows that the database is not older than the dump.
+        invoices.issue(SOURCE, "acme", "2026-12-30");
         String accept =
                 advised(invoices.restore(TARGET, invoices.documents(true)), "add --accept (\\S+)");
         assertThat(accept).isEqualTo("public.inv=missing:a%2C%20b%2Fc/2026");
@@ -80,6 +82,7 @@ final class RestoreRefusalsIT {
         invoices.issue(SOURCE, "beta", "2026-12-30");
         invoices.loseLast();
         invoices.dump(SOURCE);
+        invoices.issue(SOURCE, "acme", "2026-12-30");
         String documents = invoices.documents(true);
         Run stale = invoices.restore(TARGET, documents, "--accept", accept);
 
@@ -267,7 +270,7 @@ final class RestoreRefusalsIT {
         try (LocalNode node = LocalNode.start(data)) {
             assertThat(invoices.issue(node.url(), "acme", "2027-01-01")).isEqualTo("FA2027-000002");
             assertThat(Sql.next(node.url(), "shop.receipts")).isEqualTo(2);
-            assertThat(Sql.next(node.url(), "ids")).isEqualTo(1001);
+            assertThat(Sql.next(node.url(), "ids")).isEqualTo(10_000_001);
         }
     }
 

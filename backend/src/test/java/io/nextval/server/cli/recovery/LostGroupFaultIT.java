@@ -80,7 +80,7 @@ final class LostGroupFaultIT {
         assertThat(shell.run(copy, LIMIT)).isZero();
         assertThat(shell.output("twice", on(first, "recover") + " --with " + data(others.get(0))))
                 .contains("node n4", "is given twice");
-        assertThat(shell.output("recover", on(first, "recover")))
+        assertThat(shell.output("recover", on(first, "recover").strip() + " --margin 1000"))
                 .containsPattern("group 1 +from the log of node n[45]")
                 .contains("only if n2, n3 cannot come back", "Done.");
 

@@ -146,7 +146,7 @@ final class RecoverFaultIT {
         assertThat(TestCluster.topology(recovered).orElseThrow().nodes())
                 .extracting(NodeInfo::id)
                 .containsExactly("n1");
-        assertThat(Sql.next("jdbc:nextval://" + left.client(), "orders")).isEqualTo(1001);
+        assertThat(Sql.next("jdbc:nextval://" + left.client(), "orders")).isEqualTo(10_000_001);
         assertThat(recovered.errors()).doesNotContain(" ERROR ", "\tat ");
     }
 

@@ -147,7 +147,7 @@ final class RecoverIT {
 
     private static void assertServes(Path data) throws Exception {
         try (Node node = start(data)) {
-            assertThat(read(node, "SELECT nextval('orders')")).isEqualTo("1042\n");
+            assertThat(read(node, "SELECT nextval('orders')")).isEqualTo("10000042\n");
         }
     }
 
@@ -159,11 +159,11 @@ final class RecoverIT {
 
         try (Node node = start(data)) {
             assertThat(read(node, "SELECT nextval('orders'), nextval('shop.down')"))
-                    .isEqualTo("1042 -3007\n");
+                    .isEqualTo("10000042 -10000009\n");
             assertThat(read(node, "SELECT nextval('ring'), nextval('set_back')"))
-                    .isEqualTo("301 10001\n");
+                    .isEqualTo("301 10009001\n");
             assertThat(Long.parseLong(read(node, "SELECT nextval('fast')").strip()))
-                    .isGreaterThan(1050);
+                    .isGreaterThan(10_000_050);
             assertThat(read(node, "SELECT last_value, is_called FROM few")).isEqualTo("500 true\n");
             assertThat(read(node, "SELECT comment FROM nextval.sequences WHERE name = 'orders'"))
                     .isEqualTo("One for each\n");
@@ -201,7 +201,7 @@ final class RecoverIT {
                                 () ->
                                         read(first, "SELECT id, role, behind FROM nextval.nodes")
                                                 .contains("n1 learner 0\n"));
-                assertThat(read(joined, "SELECT nextval('orders')")).isEqualTo("1042\n");
+                assertThat(read(joined, "SELECT nextval('orders')")).isEqualTo("10000042\n");
             }
         }
     }
@@ -238,7 +238,7 @@ final class RecoverIT {
         assertThat(run.out())
                 .contains("Node n2 of the cluster ", "sequences           8")
                 .containsPattern(" \\d min ago")
-                .containsPattern("public\\.orders +41 +1042\n")
+                .containsPattern("public\\.orders +41 +10000042\n")
                 .containsPattern("public\\.few +none +none\n")
                 .contains(
                         "public.few is exhausted at its MAXVALUE 500",

@@ -180,7 +180,11 @@ public final class DocumentMerge implements RecordSink, Closeable {
         }
         Merger merger = new Merger(rule);
         join.visit(merger);
-        merger.unreached.values().forEach(document -> merger.conflict(document, advice(document)));
+        merger.unreached
+                .values()
+                .forEach(
+                        document ->
+                                merger.conflict(document, Objections.liesAhead(name, document)));
         summary.newKeys = keys.merge(added::add, objections);
         if (summary.newCounters > 0) {
             summary.newSeries =
@@ -203,22 +207,6 @@ public final class DocumentMerge implements RecordSink, Closeable {
         summary.margin = rule.margin();
         summary.announcements = announcements.conclude();
         return summary;
-    }
-
-    private String advice(Document ahead) {
-        return "lies ahead, so the sequence would issue this number again; if it is right, first run SELECT advance("
-                + literal(name.toSql())
-                + ", "
-                + ahead.number()
-                + (ahead.series().isEmpty() ? "" : ", series => " + literal(ahead.series()))
-                + (ahead.day() == Days.NONE
-                        ? ""
-                        : ", on_date => " + literal(Days.text(ahead.day())))
-                + ")";
-    }
-
-    private static String literal(String text) {
-        return "'" + text.replace("'", "''").replaceAll("\\p{Cntrl}", " ") + "'";
     }
 
     private final class Merger implements DocumentJoin.Visitor {

@@ -2,6 +2,7 @@ package io.nextval.server.cli.documents;
 
 import io.nextval.server.config.StartupException;
 import io.nextval.server.text.PlainText;
+import io.nextval.sql.Days;
 import io.nextval.sql.QualifiedName;
 
 import org.jspecify.annotations.Nullable;
@@ -136,6 +137,23 @@ final class Objections {
                 + (subjects.size() > 1
                         ? "\nCheck each entry of that list, and accept only those for which this is true."
                         : "");
+    }
+
+    /** The conflict of a document that a reconciliation would have to move its counter past. */
+    static String liesAhead(QualifiedName name, Document ahead) {
+        return "lies ahead, so the sequence would issue this number again; if it is right, first run SELECT advance("
+                + literal(name.toSql())
+                + ", "
+                + ahead.number()
+                + (ahead.series().isEmpty() ? "" : ", series => " + literal(ahead.series()))
+                + (ahead.day() == Days.NONE
+                        ? ""
+                        : ", on_date => " + literal(Days.text(ahead.day())))
+                + ")";
+    }
+
+    private static String literal(String text) {
+        return "'" + text.replace("'", "''").replaceAll("\\p{Cntrl}", " ") + "'";
     }
 
     /** Quoted for a shell, if the name needs it. */
