@@ -212,7 +212,7 @@ final class ExportedDocumentsIT {
 
         List<String> lines = verdict(restore(rows.toString(), "")).lines().toList();
 
-        assertThat(lines.subList(2, 8))
+        assertThat(lines.subList(3, 9))
                 .map(
                         line ->
                                 line.replaceAll(

@@ -1,6 +1,5 @@
 package io.nextval.server.cli.backup;
 
-import io.nextval.server.cli.console.StatementReader;
 import io.nextval.sql.Days;
 import io.nextval.sql.Parser;
 import io.nextval.sql.QualifiedName;
@@ -8,11 +7,9 @@ import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.AdvanceCounters;
 import io.nextval.sql.statement.CommentOnSequence;
-import io.nextval.sql.statement.Statement;
 
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.StringReader;
+import org.jspecify.annotations.Nullable;
+
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -130,47 +127,43 @@ public final class DumpPages {
 
     private static Sequence sequence(ResultSet row) throws SQLException {
         Sequence counted = counted(row);
-        try {
-            return counted.item().more().contains(RateNote.START)
-                    ? withNotedRate(counted)
-                    : counted;
-        } catch (IOException | SqlException e) {
-            throw new SQLException(
-                    "the comment of sequence "
-                            + counted.name().toSql()
-                            + " cannot be read; use the command of the cluster's release",
-                    SqlState.SYNTAX_ERROR,
-                    e);
-        }
+        return counted.item().more().contains(RateNote.START) ? withNotedRate(counted) : counted;
     }
 
-    /** Moves the {@link RateNote} from the comment to the rate. */
-    private static Sequence withNotedRate(Sequence counted) throws IOException, SqlException {
-        StatementReader statements =
-                new StatementReader(new BufferedReader(new StringReader(counted.item().more())));
-        StringBuilder more = new StringBuilder();
-        DumpPositions.Rate rate = counted.rate();
-        for (String sql = statements.next(); sql != null; sql = statements.next()) {
-            Statement statement = Parser.parseStored(sql);
-            if (statement instanceof CommentOnSequence comment) {
-                RateNote note = RateNote.of(comment.comment());
-                rate = note.or(rate, Instant.now());
-                if (note.text() == null) {
-                    continue;
-                }
-                statement = new CommentOnSequence(comment.name(), note.text());
-            }
-            more.append(statement.toSql()).append(";\n");
+    /** Moves the {@link RateNote} from the comment, which is the last statement, to the rate. */
+    private static Sequence withNotedRate(Sequence counted) {
+        String all = counted.item().more();
+        int at = ("\n" + all).indexOf("\nCOMMENT ON SEQUENCE ");
+        CommentOnSequence comment =
+                at < 0 ? null : comment(all.substring(at, all.lastIndexOf(';')));
+        if (comment == null) {
+            return counted;
         }
+        RateNote note = RateNote.of(comment.comment());
+        String more =
+                all.substring(0, at)
+                        + (note.text() == null
+                                ? ""
+                                : new CommentOnSequence(comment.name(), note.text()).toSql()
+                                        + ";\n");
         return new Sequence(
                 counted.schema(),
-                new Item(counted.item().name(), counted.item().create(), more.toString()),
+                new Item(counted.item().name(), counted.item().create(), more),
                 counted.lastValue(),
                 counted.called(),
                 counted.mayHaveKeys(),
                 counted.damaged(),
-                rate,
+                note.or(counted.rate(), Instant.now()),
                 counted.id());
+    }
+
+    /** Null if the text is no such statement, because a name has imitated its beginning. */
+    private static @Nullable CommentOnSequence comment(String sql) {
+        try {
+            return Parser.parseStored(sql) instanceof CommentOnSequence comment ? comment : null;
+        } catch (SqlException e) {
+            return null;
+        }
     }
 
     private static Sequence counted(ResultSet row) throws SQLException {

@@ -245,7 +245,7 @@ public final class SequenceChanges {
         if (alter.restart() != null || (hasPositions && !countsAlike)) {
             throw refusal(
                     change.where,
-                    "--changes cannot RESTART a sequence, or change its INCREMENT, START, CYCLE or ACCOUNTS. Run this statement afterwards instead. Then, before you start the applications, move the sequence past its ids with nextval reconcile --id-file, or past its documents as docs/operate/move-forward.md describes. If the database has lost rows, add a margin");
+                    "--changes cannot RESTART a sequence, or change its INCREMENT, START, CYCLE or ACCOUNTS. Run this statement afterwards instead. Then, before you start the applications, move the sequence forward: past its ids with nextval reconcile --id-file, or past its documents as docs/operate/move-forward.md describes. If the database has lost rows, add a margin");
         }
         return SequenceOptions.of(to).resolve();
     }
