@@ -44,6 +44,8 @@ public final class Client {
     private final SequenceHandles sequences;
     private final IdentityLookup identities;
     private final Map<DatabaseKey, DatabaseUse> databases = new ConcurrentHashMap<>();
+    private final CallWindow queries = new CallWindow(ClientLimits.READS_MAX);
+    private final CallWindow compilations = new CallWindow(ClientLimits.READS_MAX);
     private volatile boolean missed;
 
     /** Until this time, {@link #createEach} assumes that the cluster still has older nodes. */
@@ -229,10 +231,20 @@ public final class Client {
             List<List<@Nullable Object>> parameters,
             ZoneId zone,
             Deadline deadline) {
-        return new KeyBatch(cluster, identities, deadline)
-                .run(
-                        prepared.size(),
-                        i -> keyCall(prepared.get(i), parameters.get(i), zone, deadline));
+        int slot = prepared.isEmpty() ? Program.CATALOG_SLOT : prepared.get(0).program().slot();
+        GroupRoute owner = cluster.groupOf(slot);
+        CallWindow.Place place;
+        try {
+            place = owner == null ? null : owner.window().await(slot, prepared.size(), deadline);
+        } catch (ClientException unsent) {
+            return List.of(new KeyOutcome.Failed(unsent));
+        }
+        try (place) {
+            return new KeyBatch(cluster, identities, deadline)
+                    .run(
+                            prepared.size(),
+                            i -> keyCall(prepared.get(i), parameters.get(i), zone, deadline));
+        }
     }
 
     /**
@@ -357,7 +369,7 @@ public final class Client {
             throws ClientException {
         ExactlyOnceCall call = new ExactlyOnceCall(cluster, request, System.currentTimeMillis());
         return replyOrTimeout(
-                call, combined ? call.runCombined(deadline) : call.run(deadline), deadline);
+                call, combined ? call.runCombined(deadline) : call.runInTurn(deadline), deadline);
     }
 
     private static Frame replyOrTimeout(
@@ -388,7 +400,22 @@ public final class Client {
     }
 
     private Frame askAnyNode(Frame request, Deadline deadline) throws ClientException {
-        return answer(new RetryingCall(cluster, null, request), deadline);
+        CallWindow.Place place =
+                request instanceof Execute query
+                        ? queries.await(query.sql().hashCode(), 1, deadline)
+                        : compilations.await(
+                                request instanceof Compile text ? text.sql().hashCode() : 0,
+                                1,
+                                deadline);
+        try (place) {
+            PreparedProgram known =
+                    request instanceof Compile text
+                            ? programs.get(text.schema(), text.sql(), text.names())
+                            : null;
+            return known != null
+                    ? known.program()
+                    : answer(new RetryingCall(cluster, null, request), deadline);
+        }
     }
 
     /** Returns the definite response to a request that changes nothing. */

@@ -36,7 +36,16 @@ public final class ClientLimits {
     static final int TICKET_PATIENCE_MILLIS = 20;
 
     /** Requests in flight on one link; a power of two. */
-    public static final int EXCHANGES_MAX = 4_096;
+    public static final int EXCHANGES_MAX = 16_384;
+
+    /**
+     * Places in the {@link CallWindow} of a group, of which one sequence gets half. They fill the
+     * log entries that a leader has in flight, and are fewer than the request ids of all sessions.
+     */
+    static final int GROUP_CALLS_MAX = 3_072;
+
+    /** Places for queries, and as many for compilations and pings. One text gets half. */
+    static final int READS_MAX = 512;
 
     /** How long a client outlives its last connection. */
     static final int LINGER_MILLIS = 1_000;

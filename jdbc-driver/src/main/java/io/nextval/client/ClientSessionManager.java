@@ -1,6 +1,6 @@
 package io.nextval.client;
 
-import io.nextval.client.connection.Locks;
+import io.nextval.client.connection.FairLock;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Register;
 import io.nextval.wire.Registered;
@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Issues the request ids for one group. It registers a {@link ClientSession} on first use, and
@@ -28,7 +27,7 @@ final class ClientSessionManager {
 
     private final Cluster cluster;
     private final GroupRoute group;
-    private final ReentrantLock registering = new ReentrantLock();
+    private final FairLock registering = new FairLock();
     private final List<ClientSession> sessions = new CopyOnWriteArrayList<>();
     private volatile String reason = "";
 
@@ -85,7 +84,7 @@ final class ClientSessionManager {
 
     /** Registers a session, unless another thread has just done so. False on timeout. */
     private boolean addSession(List<ClientSession> full, Deadline deadline) throws ClientException {
-        if (!Locks.tryLock(registering, deadline)) {
+        if (!registering.lock(deadline)) {
             return false;
         }
         try {

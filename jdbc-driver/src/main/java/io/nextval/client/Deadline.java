@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 /**
  * The timeout and the cancellation of a call. The calling thread starts, reads and ends it; any
@@ -105,6 +106,34 @@ public final class Deadline {
     public long nanos() {
         count();
         return nanos;
+    }
+
+    /**
+     * Parks until the condition holds; returns false if the call is over first. The thread that
+     * makes the condition true must unpark this one. An interrupt stays pending.
+     */
+    public boolean await(Object blocker, BooleanSupplier condition) {
+        return await(blocker, condition, nanos());
+    }
+
+    /** As {@link #await(Object, BooleanSupplier)}, but at most until {@code untilNanos}. */
+    public boolean await(Object blocker, BooleanSupplier condition, long untilNanos) {
+        boolean interrupted = false;
+        try {
+            while (!condition.getAsBoolean()) {
+                long left = Math.min(leftNanos(), untilNanos - System.nanoTime());
+                if (left <= 0) {
+                    return false;
+                }
+                LockSupport.parkNanos(blocker, left);
+                interrupted |= Thread.interrupted();
+            }
+            return true;
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 
     long timeoutNanos() {

@@ -12,7 +12,9 @@ import io.nextval.wire.Reserved;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -25,9 +27,9 @@ import java.util.concurrent.locks.ReentrantLock;
  * callers of that request, and takes one thread for its retries.
  *
  * <p><b>Invariant:</b> while a caller waits, exactly one of these holds: the queue is {@code
- * submitted} to a combiner, a combiner's worker has {@code sent} the request, or one of its callers
- * is the {@code driver}. Only the worker or the driver touches the call. A caller never joins a
- * request that may have been sent, so its value is drawn after its call began.
+ * submitted} to a window and its combiner, a combiner's worker has {@code sent} the request, or one
+ * of its callers is the {@code driver}. Only the worker or the driver touches the call. A caller
+ * never joins a request that may have been sent, so its value is drawn after its call began.
  */
 final class DrawQueue implements Combiner.Call {
 
@@ -40,11 +42,14 @@ final class DrawQueue implements Combiner.Call {
     private final ReentrantLock lock = new ReentrantLock();
 
     private final SequenceHandle sequence;
-    private final List<WaitingCaller> queued = new ArrayList<>();
+    private final Deque<WaitingCaller> queued = new ArrayDeque<>(1);
     private List<WaitingCaller> callers = List.of();
     private @Nullable ExactlyOnceCall call;
 
     private boolean submitted;
+
+    /** The request's place in its group's window; a lone caller needs none. */
+    private CallWindow.@Nullable Place place;
 
     /** How many of the next callers get a request of their own. */
     private int separately;
@@ -78,6 +83,7 @@ final class DrawQueue implements Combiner.Call {
         lock.lock();
         try {
             if (isIdle()) {
+                caller.queued = true;
                 queued.add(caller);
                 formRequest();
                 appoint(caller, new WakeList());
@@ -93,10 +99,11 @@ final class DrawQueue implements Combiner.Call {
     void add(WaitingCaller caller) {
         lock.lock();
         try {
+            caller.queued = true;
             queued.add(caller);
             if (isIdle()) {
                 proceed(new WakeList()); // wakes at most this caller
-            } else if (driver != null) {
+            } else if (driver != null || waitsForPlace()) {
                 caller.mayWaitLong();
             }
         } finally {
@@ -106,6 +113,10 @@ final class DrawQueue implements Combiner.Call {
         if (combiner != null) {
             combiner.arrived();
         }
+    }
+
+    private boolean waitsForPlace() {
+        return place != null && !place.isAdmitted();
     }
 
     private boolean isIdle() {
@@ -123,29 +134,37 @@ final class DrawQueue implements Combiner.Call {
         sent = null;
         driver = null;
         callers = List.of();
+        if (place != null) {
+            place.close();
+            place = null;
+        }
         if (queued.isEmpty()) {
             return;
         }
-        Combiner combiner = combiner();
-        if (combiner == null) {
+        GroupRoute group = sequence.cluster().groupOf(sequence.slot());
+        if (group == null) {
             formRequest();
             appoint(mostUrgent(), wakes);
         } else {
             submitted = true;
-            combiner.submit(this);
+            place = group.window().enter(sequence.slot(), () -> group.combiner().submit(this));
+            if (waitsForPlace()) {
+                queued.forEach(WaitingCaller::mayWaitLong);
+            }
         }
     }
 
     private void formRequest() {
-        int size = 0;
         long requested = 0;
-        int most = separately > 0 ? 1 : queued.size();
+        int most = separately > 0 ? 1 : Math.min(queued.size(), VALUES_MAX);
         separately = Math.max(0, separately - 1);
-        while (size < most && requested < VALUES_MAX) {
-            requested += queued.get(size++).count;
+        callers = new ArrayList<>(most);
+        while (callers.size() < most && requested < VALUES_MAX) {
+            WaitingCaller caller = queued.remove();
+            caller.queued = false;
+            callers.add(caller);
+            requested += caller.count;
         }
-        callers = new ArrayList<>(queued.subList(0, size));
-        queued.subList(0, size).clear();
         call = new ExactlyOnceCall(sequence.cluster(), new NextRequest(sequence, requested, false));
     }
 
@@ -155,6 +174,7 @@ final class DrawQueue implements Combiner.Call {
         try {
             submitted = false;
             if (queued.isEmpty()) {
+                proceed(wakes);
                 return null;
             }
             formRequest();
@@ -308,8 +328,12 @@ final class DrawQueue implements Combiner.Call {
     }
 
     private void requeue(int from, WakeList wakes) {
-        if (from < callers.size()) {
-            queued.addAll(0, callers.stream().skip(from).filter(WaitingCaller::isWaiting).toList());
+        for (int i = callers.size() - 1; i >= from; i--) {
+            WaitingCaller caller = callers.get(i);
+            if (caller.isWaiting()) {
+                caller.queued = true;
+                queued.addFirst(caller);
+            }
         }
         proceed(wakes);
     }
@@ -326,7 +350,9 @@ final class DrawQueue implements Combiner.Call {
     boolean withdraw(WaitingCaller caller) {
         lock.lock();
         try {
-            return queued.remove(caller);
+            boolean unsent = caller.queued && queued.remove(caller);
+            caller.queued = false;
+            return unsent;
         } finally {
             lock.unlock();
         }

@@ -79,10 +79,21 @@ final class ExactlyOnceCall {
         return owner == null || free == null ? null : begin(owner, free).offer();
     }
 
+    /** As {@link #run}, once the call has a place in its group's {@link CallWindow}. */
+    @Nullable Frame runInTurn(Deadline deadline) throws ClientException {
+        GroupRoute owner = cluster.groupOf(request.slot());
+        CallWindow.Place place =
+                owner == null ? null : owner.window().await(request.slot(), 1, deadline);
+        try (place) {
+            return run(deadline);
+        }
+    }
+
     /** As {@link #run}, for a draw that may share a log entry with those of other callers. */
     @Nullable Frame runCombined(Deadline deadline) throws ClientException {
         return FirstAttempt.combine(
                         cluster.groupOf(request.slot()),
+                        request.slot(),
                         this::offer,
                         deadline,
                         () -> Optional.ofNullable(run(deadline)))

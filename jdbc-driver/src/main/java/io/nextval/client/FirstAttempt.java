@@ -5,7 +5,6 @@ import io.nextval.client.connection.WakeList;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
@@ -22,6 +21,8 @@ final class FirstAttempt implements Combiner.Call {
     /** Once set, under the lock, the worker no longer touches the call. */
     private volatile boolean returned;
 
+    private boolean dequeued;
+
     /** What the caller does with its call, whether or not an attempt has been made. */
     interface Rest<T> {
         T run() throws ClientException;
@@ -32,13 +33,14 @@ final class FirstAttempt implements Combiner.Call {
     }
 
     /**
-     * Runs a call.
+     * Runs a call once it has a place in the group's {@link CallWindow}.
      *
      * @param group null if it is unknown
      * @param offer queues the first attempt without blocking, or returns null
      */
     static <T> T combine(
             @Nullable GroupRoute group,
+            int slot,
             Supplier<@Nullable Exchange> offer,
             Deadline deadline,
             Rest<T> rest)
@@ -46,8 +48,16 @@ final class FirstAttempt implements Combiner.Call {
         if (group == null) {
             return rest.run();
         } else if (!group.combiner().bypass()) {
-            new FirstAttempt(offer).await(group.combiner(), deadline);
-            return rest.run();
+            FirstAttempt attempt = new FirstAttempt(offer);
+            Combiner combiner = group.combiner();
+            CallWindow.Place place =
+                    group.window().enter(slot, deadline, () -> attempt.submit(combiner));
+            try (place) {
+                if (!deadline.await(combiner, () -> attempt.returned) && !attempt.takeBack()) {
+                    throw CallWindow.timedOut(deadline);
+                }
+                return rest.run();
+            }
         }
         try {
             return rest.run();
@@ -65,26 +75,19 @@ final class FirstAttempt implements Combiner.Call {
         }
     }
 
-    private void await(Combiner combiner, Deadline deadline) {
+    private void submit(Combiner combiner) {
         combiner.submit(this);
         combiner.arrived();
-        boolean interrupted = false;
-        while (!returned) {
-            long nanos = deadline.leftNanos();
-            if (nanos > 0) {
-                LockSupport.parkNanos(combiner, nanos);
-                interrupted |= Thread.interrupted();
-            } else {
-                lock.lock();
-                try {
-                    returned = true;
-                } finally {
-                    lock.unlock();
-                }
-            }
-        }
-        if (interrupted) {
-            caller.interrupt();
+    }
+
+    /** Takes the call from the worker at the deadline. Returns false if it was still queued. */
+    private boolean takeBack() {
+        lock.lock();
+        try {
+            returned = true;
+            return dequeued;
+        } finally {
+            lock.unlock();
         }
     }
 
@@ -92,6 +95,7 @@ final class FirstAttempt implements Combiner.Call {
     public @Nullable Exchange send(WakeList wakes) {
         lock.lock();
         try {
+            dequeued = true;
             Exchange sent = returned ? null : offered(offer);
             if (sent == null) {
                 returned = true;

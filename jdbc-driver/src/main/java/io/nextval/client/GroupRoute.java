@@ -10,12 +10,18 @@ final class GroupRoute {
     private final ClientSessionManager sessions;
     private final CircuitBreaker breaker;
     private final Combiner combiner;
+    private final CallWindow window;
     private volatile List<Node> members = List.of();
     private volatile @Nullable Node leader;
 
     GroupRoute(Cluster cluster, int number) {
         this.number = number;
         this.combiner = new Combiner(cluster.isGateway());
+        // A gateway's connections and threads bound its calls. A thread of its pool must not wait
+        // for a place whose holder waits for that pool.
+        this.window =
+                new CallWindow(
+                        cluster.isGateway() ? Integer.MAX_VALUE : ClientLimits.GROUP_CALLS_MAX);
         this.sessions = new ClientSessionManager(cluster, this);
         this.breaker = new CircuitBreaker(cluster, this);
     }
@@ -26,6 +32,10 @@ final class GroupRoute {
 
     ClientSessionManager sessions() {
         return sessions;
+    }
+
+    CallWindow window() {
+        return window;
     }
 
     Combiner combiner() {

@@ -134,8 +134,8 @@ public final class KeyCall {
 
     /** As {@link #await}, for a call that may share a log entry with those of other callers. */
     Result awaitCombined() throws ClientException {
-        pin();
-        return FirstAttempt.combine(owner(), this::offer, deadline, this::await);
+        return FirstAttempt.combine(
+                owner(), prepared.program().slot(), this::offer, deadline, this::await);
     }
 
     /**

@@ -27,7 +27,7 @@ record ReserveRequest(SequenceHandle sequence, long count) implements WriteReque
         long restores = Restores.OF_THE_JVM.count();
         ExactlyOnceCall call =
                 new ExactlyOnceCall(sequence.cluster(), new ReserveRequest(sequence, count));
-        Frame reply = call.run(deadline);
+        Frame reply = call.runInTurn(deadline);
         if (reply == null) {
             boolean unknown = call.outcomeUnknown();
             reply = call.giveUp();

@@ -2,7 +2,7 @@ package io.nextval.client;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nextval.client.connection.Locks;
+import io.nextval.client.connection.FairLock;
 import io.nextval.client.settings.ClientSettings;
 import io.nextval.client.settings.Endpoint;
 import io.nextval.wire.Retry;
@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.ServiceLoader;
 import java.util.concurrent.Future;
-import java.util.concurrent.locks.ReentrantLock;
 
 /** A client, its lease count, which {@link Clients} guards, and its embedded node, if any. */
 final class SharedClient {
@@ -23,7 +22,7 @@ final class SharedClient {
     @Nullable Future<?> linger;
 
     private final ClientSettings settings;
-    private final ReentrantLock opening = new ReentrantLock();
+    private final FairLock opening = new FairLock();
     private volatile @Nullable Client client;
     private EmbeddedNodes.@Nullable Handle node;
     private @Nullable ClientException failure;
@@ -53,12 +52,15 @@ final class SharedClient {
      * attempt, and the others fail immediately.
      */
     void connect(long deadlineNanos) throws ClientException {
+        if (isConnected()) {
+            return;
+        }
         String known = outage;
         if (known != null && opening.isLocked()) {
             throw new ClientException("08001", Retry.SAFE, known);
         }
         long arrived = System.nanoTime();
-        if (!Locks.tryLock(opening, deadlineNanos)) {
+        if (!opening.lock(Deadline.after(deadlineNanos - arrived))) {
             throw new ClientException(
                     "08001", Retry.SAFE, "cannot connect to any node: no answer in time");
         }
@@ -83,7 +85,7 @@ final class SharedClient {
     }
 
     void close() {
-        opening.lock();
+        boolean unused = opening.lock(Deadline.after(Long.MAX_VALUE / 2));
         try {
             if (client != null) {
                 client.close();

@@ -16,6 +16,9 @@ abstract class WaitingCaller {
 
     final int count;
 
+    /** Whether it is queued, and not yet part of a request. Guarded by its queue's lock. */
+    boolean queued;
+
     WaitingCaller(Deadline deadline, int count) {
         this.deadline = deadline;
         this.endNanos = deadline.nanos();

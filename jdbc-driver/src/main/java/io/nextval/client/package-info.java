@@ -22,8 +22,9 @@
  *   <li>{@link io.nextval.client.connection.Exchange} is one attempt on one connection.
  * </ol>
  *
- * <p>Draws with a key, a series or several values start at layer 2, and other writes at layer 3.
- * Queries need no request id and start at layer 5.
+ * <p>A {@code CallWindow} limits how many calls are below layer 1, and queues the others. Draws
+ * with a key, a series or several values start at layer 2, and other writes at layer 3. Queries
+ * need no request id and start at layer 5.
  *
  * <p>{@code Cluster} tracks the nodes, the groups and their leaders, and {@code Discovery} fetches
  * that topology. {@code SharedBlocks}, {@code ClusterComparison} and {@code ClusterIdentity} decide

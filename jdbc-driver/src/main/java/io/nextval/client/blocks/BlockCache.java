@@ -2,6 +2,7 @@ package io.nextval.client.blocks;
 
 import io.nextval.client.ClientException;
 import io.nextval.client.Deadline;
+import io.nextval.client.blocks.Waiters.Waiter;
 import io.nextval.wire.Granted;
 import io.nextval.wire.Retry;
 
@@ -9,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 
@@ -52,7 +52,6 @@ public final class BlockCache {
 
     private final long patienceNanos;
     private final ReentrantLock lock = new ReentrantLock();
-    private final Condition ended = lock.newCondition();
     private volatile Block current = Block.NONE;
     private volatile long cache = 1;
 
@@ -68,7 +67,7 @@ public final class BlockCache {
     private long attempts;
     private long passes;
     private long usedBefore;
-    private int waiting;
+    private final Waiters waiters = new Waiters();
 
     public BlockCache() {
         this(BlockLimits.PATIENCE_NANOS);
@@ -131,21 +130,18 @@ public final class BlockCache {
         }
         Attempt attempt;
         lock.lock();
+        Waiter waiter = new Waiter(taker, count, deadline, attempts);
         try {
-            long arrived = attempts;
             while (true) {
-                if (cache == 1 || count > cache) {
-                    return null;
-                }
-                Granted taken = taker.mayTakeFrom(current) ? take(count, null) : null;
-                if (taken != null && taker.mayTakeFrom(current)) {
+                Granted taken =
+                        waiter.granted != null || cache == 1 || count > cache
+                                ? waiter.granted
+                                : takeFor(waiter);
+                if (taken != null || cache == 1 || count > cache) {
                     return taken;
                 }
-                ClientException shared = failure;
-                if (shared != null
-                        && failed != null
-                        && failed.by() == taker
-                        && failed.number() > arrived) {
+                ClientException shared = failureOf(waiter);
+                if (shared != null) {
                     throw shared.at(String.valueOf(shared.getMessage()), shared.position());
                 }
                 if (inFlight == null) {
@@ -154,9 +150,10 @@ public final class BlockCache {
                     attempt = begin(by, current.has(count) || follows(count));
                     break;
                 }
-                await(inFlight, taker, deadline);
+                await(inFlight, waiter);
             }
         } finally {
+            waiters.remove(waiter);
             lock.unlock();
         }
         if (attempt.by() == taker) {
@@ -179,9 +176,13 @@ public final class BlockCache {
         Deadline deadline = Deadline.after(BlockLimits.AHEAD_TIMEOUT_NANOS);
         Attempt attempt;
         lock.lock();
+        Waiter waiter = new Waiter(taker, 0, deadline, attempts);
         try {
+            if (waiters.has(taker)) {
+                return; // the first of them reserves
+            }
             while (inFlight != null && inFlight.by() != taker) {
-                await(inFlight, taker, deadline);
+                await(inFlight, waiter);
             }
             boolean enough = follows(1);
             if (inFlight != null || cache == 1 || (enough && !taker.needsPermission())) {
@@ -189,44 +190,59 @@ public final class BlockCache {
             }
             attempt = begin(taker, enough || taker.successor(current) != taker);
         } finally {
+            waiters.remove(waiter);
             lock.unlock();
         }
         Granted unused = reserve(attempt, 0, deadline);
     }
 
     /**
-     * Waits until the reservation ends. Overtakes another client's reservation after {@code
-     * patienceNanos}, because that client may be unable to reach the cluster. An interrupt stays
-     * pending.
+     * Waits, without the lock, until the waiter is woken. Overtakes another client's reservation
+     * after {@code patienceNanos}, because that client may be unable to reach the cluster.
      */
-    private void await(Attempt awaited, BlockTaker taker, Deadline deadline)
-            throws ClientException {
-        boolean interrupted = false;
-        waiting++;
-        try {
-            while (awaited.equals(inFlight)) {
-                long now = System.nanoTime();
-                if (awaited.by() != taker && now - awaited.beganNanos() > patienceNanos) {
-                    passes++;
-                    inFlight = null;
-                    return;
-                }
-                long left = deadline.leftNanos();
-                if (left <= 0) {
-                    throw taker.source().noValue(deadline, "a block is still being reserved");
-                }
-                try {
-                    long unused = ended.awaitNanos(Math.min(left, BlockLimits.CANCEL_NANOS));
-                } catch (InterruptedException e) {
-                    interrupted = true;
-                }
-            }
-        } finally {
-            waiting--;
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
+    private void await(Attempt awaited, Waiter waiter) throws ClientException {
+        Deadline deadline = waiter.deadline;
+        boolean foreign = awaited.by() != waiter.taker;
+        long overdue = awaited.beganNanos() + patienceNanos;
+        if (foreign && System.nanoTime() - overdue >= 0) {
+            passes++;
+            inFlight = null;
+            waiters.serve(this::getsOutcome);
+            return;
+        } else if (deadline.isOver()) {
+            throw waiter.taker.source().noValue(deadline, "a block is still being reserved");
         }
+        long until = waiters.add(waiter) && foreign ? overdue : deadline.nanos();
+        waiter.woken = false;
+        lock.unlock();
+        try {
+            boolean unused = deadline.await(this, () -> waiter.woken, until);
+        } finally {
+            lock.lock();
+        }
+    }
+
+    private @Nullable Granted takeFor(Waiter waiter) {
+        Granted taken = waiter.taker.mayTakeFrom(current) ? take(waiter.count, null) : null;
+        return waiter.taker.mayTakeFrom(current) ? taken : null;
+    }
+
+    private @Nullable ClientException failureOf(Waiter waiter) {
+        return failed != null && failed.by() == waiter.taker && failed.number() > waiter.arrived
+                ? failure
+                : null;
+    }
+
+    /** Gives the waiter its values if there are any. Returns false if it must wait on. */
+    private boolean getsOutcome(Waiter waiter) {
+        if (waiter.count == 0
+                || cache == 1
+                || waiter.count > cache
+                || waiter.deadline.isCancelled()) {
+            return true;
+        }
+        waiter.granted = takeFor(waiter);
+        return waiter.granted != null || failureOf(waiter) != null;
     }
 
     /**
@@ -239,7 +255,7 @@ public final class BlockCache {
         long values =
                 permissionOnly
                         ? least
-                        : pace.values(cache, waiting + 1L, usedBefore + current.used(), now);
+                        : pace.values(cache, waiters.size() + 1L, usedBefore + current.used(), now);
         reserves = true;
         Attempt attempt = new Attempt(++attempts, taker, values, passes, now);
         inFlight = attempt;
@@ -289,7 +305,7 @@ public final class BlockCache {
         if (attempt.equals(inFlight)) {
             inFlight = null;
         }
-        ended.signalAll();
+        waiters.serve(this::getsOutcome);
     }
 
     /**

@@ -36,8 +36,5 @@ final class BlockLimits {
      */
     static final int THREADS_MAX = 8;
 
-    /** How long a waiting caller may take to notice that it was cancelled. */
-    static final long CANCEL_NANOS = 100_000_000L;
-
     private BlockLimits() {}
 }

@@ -11,7 +11,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * The sending side of a {@link Link}. It writes queued frames with one system call, so that they
@@ -37,7 +36,7 @@ final class FrameOutput {
 
     private final Link link;
     private final OutputStream out;
-    private final ReentrantLock writing = new ReentrantLock();
+    private final FairLock writing = new FairLock();
 
     private final ConcurrentLinkedQueue<Queued> queue = new ConcurrentLinkedQueue<>();
     private final AtomicLong bytesSinceReply = new AtomicLong();
@@ -105,7 +104,7 @@ final class FrameOutput {
     }
 
     private boolean write(byte[] frame, @Nullable Deadline deadline, boolean evenIfRetired) {
-        if (!writing.tryLock() && (deadline == null || !Locks.tryLock(writing, deadline))) {
+        if (!(deadline == null ? writing.tryLock() : writing.lock(deadline))) {
             return false;
         }
         boolean sent = false;

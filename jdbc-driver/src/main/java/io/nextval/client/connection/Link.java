@@ -355,28 +355,35 @@ public final class Link {
         if (inFlight.get() == 0 || reading.get()) {
             return;
         }
-        int newest = lastId.get();
-        for (int i = 0; i < ClientLimits.EXCHANGES_MAX; i++) {
+        int newest = lastId.get() & Integer.MAX_VALUE;
+        // Counted after the id was read, so it includes every exchange up to that id.
+        int unseen = inFlight.get();
+        for (int i = 0; i < ClientLimits.EXCHANGES_MAX && unseen > 0; i++) {
             Exchange exchange = table.get((newest - i) & MASK);
-            if (exchange != null && exchange != own && !exchange.away) {
+            if (exchange == null) {
+                continue;
+            } else if (exchange != own && !exchange.away) {
                 LockSupport.unpark(exchange.waiter);
                 return;
             }
+            unseen -= exchange.requestId - newest > 0 ? 0 : 1;
         }
     }
 
     private boolean claim(Exchange exchange) {
-        for (int tries = 0; tries < ClientLimits.EXCHANGES_MAX && isOpen(); tries++) {
+        boolean full = inFlight.incrementAndGet() > ClientLimits.EXCHANGES_MAX;
+        for (int tries = 0; !full && tries < ClientLimits.EXCHANGES_MAX && isOpen(); tries++) {
             int id = lastId.incrementAndGet() & Integer.MAX_VALUE;
             if (id == 0 || id == PING_ID) {
                 continue;
             }
             exchange.requestId = id;
             if (table.compareAndSet(id & MASK, null, exchange)) {
-                inFlight.incrementAndGet();
                 return true;
             }
         }
+        inFlight.decrementAndGet();
+        closeIfUnused();
         return false;
     }
 

@@ -13,11 +13,13 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
@@ -51,6 +53,7 @@ public final class Race {
     private final Map<ConnectAttempt, Endpoint> running = new LinkedHashMap<>();
     private final Map<Endpoint, String> reasons = new LinkedHashMap<>();
     private final CompletableFuture<Link> outcome = new CompletableFuture<>();
+    private final Set<Thread> waiters = ConcurrentHashMap.newKeySet();
     private boolean mismatch = true;
     private boolean over;
     private int started;
@@ -82,7 +85,12 @@ public final class Race {
             race.waiting.add(new Target(endpoint, null, false));
         }
         Checkpoints.RACES.add(race);
-        var unused = race.outcome.whenComplete((link, cause) -> Checkpoints.RACES.remove(race));
+        var unused =
+                race.outcome.whenComplete(
+                        (link, cause) -> {
+                            Checkpoints.RACES.remove(race);
+                            race.waiters.forEach(LockSupport::unpark);
+                        });
         race.startNext();
         race.later(
                 limitNanos - System.nanoTime(), () -> race.end("has not answered in time", null));
@@ -110,35 +118,19 @@ public final class Race {
 
     /** Returns the link, or null if the race is still running at {@code untilNanos}. */
     public @Nullable Link await(long untilNanos) throws IOException, ClientException {
-        boolean interrupted = false;
-        try {
-            while (true) {
-                try {
-                    long left = Math.max(0, untilNanos - System.nanoTime());
-                    return outcome.get(left, TimeUnit.NANOSECONDS);
-                } catch (InterruptedException e) {
-                    interrupted = true;
-                } catch (TimeoutException e) {
-                    return null;
-                } catch (ExecutionException e) {
-                    throw failure(e);
-                }
-            }
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
+        return await(untilNanos, Deadline.after(untilNanos - System.nanoTime()));
     }
 
     /** As {@link #await(long)}, but also returns null when the caller's deadline is over. */
     public @Nullable Link await(long untilNanos, Deadline deadline)
             throws IOException, ClientException {
-        while (true) {
-            Link link = await(deadline.slice(untilNanos));
-            if (link != null || deadline.isOver() || untilNanos - System.nanoTime() <= 0) {
-                return link;
-            }
+        waiters.add(Thread.currentThread());
+        boolean ended = deadline.await(this, outcome::isDone, untilNanos);
+        waiters.remove(Thread.currentThread());
+        try {
+            return ended ? outcome.join() : null;
+        } catch (CompletionException e) {
+            throw failure(e);
         }
     }
 
@@ -146,7 +138,7 @@ public final class Race {
         end(reason, null);
     }
 
-    private static IOException failure(ExecutionException e) throws ClientException {
+    private static IOException failure(CompletionException e) throws ClientException {
         if (e.getCause() instanceof ClientException refused) {
             throw new ClientException(refused);
         }
