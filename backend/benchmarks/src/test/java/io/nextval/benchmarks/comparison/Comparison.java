@@ -19,7 +19,15 @@ import java.util.List;
  */
 final class Comparison {
     private static final List<String> SECTIONS =
-            List.of("sequences", "invoices", "accounts", "row", "etcd", "zookeeper", "failover");
+            List.of(
+                    "sequences",
+                    "invoices",
+                    "accounts",
+                    "row",
+                    "etcd",
+                    "zookeeper",
+                    "failover",
+                    "callers");
     private static final List<String> FAILURES = new ArrayList<>();
 
     private final Page page = new Page(Path.of(System.getProperty("bench.page", "")));
@@ -70,6 +78,14 @@ final class Comparison {
         section("etcd", servers -> new Stores(servers, field).etcd());
         section("zookeeper", servers -> new Stores(servers, field).zooKeeper());
 
+        section(
+                "callers",
+                servers -> {
+                    Nextval nextval = new Nextval(servers, "callers");
+                    String version = nextval.describe();
+                    ManyCallers.measure(nextval);
+                    return version;
+                });
         section("failover", servers -> new Failover().measure(servers, page, effort));
     }
 
@@ -90,7 +106,7 @@ final class Comparison {
                                     new Stores(servers, field)
                                             .valkey(plainRow, keyedRow, Field.Row.of(sequences));
                             Pipelines.measure(nextval.postgresUrlOfLeader(), postgres.url(), field);
-                            VirtualThreads.measure(nextval.url());
+
                             return nextval.describe() + ", " + postgres.describe() + ", " + valkey;
                         }
                     });

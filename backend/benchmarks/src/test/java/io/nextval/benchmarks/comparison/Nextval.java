@@ -57,11 +57,17 @@ final class Nextval {
         return url;
     }
 
+    private String leader() throws SQLException {
+        return Sql.rows(url, "SELECT leader FROM nextval.groups WHERE group_id = 1").get(0);
+    }
+
+    long pidOfLeader() throws SQLException {
+        return servers.pid(leader());
+    }
+
     String postgresUrlOfLeader() throws SQLException {
-        String leader =
-                Sql.rows(url, "SELECT leader FROM nextval.groups WHERE group_id = 1").get(0);
         return "jdbc:postgresql://"
-                + address(postgresPorts.get(nodes.indexOf(leader)))
+                + address(postgresPorts.get(nodes.indexOf(leader())))
                 + "/nextval?user=nextval";
     }
 

@@ -55,6 +55,10 @@ final class Servers implements AutoCloseable {
                 new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log).start());
     }
 
+    long pid(String name) {
+        return Objects.requireNonNull(processes.get(name), name).pid();
+    }
+
     /** Sends SIGKILL and waits for the exit. */
     void kill(String name) {
         Objects.requireNonNull(processes.get(name), name).destroyForcibly().onExit().join();

@@ -30,7 +30,7 @@ final class Target implements AutoCloseable {
     private final boolean gapless;
     private final Callable<Caller> connect;
     private final List<Caller> callers = new ArrayList<>();
-    private final ExecutorService threads;
+    private final ExecutorService threads = Executors.newCachedThreadPool();
     private final SplittableRandom seeds = new SplittableRandom(1);
     private final Issued issued = new Issued();
     private boolean failed;
@@ -45,11 +45,6 @@ final class Target implements AutoCloseable {
     private record Calls(LongStream numbers, LongStream micros, long inTime) {}
 
     Target(String name, boolean gapless, Callable<Caller> connect) {
-        this(name, gapless, connect, Executors.newCachedThreadPool());
-    }
-
-    Target(String name, boolean gapless, Callable<Caller> connect, ExecutorService threads) {
-        this.threads = threads;
         this.name = name;
         this.gapless = gapless;
         this.connect = connect;
