@@ -86,7 +86,7 @@ public record SettingsFile(String kind, String purpose, String example, List<Str
                     file + " has more than " + CHARS_MAX + " characters; " + purpose);
         }
         List<Line> settings = new ArrayList<>();
-        List<String> lines = text.lines().map(String::strip).toList();
+        List<String> lines = text.lines().map(SettingsFile::strip).toList();
         for (int number = 1; number <= lines.size(); number++) {
             String line = lines.get(number - 1);
             if (!line.isEmpty() && !line.startsWith("#")) {
@@ -98,19 +98,24 @@ public record SettingsFile(String kind, String purpose, String example, List<Str
 
     private Line setting(String line, String place) {
         int equals = line.indexOf('=');
-        String name = equals < 0 ? "" : line.substring(0, equals).strip();
+        String name = equals < 0 ? "" : strip(line.substring(0, equals));
         if (!KEY.matcher(name).matches()) {
             throw refusal(place, "write KEY = VALUE on one line, as in " + example);
         } else if (!keys.contains(name)) {
             throw refusal(place, unknown(name));
         }
-        String value = line.substring(equals + 1).strip();
+        String value = strip(line.substring(equals + 1));
         if (value.isEmpty()) {
             throw refusal(place, name + " has no value; add one, or remove the line");
         } else if (name.equals(TableKey.DATABASE.key()) && PASSWORD_IN_URL.matcher(value).find()) {
             throw refusal(place, NO_PASSWORD);
         }
         return new Line(place, name, value);
+    }
+
+    /** Text that was copied from a web page may have no-break spaces. */
+    private static String strip(String text) {
+        return text.replaceAll("^\\h++|(?<!\\h)\\h++$", "").strip();
     }
 
     private String unknown(String name) {

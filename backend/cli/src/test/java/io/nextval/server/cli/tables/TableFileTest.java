@@ -166,4 +166,10 @@ final class TableFileTest {
                                 .values())
                 .hasSize(1);
     }
+
+    @Test
+    void ignoresNoBreakSpacesAroundKeysAndValues() {
+        assertThat(TableFile.parse("table\u00a0=\u00a0invoice\u00a0", Path.of("a.table")).values())
+                .containsEntry(TableKey.TABLE, "invoice");
+    }
 }
