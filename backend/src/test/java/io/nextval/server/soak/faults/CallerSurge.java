@@ -1,6 +1,5 @@
 package io.nextval.server.soak.faults;
 
-import io.nextval.client.ClientLimits;
 import io.nextval.server.soak.testbed.Patience;
 import io.nextval.server.soak.testbed.Testbed;
 import io.nextval.server.soak.workloads.FaultSequences;
@@ -23,7 +22,10 @@ import java.util.concurrent.locks.LockSupport;
  * clients of the workloads. They are platform threads, because JDK 17 has no others.
  */
 final class CallerSurge {
-    private static final int CALLERS = ClientLimits.EXCHANGES_MAX * 3 / 2;
+    /** The driver has fewer calls to one group in progress, and queues the others. */
+    private static final int SLOTS = 4_096;
+
+    private static final int CALLERS = SLOTS * 3 / 2;
     private static final long STACK_BYTES = 256 << 10;
 
     /** Limits the history and the keys in the nodes' memory. */
@@ -114,7 +116,7 @@ final class CallerSurge {
                             + " callers of a surge failed, the first with "
                             + failures.peek());
         }
-        return callingMax.get() > ClientLimits.EXCHANGES_MAX
+        return callingMax.get() > SLOTS
                 ? Optional.of(callingMax + " calls at once, " + drawn + " numbers")
                 : Optional.empty();
     }
