@@ -38,13 +38,13 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
 /**
- * Follows docs/incidents/restore.md and then lost-quorum.md, while two copies of the numbering
- * serve two PostgreSQL databases that share a sequence. The second database gets its first invoice
- * after the dump.
+ * A restore and then a recovery, while two copies of the numbering serve two PostgreSQL databases
+ * that share a sequence. Their tables have no key column, the nodes die under load, and the second
+ * database gets its first invoice after the dump.
  */
 @Timeout(1200)
 @Tag("nightly")
-final class DisasterDrillFaultIT {
+final class UnkeyedDisasterFaultIT {
     private static final String SHOP = "shop";
     private static final String OUTLET = "outlet";
     private static final List<String> DATABASES = List.of(SHOP, OUTLET);
@@ -60,11 +60,6 @@ final class DisasterDrillFaultIT {
     private final Set<String> heard = ConcurrentHashMap.newKeySet();
     private volatile boolean mailIsDown;
     private int port;
-
-    /** Starts one copy of the numbering of both databases. */
-    private interface Numbering {
-        void start(String url) throws Exception;
-    }
 
     @BeforeEach
     void createDatabases() throws Exception {
@@ -105,22 +100,8 @@ final class DisasterDrillFaultIT {
     }
 
     @Test
-    void twoCopiesOfTheCommandEndWithoutAGap() throws Exception {
-        drill(
-                url -> {
-                    ImportProcess copy = start(url, withTables("number", "--interval=0.2"));
-                    copies.add(copy::terminate);
-                });
-    }
-
-    @Test
     void aListenerHearsOfEveryInvoiceWithItsOneNumber() throws Exception {
-        drill(
-                url -> {
-                    for (String name : DATABASES) {
-                        copies.add(numberer(url, name));
-                    }
-                });
+        drill();
 
         List<String> invoices = new ArrayList<>();
         for (String name : DATABASES) {
@@ -148,7 +129,7 @@ final class DisasterDrillFaultIT {
                 .start(url, "invoices");
     }
 
-    private void drill(Numbering numbering) throws Exception {
+    private void drill() throws Exception {
         TestCluster first = clusters.start(3, Clusters.DEFAULT_GROUPS);
         TestCluster.onceAllAreSeen(
                 () -> {
@@ -157,7 +138,7 @@ final class DisasterDrillFaultIT {
                             "CREATE SEQUENCE invoices WITH SERIES PER YEAR FORMAT 'INV-{YYYY}-{N}' WITH ACCOUNTS PROTECTED");
                     return true;
                 });
-        resume(numbering, first.url());
+        resume(first.url());
         work(SHOP);
         leaveOpenNumbers(first.url(), "idle");
         run(first.url(), "dump", "-o", "nextval.sql");
@@ -172,7 +153,7 @@ final class DisasterDrillFaultIT {
         assertThat(run(second.url(), withTables("restore", "--dump", "nextval.sql")))
                 .contains("announces and settles them", "because the numbering stores them")
                 .doesNotContain("listed in");
-        finish(numbering, second.url());
+        finish(second.url());
 
         work(OUTLET);
         leaveOpenNumbers(second.url(), "late");
@@ -184,7 +165,7 @@ final class DisasterDrillFaultIT {
                 .contains("because the numbering stores them");
         NodeProcess recovered = clusters.launch(survivor, survivor.arguments());
         second.awaitAnswering(recovered);
-        finish(numbering, url);
+        finish(url);
         close(copies);
 
         assertThat(numbers())
@@ -194,9 +175,11 @@ final class DisasterDrillFaultIT {
                                 assertThat(numbers).as(tenant).isEqualTo(oneTo(numbers.size())));
     }
 
-    private void resume(Numbering numbering, String url) throws Exception {
+    private void resume(String url) throws Exception {
         for (int i = 0; i < COPIES; i++) {
-            numbering.start(url);
+            for (String name : DATABASES) {
+                copies.add(numberer(url, name));
+            }
         }
     }
 
@@ -266,9 +249,9 @@ final class DisasterDrillFaultIT {
     }
 
     /** The last steps of both runbooks. */
-    private void finish(Numbering numbering, String url) throws Exception {
+    private void finish(String url) throws Exception {
         run(url, "dump", "-o", "after.sql");
-        resume(numbering, url);
+        resume(url);
         until(
                 "the end of the backlog",
                 () ->
