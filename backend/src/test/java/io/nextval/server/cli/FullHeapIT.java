@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nextval.testkit.Distribution;
 import io.nextval.timeouts.Timeouts;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,6 +16,8 @@ import java.util.concurrent.TimeUnit;
 
 /** {@code bin/nextval} with a heap that is too small. */
 @Timeout(120)
+@Tag("thorough")
+@Tag("nightly")
 final class FullHeapIT {
     @Test
     void exitsWith3AndSaysHowToGiveMoreMemory(@TempDir Path directory) throws Exception {
