@@ -62,7 +62,10 @@ final class MarginOptions {
         }
         if (values < 0) {
             throw DatabaseOptions.usage(
-                    "bad value '" + text + "' for --margin; allowed: 0 or more");
+                    "bad value '"
+                            + text
+                            + "' for --margin; allowed: 0 or more"
+                            + (text.matches("\\d+([,._ ']\\d+)+") ? ", in digits alone" : ""));
         }
         return values;
     }

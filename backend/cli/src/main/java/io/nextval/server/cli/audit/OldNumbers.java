@@ -302,6 +302,12 @@ final class OldNumbers implements DocumentJoin.Visitor {
         if (rows.count() > 0) {
             report.notCompared(Counts.of(rows.count(), "row") + " from before the first account");
         }
+        if (gaps.count() + duplicates.count() > 0) {
+            report.explain(
+                    "The old rows have gaps or duplicates, which this report lists but does not judge: "
+                            + (gaps.count() + duplicates.count())
+                            + ".");
+        }
         rows.note(report, "Old rows, which Nextval has not numbered");
         gaps.note(report, "Gaps among the old rows");
         duplicates.note(report, "Duplicates among the old rows");

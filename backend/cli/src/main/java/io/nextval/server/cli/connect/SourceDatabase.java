@@ -78,7 +78,14 @@ public record SourceDatabase(
         } catch (SQLException e) {
             throw new StartupException(
                     StartupException.EXIT_ADDRESS,
-                    "cannot connect to " + shown() + ": " + words(e) + " (" + e.getSQLState() + ")",
+                    "cannot connect to "
+                            + shown()
+                            + ": "
+                            + words(e)
+                            + " ("
+                            + e.getSQLState()
+                            + ")"
+                            + remedy(e),
                     masked(e));
         } catch (RuntimeException e) {
             throw new StartupException(
@@ -87,6 +94,13 @@ public record SourceDatabase(
                     masked(e));
         }
         throw noDriver();
+    }
+
+    private String remedy(SQLException e) {
+        String state = String.valueOf(e.getSQLState());
+        return password == null && (state.startsWith("28") || state.equals("08004"))
+                ? "; no password was given, so set NEXTVAL_FROM_PASSWORD, or database-password-file in a table file or an id file"
+                : "";
     }
 
     /**

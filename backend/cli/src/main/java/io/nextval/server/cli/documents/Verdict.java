@@ -152,7 +152,7 @@ public final class Verdict {
     public void requireEndOfSkip(String lastKnown) {
         require(
                 lostRows
-                        ? "Plan when to run ALTER SEQUENCE name NEW COUNTERS SKIP 0. Until then, every new series and period skips the margin, because the lost rows may have used it. The database cannot show which those are; see docs/incidents/margin.md#the-margin-of-counters"
+                        ? "Decide when to end NEW COUNTERS SKIP. Until then, every new series and period skips the margin, because the lost rows may have used it, so next year does not begin at 1; see docs/incidents/margin.md#the-margin-of-counters"
                         : DumpMarks.NEW_COUNTERS.formatted(lastKnown));
     }
 
@@ -163,9 +163,9 @@ public final class Verdict {
      */
     public void assumeNoChanges(String lastKnown) {
         note(
-                "If a sequence, its name or a FORMAT is newer than "
+                "If a CREATE or ALTER SEQUENCE statement is newer than "
                         + lastKnown
-                        + ", give that statement to --changes; running it yourself can issue numbers twice. See docs/incidents/restore-refusals.md#changes-since-the-backup");
+                        + ", give it to --changes; running it yourself can issue numbers twice. See docs/incidents/restore-refusals.md#changes-since-the-backup");
     }
 
     /** Adds a sentence that needs no action. */
@@ -242,14 +242,14 @@ public final class Verdict {
             lines.add(
                     "action: Check that these margins exceed what each sequence may have issued beyond its last known number: "
                             + some(narrow)
-                            + ". If one does not, give a larger --margin SEQUENCE=N."
+                            + ". If one does not, run this command again with a larger --margin SEQUENCE=N."
                             + (lostRows
                                     ? ""
                                     : " An --id-file, a --table-file or --documents can prove a position instead."));
         }
         if (hasLostDocuments) {
             lines.add(
-                    "action: Find the documents that the database has lost, because customers may hold them; see docs/incidents/restore.md#if-the-database-has-lost-rows");
+                    "action: Find the documents that the database has lost, because customers may hold them; see docs/incidents/database-restored.md#4-account-for-each-lost-number");
         }
         lines.addAll(actions);
         return lines;

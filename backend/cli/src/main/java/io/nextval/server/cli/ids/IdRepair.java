@@ -27,7 +27,8 @@ public final class IdRepair {
     private final Connection cluster;
     private final IdColumns ids;
 
-    private record Move(QualifiedName name, boolean isBehind, IdEvidence to) {}
+    private record Move(
+            QualifiedName name, boolean isBehind, IdEvidence to, @Nullable String age) {}
 
     public IdRepair(Connection cluster, IdColumns ids) {
         this.cluster = cluster;
@@ -62,6 +63,11 @@ public final class IdRepair {
                 report.accept(
                         "  This proves nothing, because %s. See docs/reference/id-file.md#when-the-ids-prove-nothing"
                                 .formatted(move.to().doubt()));
+            } else if (move.age() != null) {
+                report.accept(
+                        "  Check that these are all its columns, because "
+                                + move.age()
+                                + ". A margin, a rollback or CACHE has the same effect.");
             }
         }
         if (!dryRun && moves.stream().anyMatch(Move::isBehind)) {
@@ -98,7 +104,7 @@ public final class IdRepair {
                                             String.join("; ", found.report())));
         }
         IdEvidence to = rule.after(found.stored(), found.doubt(), found.report());
-        return new Move(name, rule.isBehind(found.stored()), to);
+        return new Move(name, rule.isBehind(found.stored()), to, rule.doubtOfAge(found.stored()));
     }
 
     private @Nullable String comment(QualifiedName name) throws SQLException {

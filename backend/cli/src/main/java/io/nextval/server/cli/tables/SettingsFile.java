@@ -124,6 +124,11 @@ public record SettingsFile(String kind, String purpose, String example, List<Str
         } else if (name.equals("driver-jar")) {
             return "only the command line may name a driver; use --driver-jar";
         }
+        if (name.equals(TableKey.TABLE.key())) {
+            return "this is a table file; give it with --table-file";
+        } else if (name.equals("columns")) {
+            return "this is an id file; give it with --id-file";
+        }
         String hint = NearestName.hint(name, keys);
         return "unknown key "
                 + name
