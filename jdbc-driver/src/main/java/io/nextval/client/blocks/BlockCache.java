@@ -3,6 +3,7 @@ package io.nextval.client.blocks;
 import io.nextval.client.ClientException;
 import io.nextval.client.Deadline;
 import io.nextval.client.blocks.Waiters.Waiter;
+import io.nextval.client.connection.WakeList;
 import io.nextval.wire.Granted;
 import io.nextval.wire.Retry;
 
@@ -133,10 +134,7 @@ public final class BlockCache {
         Waiter waiter = new Waiter(taker, count, deadline, attempts);
         try {
             while (true) {
-                Granted taken =
-                        waiter.granted != null || cache == 1 || count > cache
-                                ? waiter.granted
-                                : takeFor(waiter);
+                Granted taken = cache == 1 || count > cache ? null : takeFor(waiter);
                 if (taken != null || cache == 1 || count > cache) {
                     return taken;
                 }
@@ -151,10 +149,15 @@ public final class BlockCache {
                     break;
                 }
                 await(inFlight, waiter);
+                if (waiter.granted != null) {
+                    return waiter.granted;
+                }
             }
         } finally {
-            waiters.remove(waiter);
-            lock.unlock();
+            if (lock.isHeldByCurrentThread()) {
+                waiters.remove(waiter);
+                lock.unlock();
+            }
         }
         if (attempt.by() == taker) {
             return reserve(attempt, count, deadline);
@@ -197,8 +200,9 @@ public final class BlockCache {
     }
 
     /**
-     * Waits, without the lock, until the waiter is woken. Overtakes another client's reservation
-     * after {@code patienceNanos}, because that client may be unable to reach the cluster.
+     * Waits, without the lock, until the waiter is woken. A waiter that was handed its values may
+     * return without the lock. Overtakes another client's reservation after {@code patienceNanos},
+     * because that client may be unable to reach the cluster.
      */
     private void await(Attempt awaited, Waiter waiter) throws ClientException {
         Deadline deadline = waiter.deadline;
@@ -207,7 +211,7 @@ public final class BlockCache {
         if (foreign && System.nanoTime() - overdue >= 0) {
             passes++;
             inFlight = null;
-            waiters.serve(this::getsOutcome);
+            waiters.serve(this::getsOutcome).wakeAll();
             return;
         } else if (deadline.isOver()) {
             throw waiter.taker.source().noValue(deadline, "a block is still being reserved");
@@ -218,7 +222,9 @@ public final class BlockCache {
         try {
             boolean unused = deadline.await(this, () -> waiter.woken, until);
         } finally {
-            lock.lock();
+            if (waiter.granted == null) {
+                lock.lock();
+            }
         }
     }
 
@@ -283,8 +289,7 @@ public final class BlockCache {
             pace.answeredAfter(System.nanoTime() - attempt.beganNanos());
             return got.values().validMillis() > 0 ? keep(attempt, got, count) : keepNothing();
         } finally {
-            end(attempt);
-            lock.unlock();
+            endAndUnlock(attempt);
         }
     }
 
@@ -295,17 +300,23 @@ public final class BlockCache {
                 failure = definite;
                 failed = attempt;
             }
-            end(attempt);
         } finally {
-            lock.unlock();
+            endAndUnlock(attempt);
         }
     }
 
-    private void end(Attempt attempt) {
-        if (attempt.equals(inFlight)) {
-            inFlight = null;
+    /** Wakes the waiters after it has unlocked, so that they do not queue for the lock. */
+    private void endAndUnlock(Attempt attempt) {
+        WakeList wakes;
+        try {
+            if (attempt.equals(inFlight)) {
+                inFlight = null;
+            }
+            wakes = waiters.serve(this::getsOutcome);
+        } finally {
+            lock.unlock();
         }
-        waiters.serve(this::getsOutcome);
+        wakes.wakeAll();
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.nextval.client.blocks;
 
 import io.nextval.client.Deadline;
+import io.nextval.client.connection.WakeList;
 import io.nextval.wire.Granted;
 
 import org.jspecify.annotations.Nullable;
@@ -77,8 +78,12 @@ final class Waiters {
         }
     }
 
-    /** Removes and wakes each client's waiters, up to the first that gets no outcome. */
-    void serve(Predicate<Waiter> getsOutcome) {
+    /**
+     * Removes each client's waiters, up to the first that gets no outcome. Returns the threads to
+     * wake, that one included.
+     */
+    WakeList serve(Predicate<Waiter> getsOutcome) {
+        WakeList wakes = new WakeList();
         queues.forEach(
                 (taker, queue) -> {
                     boolean served = true;
@@ -88,9 +93,11 @@ final class Waiters {
                         if (served) {
                             each.remove();
                         }
-                        waiter.wake();
+                        waiter.woken = true;
+                        wakes.add(waiter.thread);
                     }
                 });
         queues.values().removeIf(Set::isEmpty);
+        return wakes;
     }
 }

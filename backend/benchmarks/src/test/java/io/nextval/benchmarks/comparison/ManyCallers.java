@@ -73,7 +73,7 @@ final class ManyCallers {
             double[] rates = new double[CALLERS.length];
             List<String> cells = new ArrayList<>(List.of(kind.title));
             for (int i = 0; i < CALLERS.length; i++) {
-                long settle = CALLERS[i] == MOST ? millis : millis / 5;
+                long settle = CALLERS[i] > 3_000 ? millis : millis / 5;
                 rates[i] = rate(url, kind, CALLERS[i], settle, millis);
                 cells.add(Page.format("%,.0f", rates[i]));
             }
