@@ -51,6 +51,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -426,7 +427,12 @@ final class GeneratedRestoreIT {
 
     private static void assertSame(LocalNode target, String view) throws SQLException {
         List<String> expected = Sql.rows(source.url(), "SELECT " + view);
-        List<String> restored = Sql.rows(target.url(), "SELECT " + view);
+        // A restore may begin a comment with the note of a rate.
+        String note = Pattern.quote(RateNote.START) + "[^\\]]*\\] ?";
+        List<String> restored =
+                Sql.rows(target.url(), "SELECT " + view).stream()
+                        .map(row -> row.replaceFirst(note, ""))
+                        .toList();
         assertThat(
                         restored.stream()
                                 .filter(row -> !expected.contains(row))
