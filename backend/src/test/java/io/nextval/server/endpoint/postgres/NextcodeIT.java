@@ -29,6 +29,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.Calendar;
 import java.util.List;
 import java.util.TimeZone;
@@ -314,6 +315,8 @@ final class NextcodeIT {
         String peek = "SELECT peekcode('inv', series => 'typed', on_date => ?)";
         try (Connection c = connect(EXTENDED)) {
             assertThat(value(c, peek, FIRST_DAY.atStartOfDay())).isEqualTo("26-27/0401/001");
+            assertThat(value(c, peek, FIRST_DAY.atStartOfDay().atOffset(ZoneOffset.UTC)))
+                    .isEqualTo("26-27/0401/001");
             // In UTC, this is midnight of the next fiscal year's first day.
             assertThatThrownBy(() -> value(c, peek, LAST_DAY.atTime(13, 0)))
                     .hasMessageContaining("on_date");

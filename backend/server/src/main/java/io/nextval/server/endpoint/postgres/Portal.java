@@ -12,6 +12,7 @@ import java.time.ZoneId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 
 /** A statement with its parameters, and once it runs the rows that the client has not fetched. */
@@ -59,6 +60,12 @@ final class Portal {
             text.parameters().forEach(number -> values.add(parameters.get(number - 1)));
         }
         return new Portal(statement, values, formats);
+    }
+
+    /** The type that the client has declared for one of the {@link #values}. */
+    int typeOf(int index) {
+        return statement
+                .types()[Objects.requireNonNull(statement.text()).parameters().get(index) - 1];
     }
 
     /** Checks that Bind has a value for each parameter, and a format for none, all or each. */

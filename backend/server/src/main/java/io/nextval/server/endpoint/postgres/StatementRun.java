@@ -213,8 +213,9 @@ final class StatementRun {
     }
 
     /**
-     * A timestamp for a date counts in the session's zone, as in PostgreSQL. As an instant, it
-     * would be taken for a date whenever it falls on midnight in UTC, which may be on another day.
+     * A timestamp at midnight of the session's zone is that date, as in PostgreSQL. So is one with
+     * a zone at midnight in UTC, which is how many programs hold a date. One without a zone must
+     * not pass for that.
      */
     private @Nullable Object parameter(Portal portal, int index, NextvalPreparedStatement statement)
             throws SQLException {
@@ -224,7 +225,8 @@ final class StatementRun {
             LocalDateTime local = LocalDateTime.ofInstant(time, connection.session().zone());
             if (local.toLocalTime().equals(LocalTime.MIDNIGHT)) {
                 return local.toLocalDate();
-            } else if (!local.toLocalDate().equals(LocalDate.ofInstant(time, ZoneOffset.UTC))) {
+            } else if (portal.typeOf(index) != ValueType.TIMESTAMPTZ.oid()
+                    && !local.toLocalDate().equals(LocalDate.ofInstant(time, ZoneOffset.UTC))) {
                 return local.toString();
             }
         }
