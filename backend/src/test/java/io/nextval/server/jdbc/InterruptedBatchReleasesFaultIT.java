@@ -28,6 +28,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 
 /** A batch of keys whose connection to a node of an earlier release is cut halfway. */
+@Tag("thorough")
 @Tag("nightly")
 @Timeout(300)
 class InterruptedBatchReleasesFaultIT {

@@ -16,7 +16,7 @@ import java.util.Set;
  * must have its schema.
  */
 public interface AccountHistory {
-    /** The accounts of a series whose keys are later attempts. It scans as {@link #ofKeys} does. */
+    /** The accounts of later attempts in a series. Unless only open ones are wanted, this scans. */
     List<Account> laterAttempts(SequenceName sequence, String series, boolean openOnly)
             throws SQLException;
 

@@ -67,8 +67,8 @@ public final class CheckQuorum {
         Long allHeard = allHeardNanos.get(group);
         if (allHeard != null
                 && TimeUnit.NANOSECONDS.toMillis(now - allHeard) < SILENCE_MILLIS / 2) {
-            return false; // no voter can have been silent for long enough, and asking Ratis is
-                          // costly
+            // No voter can have been silent for long enough, and asking Ratis is costly.
+            return false;
         }
         try {
             RaftServer.Division member = server.getDivision(group);
