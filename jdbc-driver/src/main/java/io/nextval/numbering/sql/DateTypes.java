@@ -9,6 +9,7 @@ import java.sql.SQLException;
 import java.time.ZoneId;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -22,15 +23,21 @@ record DateTypes(Probes probes, String product) {
 
     /** Null if the column can have no date. */
     @Nullable DateType of(String column, @Nullable ZoneId timestampZone) throws SQLException {
-        Form form = probes.attempt(probes.select(column), this::form);
+        Form form = probe(column);
         String source = form == Form.DAY ? castColumn(column.strip()) : null;
         if (source != null) {
-            Form inner = probes.attempt(probes.select(source), this::form);
+            Form inner = probe(source);
             if (inner != null && inner.isZoned()) {
                 return new DateType(inner, source, true, timestampZone);
             }
         }
         return form == null ? null : new DateType(form, column, false, timestampZone);
+    }
+
+    private @Nullable Form probe(String column) throws SQLException {
+        Optional<Form> found =
+                probes.attempt(probes.select(column), result -> Optional.ofNullable(form(result)));
+        return found == null ? null : found.orElse(null);
     }
 
     /** The column that an expression casts to a date; null if it does anything else. */
