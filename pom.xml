@@ -35,11 +35,11 @@
     <module>sql/parser</module>
     <module>sql</module>
     <module>jdbc-driver</module>
-    <module>backend/testkit</module>
+    <module>backend/tests/testkit</module>
     <module>backend/state-machine</module>
     <module>backend/server</module>
     <module>backend/cli</module>
-    <module>backend</module>
+    <module>backend/distribution</module>
     <module>jdbc-driver/testcontainers</module>
   </modules>
 
@@ -161,7 +161,7 @@
     <!-- These hold limits of time and look for races: in code that is compiled as a server's is. -->
     <thorough-unit-test.compiler>-XX:FreqInlineSize=50 -XX:InlineSmallCode=500</thorough-unit-test.compiler>
     <!-- What server processes are started from in tests: the unpacked distribution. -->
-    <nextval.distribution>${maven.multiModuleProjectDirectory}/backend/target/nextval-${project.version}</nextval.distribution>
+    <nextval.distribution>${maven.multiModuleProjectDirectory}/backend/distribution/target/nextval-${project.version}</nextval.distribution>
     <nextval.faults.long>false</nextval.faults.long>
     <!-- JUnit's expression for the tags of the tests that run: the quick check. -->
     <tests.run>!thorough</tests.run>
@@ -172,7 +172,7 @@
     <named-tests.phase>none</named-tests.phase>
     <!-- Whether .ci/queue runs the thorough tests, so that Maven must not. -->
     <queued>false</queued>
-    <!-- How many classes of the module backend run at a time. A cluster needs about one core. -->
+    <!-- How many classes of the system tests run at a time. A cluster needs about one core. -->
     <integration-test.forks>2</integration-test.forks>
     <!-- build: the newest that run on JDK 17 -->
     <surefire.version>3.6.1</surefire.version>
@@ -870,6 +870,7 @@
         <maven.test.skip>false</maven.test.skip>
       </properties>
       <modules>
+        <module>backend/tests/system</module>
         <module>examples/quickstart</module>
       </modules>
     </profile>
@@ -891,7 +892,8 @@
         <unit-test.compiler>${thorough-unit-test.compiler}</unit-test.compiler>
       </properties>
       <modules>
-        <module>backend/interop-tests</module>
+        <module>backend/tests/system</module>
+        <module>backend/tests/interop</module>
         <module>jdbc-driver/tests/compatibility</module>
         <module>jdbc-driver/tests/frameworks</module>
         <module>jdbc-driver/tests/wrapping-driver</module>
@@ -922,8 +924,8 @@
         <maven.javadoc.skip>${unpublished}</maven.javadoc.skip>
       </properties>
       <modules>
-        <module>backend/lint</module>
-        <module>backend/test-queue</module>
+        <module>backend/tools/lint</module>
+        <module>backend/tools/test-queue</module>
       </modules>
       <build>
         <plugins>
@@ -1086,7 +1088,7 @@
       <!-- Runs the golden files of the server's tests against PostgreSQL, and no other test. -->
       <id>postgres-comparison</id>
       <modules>
-        <module>backend/benchmarks</module>
+        <module>backend/tests/benchmarks</module>
       </modules>
       <build>
         <pluginManagement>
@@ -1118,7 +1120,7 @@
         <test.compiler>-XX:+TieredCompilation</test.compiler>
       </properties>
       <modules>
-        <module>backend/benchmarks</module>
+        <module>backend/tests/benchmarks</module>
       </modules>
       <build>
         <pluginManagement>

@@ -2,7 +2,7 @@
 #
 #   docker build -f docker/Dockerfile -t nextval/nextval:0.6.0 .
 #
-# In the source tree, `backend/bin/nextval version` builds that directory in backend/target.
+# In the source tree, `backend/bin/nextval version` builds that directory in backend/distribution/target.
 #
 # BASE_IMAGE is any image with a JRE, 17 or newer, and a shell.
 ARG BASE_IMAGE=eclipse-temurin:25-jre

@@ -6,7 +6,7 @@
     <groupId>io.nextval</groupId>
     <artifactId>nextval-parent</artifactId>
     <version>${revision}</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>nextval-interop-tests</artifactId>
   <name>Nextval: tests with other databases and clients</name>
@@ -53,7 +53,7 @@
     </dependency>
     <dependency>
       <groupId>io.nextval</groupId>
-      <artifactId>nextval-distribution</artifactId>
+      <artifactId>nextval-system-tests</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

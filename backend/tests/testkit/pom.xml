@@ -6,7 +6,7 @@
     <groupId>io.nextval</groupId>
     <artifactId>nextval-parent</artifactId>
     <version>${revision}</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>nextval-testkit</artifactId>
   <name>Nextval test kit</name>
@@ -66,7 +66,7 @@
             </goals>
             <configuration>
               <sources>
-                <source>../../jdbc-driver/src/test-helpers/java</source>
+                <source>../../../jdbc-driver/src/test-helpers/java</source>
               </sources>
             </configuration>
           </execution>
@@ -78,7 +78,7 @@
             <configuration>
               <resources>
                 <resource>
-                  <directory>../../jdbc-driver/src/test-helpers/resources</directory>
+                  <directory>../../../jdbc-driver/src/test-helpers/resources</directory>
                 </resource>
               </resources>
             </configuration>

@@ -6,7 +6,7 @@
     <groupId>io.nextval</groupId>
     <artifactId>nextval-parent</artifactId>
     <version>${revision}</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>nextval-test-queue</artifactId>
   <name>Nextval test queue</name>

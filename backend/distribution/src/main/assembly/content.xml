@@ -102,7 +102,7 @@
   </fileSets>
   <files>
     <file>
-      <source>cli/src/main/resources/io/nextval/server/cli/logback.xml</source>
+      <source>${maven.multiModuleProjectDirectory}/backend/cli/src/main/resources/io/nextval/server/cli/logback.xml</source>
       <outputDirectory>conf</outputDirectory>
       <fileMode>0644</fileMode>
     </file>

@@ -29,7 +29,9 @@ class ComposeIT {
     /** The file of the unpacked archive if .ci/containers names it, otherwise its source. */
     private static final Path FILE =
             Path.of(System.getProperty("nextval.root", "."))
-                    .resolve(System.getProperty("nextval.compose", "backend/docker/compose.yaml"));
+                    .resolve(
+                            System.getProperty(
+                                    "nextval.compose", "backend/distribution/docker/compose.yaml"));
 
     private static final Pattern PASSWORD = Pattern.compile("is nextval, its password (\\w+)");
 

@@ -29,11 +29,11 @@ class DocumentedVersionTest {
     @Test
     void everyFileThatNamesTheImageNamesThisVersion() throws IOException {
         assertNamesThisVersion("docs/develop/testing.md");
-        assertNamesThisVersion("backend/docker/compose.yaml");
-        assertNamesThisVersion("backend/docker/compose-number.yaml");
-        assertNamesThisVersion("backend/docker/kubernetes.yaml");
-        assertNamesThisVersion("backend/docker/kubernetes-backup.yaml");
-        assertNamesThisVersion("backend/docker/Dockerfile");
+        assertNamesThisVersion("backend/distribution/docker/compose.yaml");
+        assertNamesThisVersion("backend/distribution/docker/compose-number.yaml");
+        assertNamesThisVersion("backend/distribution/docker/kubernetes.yaml");
+        assertNamesThisVersion("backend/distribution/docker/kubernetes-backup.yaml");
+        assertNamesThisVersion("backend/distribution/docker/Dockerfile");
     }
 
     @ParameterizedTest

@@ -20,9 +20,7 @@ import java.util.List;
  */
 @Timeout(300)
 final class PostgresPrivilegesIT {
-    private static final Path FILES =
-            Path.of(System.getProperty("basedir", "."))
-                    .resolve("../src/test/resources/io/nextval/server/golden");
+    private static final Path FILES = GoldenRunner.DIRECTORY;
 
     @Test
     void tableSaysWhatPostgresDoesUnlessItSaysThatItDiffers() throws IOException, SQLException {

@@ -2,6 +2,8 @@ package io.nextval.numbering;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.testkit.SourceTree;
+
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,8 +21,8 @@ final class KeyedPathTest {
     void doesNotDependOnTheInference(String subpackage) throws IOException {
         Path sources =
                 Path.of(
-                        System.getProperty("basedir", "."),
-                        "../jdbc-driver/src/main/java/io/nextval/numbering",
+                        SourceTree.ROOT.toString(),
+                        "jdbc-driver/src/main/java/io/nextval/numbering",
                         subpackage);
         try (Stream<Path> files = Files.list(sources)) {
             assertThat(files.filter(Files::isRegularFile))

@@ -13,13 +13,14 @@ import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 
+import io.nextval.testkit.SourceTree;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -421,8 +422,16 @@ final class ArchitectureTest {
         JavaClasses tests =
                 new ClassFileImporter()
                         .importPaths(
-                                Stream.of(".", "state-machine", "server", "cli", "testkit")
-                                        .map(module -> Path.of(module, "target", "test-classes"))
+                                Stream.of(
+                                                "tests/system",
+                                                "state-machine",
+                                                "server",
+                                                "cli",
+                                                "tests/testkit")
+                                        .map(
+                                                module ->
+                                                        SourceTree.BACKEND.resolve(
+                                                                module + "/target/test-classes"))
                                         .filter(Files::exists)
                                         .toList());
         noClasses().should().callMethod(Thread.class, "sleep", long.class).check(tests);

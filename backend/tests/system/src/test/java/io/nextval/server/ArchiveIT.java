@@ -3,6 +3,7 @@ package io.nextval.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.config.ServerVersion;
+import io.nextval.testkit.SourceTree;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -23,8 +24,6 @@ import java.util.stream.Stream;
 /** What a user finds in the unpacked archive. {@code .ci/outside} builds projects with it. */
 @Timeout(120)
 final class ArchiveIT {
-    private static final Path BACKEND =
-            Path.of(System.getProperty("basedir", ".")).toAbsolutePath().normalize();
     private static final String VERSION = ServerVersion.current();
     private static final String NAME = "nextval-" + VERSION;
 
@@ -32,7 +31,10 @@ final class ArchiveIT {
 
     @BeforeAll
     static void unpack() throws IOException, InterruptedException {
-        shell(directory, "tar -xzf \"$1\"", BACKEND.resolve("target/" + NAME + ".tar.gz"));
+        shell(
+                directory,
+                "tar -xzf \"$1\"",
+                SourceTree.DISTRIBUTION.resolve("target/" + NAME + ".tar.gz"));
     }
 
     private static Path home() {
@@ -50,7 +52,7 @@ final class ArchiveIT {
 
     @Test
     void hasTheFilesForDockerAndKubernetes() throws IOException {
-        for (Path source : list(BACKEND.resolve("docker"))) {
+        for (Path source : list(SourceTree.DOCKER)) {
             assertThat(home().resolve("docker").resolve(source.getFileName()))
                     .hasSameBinaryContentAs(source);
         }
@@ -59,7 +61,7 @@ final class ArchiveIT {
         for (String page :
                 List.of("operate/containers.md", "develop/testing.md", "operate/backup.md")) {
             assertThat(Files.readString(home().resolve("docs").resolve(page)))
-                    .doesNotContain("backend/docker");
+                    .doesNotContain("backend/distribution/docker");
         }
     }
 
@@ -118,15 +120,16 @@ final class ArchiveIT {
             throws IOException, InterruptedException {
         String script =
                 """
-                mkdir -p backend/bin backend/target .mvn sql jdbc-driver
+                mkdir -p backend/bin backend/distribution/target .mvn sql jdbc-driver
                 cp "$1/bin/nextval" backend/bin
                 cp "$1/../pom.xml" "$1/../LICENSE" .
-                ln -s "$2" backend/target
-                touch "backend/target/$(basename "$2").tar.gz"
+                ln -s "$2" backend/distribution/target
+                touch "backend/distribution/target/$(basename "$2").tar.gz"
                 CDPATH=. backend/bin/nextval version
                 """;
 
-        assertThat(shell(tree, script, BACKEND, home())).startsWith("nextval " + VERSION);
+        assertThat(shell(tree, script, SourceTree.BACKEND, home()))
+                .startsWith("nextval " + VERSION);
     }
 
     private static String shell(Path in, String script, Path... arguments)

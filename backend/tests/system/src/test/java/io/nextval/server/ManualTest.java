@@ -3,6 +3,7 @@ package io.nextval.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.config.ServerVersion;
+import io.nextval.testkit.SourceTree;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -20,8 +21,7 @@ import java.util.stream.Stream;
 /** Checks the manual's links, its index, and the versions and class names that it quotes. */
 @Timeout(60)
 final class ManualTest {
-    private static final Path ROOT =
-            Path.of(System.getProperty("basedir", ".")).toAbsolutePath().resolve("..").normalize();
+    private static final Path ROOT = SourceTree.ROOT;
     private static final Path DOCS = ROOT.resolve("docs");
     private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```");
     private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)\\s]+)\\)");
@@ -42,12 +42,13 @@ final class ManualTest {
             List.of(
                     "sql",
                     "jdbc-driver",
-                    "backend",
+                    "backend/tests/system",
+                    "backend/distribution",
                     "backend/state-machine",
                     "backend/server",
                     "backend/cli",
-                    "backend/testkit",
-                    "backend/interop-tests",
+                    "backend/tests/testkit",
+                    "backend/tests/interop",
                     "jdbc-driver/tests/frameworks");
 
     /** The addresses that released messages and configuration files cite. */

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Driver;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
 
 /**
  * The server distribution that the tests run: the directory in the system property {@code
- * nextval.distribution}, else the one that the build left in this module's target directory.
+ * nextval.distribution}, else the one that the build has left.
  */
 public final class Distribution {
     private static final String PROPERTY = "nextval.distribution";
@@ -195,23 +196,13 @@ public final class Distribution {
     }
 
     private static Path built() {
-        for (Path target : List.of(Path.of("target"), Path.of("backend", "target"))) {
-            if (!Files.isDirectory(target)) {
-                continue;
-            }
-            try (Stream<Path> files = Files.list(target)) {
-                List<Path> found =
-                        files.filter(file -> file.getFileName().toString().startsWith("nextval-"))
-                                .filter(file -> Files.isDirectory(file.resolve("lib")))
-                                .sorted()
-                                .toList();
-                if (!found.isEmpty()) {
-                    return found.get(found.size() - 1);
-                }
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+        Path target = SourceTree.DISTRIBUTION.resolve("target");
+        try (Stream<Path> files = Files.list(target)) {
+            return files.filter(file -> Files.isDirectory(file.resolve("lib")))
+                    .max(Comparator.naturalOrder())
+                    .orElse(target);
+        } catch (IOException e) {
+            throw new UncheckedIOException("`mvn package` makes a distribution in " + target, e);
         }
-        return Path.of("target", "nextval");
     }
 }

@@ -1,4 +1,4 @@
-/** The comparison with other systems that {@code backend/benchmarks/run} starts. */
+/** The comparison with other systems that {@code backend/tests/benchmarks/run} starts. */
 @NullMarked
 package io.nextval.benchmarks.comparison;
 

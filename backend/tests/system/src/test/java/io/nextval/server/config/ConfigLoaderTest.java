@@ -7,6 +7,8 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 
+import io.nextval.testkit.SourceTree;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -320,7 +322,7 @@ final class ConfigLoaderTest {
     /** The image's settings accept clients from any address, but do not expose the Raft port. */
     @Test
     void aSingleNodeInAContainerIsOpenToClientsOnly() {
-        Path file = Path.of(System.getProperty("basedir", "."), "docker/container.properties");
+        Path file = SourceTree.DOCKER.resolve("container.properties");
         Map<String, String> environment = Map.of("NEXTVAL_CONFIG", file.toString());
         NodeConfig config = ConfigLoader.load(Map.of(), environment);
         assertThat(config.listen()).hasToString("0.0.0.0:7650");

@@ -2,6 +2,8 @@ package io.nextval.server.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.testkit.SourceTree;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -15,17 +17,16 @@ import java.nio.file.Path;
  */
 @Timeout(30)
 final class ConfigurationDocTest {
-    private static final Path MODULE = Path.of(System.getProperty("basedir", "."));
 
     @Test
     void docsPageListsEverySetting() throws IOException {
-        check(MODULE.resolve("../docs/reference/configuration.md"), ConfigurationDoc.page());
+        check(SourceTree.DOCS.resolve("reference/configuration.md"), ConfigurationDoc.page());
     }
 
     @Test
     void distributionHasAPropertiesFileWithEveryDefault() throws IOException {
         check(
-                MODULE.resolve("src/main/assembly/conf/nextval.properties"),
+                SourceTree.ASSEMBLY.resolve("conf/nextval.properties"),
                 ConfigurationDoc.propertiesFile());
     }
 

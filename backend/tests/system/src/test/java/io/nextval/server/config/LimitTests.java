@@ -1,5 +1,7 @@
 package io.nextval.server.config;
 
+import io.nextval.testkit.SourceTree;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,7 +12,7 @@ import java.util.stream.Stream;
 final class LimitTests {
     private static final List<String> DIRECTORIES =
             List.of(
-                    "src/test",
+                    "tests/system/src/test",
                     "server/src/test",
                     "state-machine/src/test",
                     "../sql/src/test/java/io/nextval/sql");
@@ -107,9 +109,8 @@ final class LimitTests {
         int dot = test.indexOf('.');
         String file = test.substring(0, dot) + ".java";
         String method = "    void " + test.substring(dot + 1) + "(";
-        Path module = Path.of(System.getProperty("basedir", "."));
         for (String directory : DIRECTORIES) {
-            try (Stream<Path> files = Files.walk(module.resolve(directory))) {
+            try (Stream<Path> files = Files.walk(SourceTree.BACKEND.resolve(directory))) {
                 for (Path found : files.filter(path -> path.endsWith(file)).toList()) {
                     if (Files.readString(found).contains(method)) {
                         return true;

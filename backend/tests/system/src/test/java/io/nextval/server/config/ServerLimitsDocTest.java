@@ -6,6 +6,7 @@ import io.nextval.client.ClientLimits;
 import io.nextval.server.command.CommandLimits;
 import io.nextval.server.state.value.StateLimits;
 import io.nextval.sql.SqlLimits;
+import io.nextval.testkit.SourceTree;
 import io.nextval.wire.WireLimits;
 
 import org.junit.jupiter.api.Test;
@@ -23,8 +24,7 @@ import java.util.Locale;
  */
 @Timeout(30)
 final class ServerLimitsDocTest {
-    private static final Path PAGE =
-            Path.of(System.getProperty("basedir", ".")).resolve("../docs/reference/limits.md");
+    private static final Path PAGE = SourceTree.DOCS.resolve("reference/limits.md");
     private static final String BEGIN = "<!-- limits -->\n";
     private static final String END = "<!-- end of limits -->";
 

@@ -7,6 +7,7 @@ import io.nextval.server.state.accounts.Summaries;
 import io.nextval.server.state.memory.HeapBytes;
 import io.nextval.server.state.memory.MemoryBudget;
 import io.nextval.server.state.view.Account;
+import io.nextval.testkit.SourceTree;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -26,8 +27,7 @@ import java.util.function.Function;
  */
 @Timeout(60)
 class SizingDocTest {
-    private static final Path MODULE = Path.of(System.getProperty("basedir", "."));
-    private static final Path PAGE = MODULE.resolve("../docs/operate/sizing.md");
+    private static final Path PAGE = SourceTree.DOCS.resolve("operate/sizing.md");
     private static final List<Long> HEAPS_MIB = List.of(384L, 512L, 1_024L, 2_048L, 4_096L);
     private static final int GROUPS = 2;
     private static final int NAME_CHARS = 20;
@@ -130,7 +130,7 @@ class SizingDocTest {
         Process java =
                 new ProcessBuilder(
                                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "@" + MODULE.resolve("src/main/assembly/conf/server.jvm.options"),
+                                "@" + SourceTree.ASSEMBLY.resolve("conf/server.jvm.options"),
                                 option,
                                 "-XX:+PrintFlagsFinal",
                                 "-version")

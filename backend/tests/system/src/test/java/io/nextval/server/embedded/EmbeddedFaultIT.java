@@ -3,6 +3,7 @@ package io.nextval.server.embedded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.testkit.ClientProcess;
+import io.nextval.testkit.SourceTree;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -90,7 +91,7 @@ class EmbeddedFaultIT {
     @Test
     void theDocumentedOptionLeavesNoWarningOfTheJvm() throws IOException, InterruptedException {
         String option = "--sun-misc-unsafe-memory-access=allow";
-        assertThat(Path.of(System.getProperty("basedir", "."), "../docs/develop/testing.md"))
+        assertThat(SourceTree.DOCS.resolve("develop/testing.md"))
                 .content(StandardCharsets.UTF_8)
                 .contains(option);
         Path output = directory.resolve("output");

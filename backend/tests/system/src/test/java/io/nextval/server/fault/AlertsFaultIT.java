@@ -16,6 +16,7 @@ import io.nextval.testkit.FaultyMachine;
 import io.nextval.testkit.NodeAddress;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.SmallDisk;
+import io.nextval.testkit.SourceTree;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.SteadyCaller;
 import io.nextval.testkit.TestCluster;
@@ -50,8 +51,7 @@ import java.util.stream.Collectors;
 @Tag("thorough")
 class AlertsFaultIT {
     private static final Path RULES =
-            Path.of(System.getProperty("basedir", "."))
-                    .resolve("src/main/assembly/conf/prometheus/nextval.rules.yml");
+            SourceTree.ASSEMBLY.resolve("conf/prometheus/nextval.rules.yml");
     private static final String PAGES_NODES = "'db1:7652', 'db2:7652', 'db3:7652'";
     private static final Set<String> OF_ONE_NODE =
             Set.of(

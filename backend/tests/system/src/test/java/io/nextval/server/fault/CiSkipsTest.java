@@ -2,6 +2,8 @@ package io.nextval.server.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.testkit.SourceTree;
+
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,9 +28,9 @@ import java.util.stream.Stream;
 @Tag("thorough")
 @Tag("nightly")
 class CiSkipsTest {
-    private static final Path ROOT = OperatingPage.DOCS.resolve("..").toAbsolutePath().normalize();
+    private static final Path ROOT = SourceTree.ROOT;
     private static final Path SAMPLES =
-            ROOT.resolve("backend/src/test/resources/skipped-test-samples");
+            ROOT.resolve("backend/tests/system/src/test/resources/skipped-test-samples");
     private static final String REPORTS = "module/target/failsafe-reports";
     private static final String UNLISTED = "=== SKIPPED, NOT ALLOWED: ";
 

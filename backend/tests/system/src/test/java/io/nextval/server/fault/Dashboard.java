@@ -1,5 +1,7 @@
 package io.nextval.server.fault;
 
+import io.nextval.testkit.SourceTree;
+
 import org.yaml.snakeyaml.Yaml;
 
 import java.io.IOException;
@@ -11,9 +13,7 @@ import java.util.Objects;
 
 /** The Prometheus queries of the shipped Grafana dashboard. */
 final class Dashboard {
-    private static final Path FILE =
-            Path.of(System.getProperty("basedir", "."))
-                    .resolve("src/main/assembly/conf/grafana/nextval.json");
+    private static final Path FILE = SourceTree.ASSEMBLY.resolve("conf/grafana/nextval.json");
 
     private Dashboard() {}
 

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.nextval.testkit.NextvalScript;
 import io.nextval.testkit.NodeAddress;
+import io.nextval.testkit.SourceTree;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,8 +22,7 @@ import java.util.List;
 @Timeout(300)
 @Tag("thorough")
 class DocumentedTlsFaultIT {
-    private static final Path PAGE =
-            Path.of(System.getProperty("basedir", ".")).resolve("../docs/operate/tls.md");
+    private static final Path PAGE = SourceTree.DOCS.resolve("operate/tls.md");
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String PORT = "7650";
 

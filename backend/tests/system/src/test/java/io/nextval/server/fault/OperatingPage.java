@@ -2,6 +2,8 @@ package io.nextval.server.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.testkit.SourceTree;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +22,7 @@ import java.util.stream.Stream;
  * {@code run NAME} for machines, or {@code kubernetes NAME}.
  */
 public final class OperatingPage {
-    public static final Path DOCS = Path.of(System.getProperty("basedir", ".")).resolve("../docs");
+    public static final Path DOCS = SourceTree.DOCS;
 
     private static final Pattern BLOCK =
             Pattern.compile("(?:<!-- (run|kubernetes) (\\w+) -->\n)?```\\w+\n(?s:(.*?))```");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.nextval.server.config.StartupException;
+import io.nextval.testkit.SourceTree;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -22,8 +23,7 @@ import java.util.stream.Stream;
 /** Checks the log messages that the manual quotes, and the systemd unit that it installs. */
 @Timeout(60)
 final class OperatingPageTest {
-    private static final Path MODULE = OperatingPage.DOCS.resolve("../backend");
-    private static final Path UNIT = MODULE.resolve("src/main/assembly/conf/nextval.service");
+    private static final Path UNIT = SourceTree.ASSEMBLY.resolve("conf/nextval.service");
     private static final Pattern MESSAGE = Pattern.compile("(?m)^\\| `([^`]+)` \\|");
     private static final Pattern JOINED = Pattern.compile("\"\\s*\\+\\s*\"");
 
@@ -47,7 +47,8 @@ final class OperatingPageTest {
                         .toList();
         StringBuilder sources = new StringBuilder();
         for (String module : List.of("state-machine", "server", "cli")) {
-            try (Stream<Path> files = Files.walk(MODULE.resolve(module + "/src/main/java"))) {
+            try (Stream<Path> files =
+                    Files.walk(SourceTree.BACKEND.resolve(module + "/src/main/java"))) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
                     sources.append(JOINED.matcher(Files.readString(file)).replaceAll(""));
                 }

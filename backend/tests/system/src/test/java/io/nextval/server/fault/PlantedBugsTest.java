@@ -2,6 +2,8 @@ package io.nextval.server.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.testkit.SourceTree;
+
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -17,11 +19,11 @@ import java.util.stream.Stream;
 /** The planted bugs still apply to the sources, so planted-bugs.sh can run them. */
 @Timeout(60)
 class PlantedBugsTest {
-    private static final Path ROOT = OperatingPage.DOCS.resolve("..").toAbsolutePath().normalize();
+    private static final Path ROOT = SourceTree.ROOT;
     private static final String TEST = "Test: ";
 
     static List<Path> patches() throws IOException {
-        try (Stream<Path> files = Files.list(ROOT.resolve("backend/src/test/planted-bugs"))) {
+        try (Stream<Path> files = Files.list(ROOT.resolve("backend/tests/planted-bugs"))) {
             return files.filter(file -> file.toString().endsWith(".patch")).sorted().toList();
         }
     }
@@ -49,7 +51,7 @@ class PlantedBugsTest {
         List<Path> declaring = new ArrayList<>();
         for (String module :
                 List.of(
-                        "backend",
+                        "backend/tests/system",
                         "backend/state-machine",
                         "backend/server",
                         "backend/cli",

@@ -2,6 +2,8 @@ package io.nextval.server.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.testkit.SourceTree;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,7 +26,7 @@ import java.util.stream.Stream;
  */
 @Timeout(30)
 class TiersTest {
-    private static final Path ROOT = OperatingPage.DOCS.resolve("..").toAbsolutePath().normalize();
+    private static final Path ROOT = SourceTree.ROOT;
     private static final Pattern NAME =
             Pattern.compile("\\b([A-Z]\\w+(?:Test|IT|Soak|Bench))#(\\w+)");
 
@@ -44,7 +46,7 @@ class TiersTest {
 
     @Test
     void theFirstTierRunsTheTestOfEveryPlantedBug() throws IOException {
-        assertThat(outsideTheFirstTier(ROOT, read("backend/src/test/planted-bugs"))).isEmpty();
+        assertThat(outsideTheFirstTier(ROOT, read("backend/tests/planted-bugs"))).isEmpty();
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.nextval.server.golden;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.sql.SqlState;
+import io.nextval.testkit.SourceTree;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
  */
 @Timeout(30)
 class DocumentedErrorsTest {
-    private static final Path ROOT = Path.of(System.getProperty("basedir", ".")).resolve("..");
+    private static final Path ROOT = SourceTree.ROOT;
 
     /** A string literal of five digits or capitals, with at least one digit. */
     private static final Pattern LITERAL = Pattern.compile("\"((?=[A-Z]*\\d)[0-9A-Z]{5})\"");

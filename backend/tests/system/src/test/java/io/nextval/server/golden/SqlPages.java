@@ -1,8 +1,9 @@
 package io.nextval.server.golden;
 
+import io.nextval.testkit.SourceTree;
+
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 
 /** The pages of the SQL reference that have examples. */
@@ -23,7 +24,6 @@ public final class SqlPages {
     private SqlPages() {}
 
     public static String read(String name) throws IOException {
-        return Files.readString(
-                Path.of(System.getProperty("basedir", "."), "../docs/reference", name + ".md"));
+        return Files.readString(SourceTree.DOCS.resolve("reference/" + name + ".md"));
     }
 }

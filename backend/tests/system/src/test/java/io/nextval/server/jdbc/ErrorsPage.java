@@ -2,6 +2,8 @@ package io.nextval.server.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.testkit.SourceTree;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,8 +14,7 @@ import java.util.function.Predicate;
 
 /** The table of errors of {@code docs/develop/jdbc-errors.md}. */
 final class ErrorsPage {
-    private static final Path PAGE =
-            Path.of(System.getProperty("basedir", ".")).resolve("../docs/develop/jdbc-errors.md");
+    private static final Path PAGE = SourceTree.DOCS.resolve("develop/jdbc-errors.md");
     private static final String HEAD = "| situation | exception | SQLSTATE | HikariCP |";
 
     /** A row: the situation, the exception class, the SQLSTATEs, and the pool's reaction. */

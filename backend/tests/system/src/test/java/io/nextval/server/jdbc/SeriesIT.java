@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.nextval.jdbc.SqlErrorDetail;
+import io.nextval.testkit.SourceTree;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -15,7 +16,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -117,8 +117,7 @@ class SeriesIT {
     }
 
     private static List<String> sqlBlocks(String name) throws IOException {
-        String page =
-                Files.readString(Path.of(System.getProperty("basedir"), "../docs/" + name + ".md"));
+        String page = Files.readString(SourceTree.DOCS.resolve("" + name + ".md"));
         Matcher blocks = Pattern.compile("```sql\n(.*?)```", Pattern.DOTALL).matcher(page);
         return blocks.results().map(block -> block.group(1)).toList();
     }

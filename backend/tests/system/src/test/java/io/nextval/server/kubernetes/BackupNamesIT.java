@@ -2,6 +2,7 @@ package io.nextval.server.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.testkit.SourceTree;
 import io.nextval.timeouts.Timeouts;
 
 import org.junit.jupiter.api.Test;
@@ -42,7 +43,7 @@ final class BackupNamesIT {
 
     private List<String> run(String script) throws Exception {
         Path output = root.resolve("output");
-        Path backup = Pod.DOCKER.resolve("../src/main/assembly/bin/nextval-backup");
+        Path backup = SourceTree.ASSEMBLY.resolve("bin/nextval-backup");
         Process process =
                 new ProcessBuilder(
                                 "sh",

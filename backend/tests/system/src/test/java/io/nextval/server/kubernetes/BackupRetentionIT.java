@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.nextval.testkit.Distribution;
+import io.nextval.testkit.SourceTree;
 import io.nextval.timeouts.Timeouts;
 
 import org.junit.jupiter.api.BeforeEach;
@@ -47,7 +48,7 @@ final class BackupRetentionIT {
     void install() throws IOException {
         Path bin = Files.createDirectory(root.resolve("bin"));
         Files.copy(
-                Pod.DOCKER.resolve("../src/main/assembly/bin/nextval-backup"),
+                SourceTree.ASSEMBLY.resolve("bin/nextval-backup"),
                 bin.resolve("nextval-backup"),
                 StandardCopyOption.COPY_ATTRIBUTES);
         Files.createSymbolicLink(

@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** The settings in backend/docker/kubernetes.yaml are valid for a node. */
+/** The settings in backend/distribution/docker/kubernetes.yaml are valid for a node. */
 @Timeout(30)
 final class ManifestTest {
     private static final String DOMAIN = ".nextval-nodes.default.svc.cluster.local";

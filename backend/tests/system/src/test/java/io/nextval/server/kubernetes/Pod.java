@@ -1,10 +1,10 @@
 package io.nextval.server.kubernetes;
 
-import io.nextval.server.fault.OperatingPage;
 import io.nextval.testkit.Distribution;
 import io.nextval.testkit.FreePorts;
 import io.nextval.testkit.Health;
 import io.nextval.testkit.Leftovers;
+import io.nextval.testkit.SourceTree;
 
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 
 /** The process of a pod, with the settings of the image and the variables of its manifest. */
 final class Pod {
-    static final Path DOCKER = OperatingPage.DOCS.resolve("../backend/docker");
+    static final Path DOCKER = SourceTree.DOCKER;
     static final int CLIENT_PORT = FreePorts.next();
 
     private static final Map<String, String> PORTS =

@@ -11,6 +11,7 @@ import io.nextval.server.config.SecurityConfig;
 import io.nextval.server.config.TlsConfig;
 import io.nextval.server.node.Node;
 import io.nextval.testkit.Distribution;
+import io.nextval.testkit.SourceTree;
 import io.nextval.timeouts.Timeouts;
 
 import org.junit.jupiter.api.BeforeEach;
@@ -45,7 +46,7 @@ import java.util.zip.GZIPInputStream;
 @Tag("thorough")
 final class ScheduledBackupIT {
     private static final HostPort ANY = new HostPort("127.0.0.1", 0);
-    private static final Path ASSEMBLY = Pod.DOCKER.resolve("../src/main/assembly");
+    private static final Path ASSEMBLY = SourceTree.ASSEMBLY;
     private static final Path UNIT = ASSEMBLY.resolve("conf/nextval-backup.service");
     private static final String OLD = "nextval-20200101T000000Z.sql";
     private static final String LATER = "nextval-29990101T000000Z.sql";

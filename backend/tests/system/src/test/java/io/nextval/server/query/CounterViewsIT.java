@@ -8,6 +8,7 @@ import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;
 import io.nextval.server.node.Node;
+import io.nextval.testkit.SourceTree;
 import io.nextval.testkit.Sql;
 
 import org.junit.jupiter.api.AfterAll;
@@ -39,8 +40,7 @@ import java.util.regex.Pattern;
 @Timeout(120)
 final class CounterViewsIT {
     private static final HostPort ANY = new HostPort("127.0.0.1", 0);
-    private static final Path MANUAL =
-            Path.of(System.getProperty("basedir", "."), "../docs/operate/audit.md");
+    private static final Path MANUAL = SourceTree.DOCS.resolve("operate/audit.md");
     private static final String OPTIONS =
             "WITH SERIES PER YEAR STARTING MONTH 4 TIME ZONE 'Asia/Kolkata' FORMAT 'it''s {YY}/{MM}/{N:3}'";
 

@@ -1,5 +1,7 @@
 package io.nextval.testkit.golden;
 
+import io.nextval.testkit.SourceTree;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -20,8 +22,7 @@ import java.util.stream.Stream;
 /** Runs golden files against a server. Used by one thread, the test's. */
 public final class GoldenRunner {
     public static final Path DIRECTORY =
-            Path.of(System.getProperty("basedir", "."))
-                    .resolve("src/test/resources/io/nextval/server/golden");
+            SourceTree.BACKEND.resolve("tests/system/src/test/resources/io/nextval/server/golden");
 
     /** Identifies the notice about a previously dropped sequence. */
     private static final String DROPPED = "but a dropped sequence of this name";

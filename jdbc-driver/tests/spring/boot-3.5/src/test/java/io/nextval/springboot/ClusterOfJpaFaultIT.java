@@ -156,7 +156,7 @@ final class ClusterOfJpaFaultIT {
         Path rules =
                 Path.of(
                         System.getProperty("basedir", ""),
-                        "../../../../backend/src/main/assembly/conf/prometheus/nextval.rules.yml");
+                        "../../../../backend/distribution/src/main/assembly/conf/prometheus/nextval.rules.yml");
         assertThat(
                         Pattern.compile("nextval_(documents|numbering)_\\w+")
                                 .matcher(Files.readString(rules))

@@ -3,6 +3,7 @@ package io.nextval.server.cli.importing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.nextval.testkit.SourceTree;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
 import org.junit.jupiter.api.AfterAll;
@@ -94,9 +95,7 @@ final class PostgresImportIT {
                             + ")",
                     "SELECT settle('audited.inv', " + key + ")");
         }
-        String manual =
-                Files.readString(
-                        Path.of(System.getProperty("basedir", ""), "../../docs/operate/audit.md"));
+        String manual = Files.readString(SourceTree.DOCS.resolve("operate/audit.md"));
         int start = manual.indexOf("WITH terms AS");
         String database = from + "&currentSchema=audited";
         List<String> computed =

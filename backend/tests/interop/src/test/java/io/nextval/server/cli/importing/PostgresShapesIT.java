@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;
 import io.nextval.server.node.Node;
+import io.nextval.testkit.SourceTree;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
 import org.junit.jupiter.api.AfterAll;
@@ -29,8 +30,7 @@ import java.util.regex.Pattern;
 @Timeout(240)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class PostgresShapesIT {
-    private static final Path PAGE =
-            Path.of(System.getProperty("basedir", ""), "../../docs/operate/migrate.md");
+    private static final Path PAGE = SourceTree.DOCS.resolve("operate/migrate.md");
 
     private static final HostPort ANY = new HostPort("127.0.0.1", 0);
 

@@ -3,6 +3,8 @@ package io.nextval.server.cli.importing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nextval.testkit.SourceTree;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,8 +24,7 @@ import java.util.regex.Pattern;
 @Timeout(120)
 final class WrongInputIT {
     private static final String TO = "jdbc:nextval:mem:import-wrong";
-    private static final Path PAGE =
-            Path.of(System.getProperty("basedir", ""), "../../docs/operate/migrate.md");
+    private static final Path PAGE = SourceTree.DOCS.resolve("operate/migrate.md");
 
     @ParameterizedTest
     @CsvSource(

@@ -86,7 +86,7 @@ final class NumberServiceIT {
 
             assertThat(copy.get("/health/live")).startsWith("200");
             String check =
-                    "NEXTVAL_HTTP=%s sh '%s/backend/docker/healthcheck' /health/ready"
+                    "NEXTVAL_HTTP=%s sh '%s/backend/distribution/docker/healthcheck' /health/ready"
                             .formatted(copy.address(), Shop.ROOT.toAbsolutePath());
             eventually(() -> assertThat(shell(check).code()).isZero());
             String manual = Files.readString(Shop.ROOT.resolve("docs/operate/number-service.md"));
@@ -208,7 +208,7 @@ final class NumberServiceIT {
                 servers.directory().resolve("nextval-number.service"),
                 Files.readString(
                                 Shop.ROOT.resolve(
-                                        "backend/src/main/assembly/conf/nextval-number.service"))
+                                        "backend/distribution/src/main/assembly/conf/nextval-number.service"))
                         .replace("/opt/nextval", Distribution.find().directory().toString()));
         Shop.Outcome outcome = shell("systemd-analyze --man=no verify ./nextval-number.service");
         assertThat(outcome.code()).as(outcome.text()).isZero();

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.nextval.server.fixtures.Prometheus;
 import io.nextval.server.fixtures.Prometheus.Alert;
+import io.nextval.testkit.SourceTree;
 import io.nextval.testkit.Sql;
 import io.nextval.timeouts.Timeouts;
 
@@ -34,7 +35,7 @@ import java.util.stream.Stream;
  */
 @Timeout(300)
 final class NumberingAlertsIT {
-    private static final Path CONF = Shop.ROOT.resolve("backend/src/main/assembly/conf");
+    private static final Path CONF = SourceTree.ASSEMBLY.resolve("conf");
     private static final Path RULES = CONF.resolve("prometheus/nextval.rules.yml");
     private static final Path DASHBOARD = CONF.resolve("grafana/nextval.json");
     private static final String DOWN = "NextvalNumberingDown";

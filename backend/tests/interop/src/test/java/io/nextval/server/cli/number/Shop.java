@@ -2,6 +2,7 @@ package io.nextval.server.cli.number;
 
 import io.nextval.server.cli.Launcher;
 import io.nextval.server.cli.terminal.Streams;
+import io.nextval.testkit.SourceTree;
 import io.nextval.testkit.Sql;
 
 import java.io.BufferedReader;
@@ -17,9 +18,9 @@ import java.util.List;
 
 /** A database with a table of invoices, a sequence with the database's name, and a table file. */
 record Shop(Servers servers, String name, Path file) {
-    static final Path ROOT = Path.of(System.getProperty("basedir", ""), "../..").normalize();
+    static final Path ROOT = SourceTree.ROOT;
     static final Path FILES =
-            ROOT.resolve("backend/interop-tests/src/test/resources/io/nextval/server/cli/number");
+            ROOT.resolve("backend/tests/interop/src/test/resources/io/nextval/server/cli/number");
 
     /** What a command has printed. */
     record Outcome(int code, String text) {}

@@ -8,6 +8,7 @@ import io.nextval.server.config.Auth;
 import io.nextval.server.config.SecurityConfig;
 import io.nextval.server.config.TlsConfig;
 import io.nextval.testkit.FreePorts;
+import io.nextval.testkit.SourceTree;
 import io.nextval.timeouts.Timeouts;
 
 import org.jspecify.annotations.Nullable;
@@ -41,7 +42,7 @@ import java.util.concurrent.TimeUnit;
 @Timeout(180)
 @Tag("nightly")
 final class ClientsIT {
-    private static final Path DOC = Path.of("../../docs/develop/postgres.md");
+    private static final Path DOC = SourceTree.DOCS.resolve("develop/postgres.md");
     private static final String TABLE = "<!-- clients -->\n";
     private static final List<String> CHECKS =
             List.of(

@@ -11,6 +11,7 @@ import static io.nextval.server.endpoint.postgres.Message.query;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.config.SecurityConfig;
+import io.nextval.testkit.SourceTree;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
 import org.junit.jupiter.api.AfterAll;
@@ -327,7 +328,8 @@ final class ProtocolComparisonIT {
                                 SYNC,
                                 query("SELECT nextval('t')")));
         String manual =
-                Files.readString(Path.of("../../docs/develop/postgres.md")).replaceAll("\\s+", " ");
+                Files.readString(SourceTree.DOCS.resolve("develop/postgres.md"))
+                        .replaceAll("\\s+", " ");
         for (Map.Entry<String, List<Message>> difference : intended.entrySet()) {
             assertThat(answers(node.port(), difference.getValue()))
                     .isNotEqualTo(answers(postgres.getPort(), difference.getValue()));

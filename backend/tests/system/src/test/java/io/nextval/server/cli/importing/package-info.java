@@ -1,4 +1,4 @@
-/** Tests of what {@code nextval import} computes; backend/interop-tests has those on databases. */
+/** Tests of what {@code nextval import} computes; backend/tests/interop has those on databases. */
 @NullMarked
 package io.nextval.server.cli.importing;
 

@@ -1,5 +1,6 @@
 package io.nextval.server.endpoint.binary;
 
+import io.nextval.testkit.SourceTree;
 import io.nextval.wire.FrameType;
 
 import java.io.IOException;
@@ -12,7 +13,7 @@ import java.util.List;
 /** One frame of the driver's frames.golden: its name, its fields as text, its bytes in hex. */
 record GoldenFrame(String name, String text, String hex) {
     private static final Path FILE =
-            Path.of("../jdbc-driver/src/test/resources/io/nextval/wire/frames.golden");
+            SourceTree.ROOT.resolve("jdbc-driver/src/test/resources/io/nextval/wire/frames.golden");
     private static final int TYPE_AT = 4;
 
     /** The frames that clients send. */

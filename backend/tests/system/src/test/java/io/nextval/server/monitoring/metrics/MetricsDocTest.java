@@ -2,6 +2,8 @@ package io.nextval.server.monitoring.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.testkit.SourceTree;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -18,8 +20,7 @@ import java.util.stream.Stream;
  */
 @Timeout(30)
 class MetricsDocTest {
-    private static final Path PAGE =
-            Path.of(System.getProperty("basedir", ".")).resolve("../docs/reference/metrics.md");
+    private static final Path PAGE = SourceTree.DOCS.resolve("reference/metrics.md");
     private static final String HEADER =
             "| Name | Type | Labels | Description |\n|---|---|---|---|\n";
 

@@ -14,6 +14,7 @@ import io.nextval.server.config.NodeConfig;
 import io.nextval.server.config.SecurityConfig;
 import io.nextval.server.config.TlsConfig;
 import io.nextval.server.node.Node;
+import io.nextval.testkit.SourceTree;
 import io.nextval.testkit.Sql;
 import io.nextval.timeouts.Timeouts;
 
@@ -46,7 +47,7 @@ import java.util.stream.Stream;
  */
 @Timeout(240)
 final class DocumentedHttpIT {
-    private static final Path DOCS = Path.of(System.getProperty("basedir", ".")).resolve("../docs");
+    private static final Path DOCS = SourceTree.DOCS;
     private static final HostPort ANY = new HostPort("127.0.0.1", 0);
     private static final String HOST = "http://host:7652";
 
