@@ -1,6 +1,7 @@
 package io.nextval.sql;
 
 import io.nextval.sql.statement.Expression;
+import io.nextval.sql.statement.KeyArgument;
 import io.nextval.sql.statement.NamedArgument;
 
 import org.jspecify.annotations.Nullable;
@@ -62,7 +63,7 @@ public final class CounterArguments {
                     "pass other values as text",
                     0);
         }
-        return KeyText.of(argument, parameters, 0);
+        return KeyArgument.text(argument, parameters, 0);
     }
 
     /**

@@ -141,7 +141,7 @@ public final class ExpressionText {
     }
 
     public static String string(String text) {
-        return "'" + text.replace("'", "''") + "'";
+        return StringLiteral.of(text);
     }
 
     static String sequence(SequenceReference sequence) {

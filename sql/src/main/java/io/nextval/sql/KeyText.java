@@ -1,14 +1,11 @@
 package io.nextval.sql;
 
-import io.nextval.sql.statement.Expression;
-
 import org.jspecify.annotations.Nullable;
 
 import java.io.ByteArrayOutputStream;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -35,53 +32,11 @@ public final class KeyText {
     private KeyText() {}
 
     /**
-     * Returns the key that an argument of {@code number_for} stands for.
+     * Returns the text of a key that has no cast.
      *
-     * @param key a literal or a parameter, with any number of casts
-     * @param parameters the values of the statement's parameters
-     * @param position where errors point to, from 1; 0 for nowhere
-     * @throws SqlException 07001 missing parameter, 22004 null, 22P02 invalid text for a type,
-     *     22003 out of range, 42846 impossible cast, 42883 a type that is no key
+     * @throws SqlException 22004 for null, 42883 for a type that is no key
      */
-    public static String of(Expression key, List<@Nullable Object> parameters, int position)
-            throws SqlException {
-        if (key instanceof Expression.Cast cast) {
-            checkCast(cast, position);
-            return cast(of(cast.operand(), parameters, position), cast.typeName(), position);
-        } else if (key instanceof Expression.Parameter parameter) {
-            if (parameter.index() > parameters.size()) {
-                throw Errors.error(
-                        SqlState.WRONG_PARAMETER_COUNT,
-                        "no value for parameter " + parameter.index(),
-                        "",
-                        position);
-            }
-            return plain(parameters.get(parameter.index() - 1), position);
-        }
-        return plain(((Expression.Literal) key).value(), position);
-    }
-
-    /** Integers, UUIDs and bytes do not convert into each other, as in PostgreSQL. */
-    private static void checkCast(Expression.Cast cast, int position) throws SqlException {
-        String to = cast.typeName();
-        String from =
-                cast.operand() instanceof Expression.Cast inner
-                        ? inner.typeName()
-                        : cast.operand() instanceof Expression.Literal literal
-                                ? literal.typeName()
-                                : "text";
-        boolean viaText = from.equals("text") || to.equals("text");
-        if (!viaText && !from.equals(to) && (isBinary(from) || isBinary(to))) {
-            throw Errors.error(
-                    SqlState.CANNOT_CAST, "cannot cast type " + from + " to " + to, "", position);
-        }
-    }
-
-    private static boolean isBinary(String type) {
-        return type.equals("uuid") || type.equals("bytea");
-    }
-
-    private static String plain(@Nullable Object value, int position) throws SqlException {
+    public static String plain(@Nullable Object value, int position) throws SqlException {
         if (value instanceof String || value instanceof Long) {
             return value.toString();
         } else if (value instanceof BigDecimal number && number.stripTrailingZeros().scale() <= 0) {
@@ -100,7 +55,12 @@ public final class KeyText {
                 position);
     }
 
-    private static String cast(String text, String type, int position) throws SqlException {
+    /**
+     * Returns the text of a key after a cast to a type, such as {@code int8}.
+     *
+     * @throws SqlException 22P02 for an invalid text, 22003 for a value out of range
+     */
+    public static String cast(String text, String type, int position) throws SqlException {
         return switch (type) {
             case "uuid" -> uuid(text, position);
             case "bytea" -> bytea(text, position);

@@ -59,7 +59,7 @@ public record Numbering(
     public record Change(int from, String format) {
         /** The clause of CREATE and ALTER SEQUENCE. */
         public String toSql() {
-            return "FORMAT " + ExpressionText.string(format) + " FROM '" + Days.text(from) + "'";
+            return "FORMAT " + StringLiteral.of(format) + " FROM '" + Days.text(from) + "'";
         }
     }
 
@@ -352,9 +352,9 @@ public record Numbering(
                 if (!earlier.equals(formats.get(later))
                         && FormatOverlap.exists(earlier, formats.get(later), this)) {
                     return "FORMAT "
-                            + ExpressionText.string(formats.get(later))
+                            + StringLiteral.of(formats.get(later))
                             + " could repeat a text of "
-                            + ExpressionText.string(earlier)
+                            + StringLiteral.of(earlier)
                             + ": keep the period's fields in their place, or begin with another letter";
                 }
             }

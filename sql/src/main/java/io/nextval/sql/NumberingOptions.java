@@ -184,12 +184,10 @@ public record NumberingOptions(
             text.append(startDay == 1 ? "" : " DAY " + startDay);
         }
         if (zone != null) {
-            text.append(
-                    zone.isEmpty() ? " NO TIME ZONE" : " TIME ZONE " + ExpressionText.string(zone));
+            text.append(zone.isEmpty() ? " NO TIME ZONE" : " TIME ZONE " + StringLiteral.of(zone));
         }
         if (format != null) {
-            text.append(
-                    format.isEmpty() ? " NO FORMAT" : " FORMAT " + ExpressionText.string(format));
+            text.append(format.isEmpty() ? " NO FORMAT" : " FORMAT " + StringLiteral.of(format));
         }
         changes.forEach(change -> text.append(' ').append(change.toSql()));
         if (datesInOrder != null) {

@@ -4,6 +4,7 @@ import io.nextval.sql.Identifier;
 import io.nextval.sql.KeyText;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.statement.Expression;
+import io.nextval.sql.statement.KeyArgument;
 import io.nextval.sql.text.SourceText;
 
 import org.apache.calcite.sql.SqlCall;
@@ -46,7 +47,7 @@ final class KeyReader {
         if (key != null
                 && value instanceof Expression.Literal literal
                 && (literal.value() instanceof String || literal.value() instanceof Long)) {
-            String unused = KeyText.of(key, List.of(), Positions.of(argument, source));
+            String unused = KeyArgument.text(key, List.of(), Positions.of(argument, source));
             return key;
         }
         if (key == null || value instanceof Expression.Parameter) {

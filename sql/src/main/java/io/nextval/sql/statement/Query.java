@@ -1,10 +1,8 @@
 package io.nextval.sql.statement;
 
-import io.nextval.sql.Parser;
-
 /**
  * A query that needs an engine: it reads tables or views, or computes. It calls no sequence
- * function. {@link Parser#queryTree} gives its tree.
+ * function. {@code Parser.queryTree} gives its tree.
  *
  * @param text the query without comments and semicolon; an offset in it is the same offset in the
  *     statement that it was read from

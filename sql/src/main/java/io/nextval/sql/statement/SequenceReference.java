@@ -1,6 +1,5 @@
 package io.nextval.sql.statement;
 
-import io.nextval.sql.Parser;
 import io.nextval.sql.QualifiedName;
 
 /** Which sequence a function is asked about. */
@@ -10,7 +9,7 @@ public sealed interface SequenceReference {
     record Named(QualifiedName name) implements SequenceReference {}
 
     /**
-     * A parameter names it, as in {@code nextval(?)}; {@link Parser#sequenceName} reads the value.
+     * A parameter names it, as in {@code nextval(?)}; {@code Parser.sequenceName} reads the value.
      *
      * @param parameter 1 for the first {@code ?} of the text
      */

@@ -1,10 +1,9 @@
 package io.nextval.sql.statement;
 
-import io.nextval.sql.Parser;
 import io.nextval.sql.StatementText;
 
 /**
- * One parsed SQL statement. Made by {@link Parser#parse}; immutable, thread-safe.
+ * One parsed SQL statement. Made by {@code Parser.parse}; immutable, thread-safe.
  *
  * <p>{@link #toSql} gives the canonical text: it parses back to an equal statement.
  */

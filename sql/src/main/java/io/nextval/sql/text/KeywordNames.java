@@ -1,7 +1,5 @@
 package io.nextval.sql.text;
 
-import io.nextval.sql.reading.Names;
-
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -13,7 +11,7 @@ import java.util.Set;
  * Finds the keywords of the generated grammar that are names where they stand. The grammar reserves
  * many more words than PostgreSQL, and cannot tell {@code period.nextval} from a period; what is
  * before and after a word can. The places of names are given a letter that no keyword has, so that
- * the grammar reads a name; {@link Names} reads it from the text. An instance handles one query,
+ * the grammar reads a name; {@code Names} reads it from the text. An instance handles one query,
  * and is not thread-safe.
  *
  * <p>A word is a name after a dot and after AS, unless the AS belongs to a cast. Otherwise it must

@@ -4,6 +4,7 @@ import io.nextval.jdbc.functions.value.TypeNames;
 import io.nextval.sql.KeyText;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.statement.Expression;
+import io.nextval.sql.statement.KeyArgument;
 import io.nextval.wire.program.ColumnSource;
 
 import org.jspecify.annotations.Nullable;
@@ -39,7 +40,7 @@ public final class IdempotencyKeys {
     public static String text(
             Expression key, List<@Nullable Object> parameters, ArgumentEvaluator arguments)
             throws SqlException {
-        return KeyText.of(evaluated(key, arguments.of(RepeatedArgument.KEY)), parameters, 0);
+        return KeyArgument.text(evaluated(key, arguments.of(RepeatedArgument.KEY)), parameters, 0);
     }
 
     /** Returns the key with a literal in the place of its computed part. */
