@@ -1,5 +1,6 @@
 package io.nextval.sql;
 
+import io.nextval.sql.error.SqlException;
 import io.nextval.sql.text.Scanner;
 
 import java.util.Locale;

@@ -1,9 +1,13 @@
 package io.nextval.sql;
 
-import io.nextval.sql.reading.Grammar;
-import io.nextval.sql.reading.Names;
-import io.nextval.sql.reading.QueryTree;
+import io.nextval.sql.error.Errors;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.reading.StatementReader;
+import io.nextval.sql.reading.query.Grammar;
+import io.nextval.sql.reading.query.QueryTree;
+import io.nextval.sql.reading.term.Names;
 import io.nextval.sql.statement.Query;
 import io.nextval.sql.statement.Statement;
 import io.nextval.sql.text.SourceText;

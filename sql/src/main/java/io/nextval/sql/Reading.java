@@ -1,5 +1,6 @@
 package io.nextval.sql;
 
+import io.nextval.sql.error.SqlException;
 import io.nextval.sql.statement.Statement;
 
 import org.jspecify.annotations.Nullable;

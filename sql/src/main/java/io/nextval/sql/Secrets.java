@@ -1,5 +1,8 @@
 package io.nextval.sql;
 
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.error.SqlState;
+
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

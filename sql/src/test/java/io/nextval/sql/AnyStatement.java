@@ -1,5 +1,9 @@
 package io.nextval.sql;
 
+import io.nextval.sql.model.DataType;
+import io.nextval.sql.model.Interval;
+import io.nextval.sql.model.QualifiedName;
+import io.nextval.sql.model.SequenceOptions;
 import io.nextval.sql.statement.AddHost;
 import io.nextval.sql.statement.AddOptimizer;
 import io.nextval.sql.statement.AlterSequence;
@@ -13,6 +17,7 @@ import io.nextval.sql.statement.DropSchema;
 import io.nextval.sql.statement.DropSequence;
 import io.nextval.sql.statement.DropUser;
 import io.nextval.sql.statement.Expression;
+import io.nextval.sql.statement.ExpressionText;
 import io.nextval.sql.statement.ForDatabase;
 import io.nextval.sql.statement.Grant;
 import io.nextval.sql.statement.Password;

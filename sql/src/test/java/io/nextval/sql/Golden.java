@@ -1,5 +1,8 @@
 package io.nextval.sql;
 
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.model.Interval;
+import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.sql.statement.CreateSequence;
 import io.nextval.sql.statement.Query;
 import io.nextval.sql.statement.Session;

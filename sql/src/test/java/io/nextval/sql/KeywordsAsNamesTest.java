@@ -3,6 +3,7 @@ package io.nextval.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nextval.sql.error.SqlException;
 import io.nextval.sql.parser.NextvalParserImpl;
 import io.nextval.sql.statement.Query;
 import io.nextval.sql.statement.Statement;

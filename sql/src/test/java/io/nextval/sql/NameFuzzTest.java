@@ -2,6 +2,9 @@ package io.nextval.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.model.QualifiedName;
+
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;

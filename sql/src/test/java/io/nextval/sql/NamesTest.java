@@ -3,6 +3,9 @@ package io.nextval.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.model.Identifier;
+import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.statement.Expression;
 import io.nextval.sql.statement.Select;
 import io.nextval.sql.statement.SequenceReference;

@@ -3,6 +3,8 @@ package io.nextval.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.error.SqlLimits;
 import io.nextval.sql.statement.CommentOnSequence;
 import io.nextval.sql.statement.DropSequence;
 import io.nextval.sql.statement.Query;

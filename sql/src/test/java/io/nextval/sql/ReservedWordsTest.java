@@ -2,6 +2,10 @@ package io.nextval.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.model.Identifier;
+import io.nextval.sql.model.QualifiedName;
+import io.nextval.sql.model.SequenceOptions;
 import io.nextval.sql.parser.NextvalParserImpl;
 import io.nextval.sql.statement.CreateSequence;
 import io.nextval.sql.statement.Statement;

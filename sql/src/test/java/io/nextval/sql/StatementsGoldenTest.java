@@ -2,6 +2,7 @@ package io.nextval.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.sql.error.SqlException;
 import io.nextval.sql.statement.Statement;
 
 import org.jspecify.annotations.Nullable;

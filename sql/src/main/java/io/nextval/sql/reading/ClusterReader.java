@@ -1,9 +1,10 @@
 package io.nextval.sql.reading;
 
-import io.nextval.sql.Errors;
-import io.nextval.sql.Identifier;
-import io.nextval.sql.SqlException;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.Errors;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.Identifier;
+import io.nextval.sql.reading.term.Numbers;
 import io.nextval.sql.statement.AddHost;
 import io.nextval.sql.statement.RemoveNode;
 import io.nextval.sql.statement.SetGroups;

@@ -1,11 +1,12 @@
 package io.nextval.sql.reading;
 
-import io.nextval.sql.Days;
-import io.nextval.sql.Errors;
-import io.nextval.sql.Numbering;
-import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SqlException;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.Errors;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Numbering;
+import io.nextval.sql.model.QualifiedName;
+import io.nextval.sql.reading.term.Numbers;
 import io.nextval.sql.statement.AdvanceCounters;
 import io.nextval.sql.statement.AlterCounters;
 import io.nextval.sql.statement.Statement;

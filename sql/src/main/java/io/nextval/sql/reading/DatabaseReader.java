@@ -1,9 +1,9 @@
 package io.nextval.sql.reading;
 
-import io.nextval.sql.Errors;
-import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SqlException;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.Errors;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.statement.AlterSequence;
 import io.nextval.sql.statement.AlterSequenceOwner;
 import io.nextval.sql.statement.CreateSequence;

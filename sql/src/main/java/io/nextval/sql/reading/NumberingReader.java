@@ -1,14 +1,14 @@
 package io.nextval.sql.reading;
 
-import io.nextval.sql.CodeFormat;
-import io.nextval.sql.Days;
-import io.nextval.sql.Errors;
-import io.nextval.sql.Identifier;
-import io.nextval.sql.Numbering;
-import io.nextval.sql.NumberingOptions;
-import io.nextval.sql.Secret;
-import io.nextval.sql.SqlException;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.Errors;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.CodeFormat;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Identifier;
+import io.nextval.sql.model.Numbering;
+import io.nextval.sql.model.NumberingOptions;
+import io.nextval.sql.model.Secret;
 
 import org.jspecify.annotations.Nullable;
 

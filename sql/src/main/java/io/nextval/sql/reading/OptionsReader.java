@@ -1,12 +1,13 @@
 package io.nextval.sql.reading;
 
-import io.nextval.sql.DataType;
-import io.nextval.sql.Errors;
-import io.nextval.sql.Identifier;
-import io.nextval.sql.Interval;
-import io.nextval.sql.SequenceOptions;
-import io.nextval.sql.SqlException;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.Errors;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.DataType;
+import io.nextval.sql.model.Identifier;
+import io.nextval.sql.model.Interval;
+import io.nextval.sql.model.SequenceOptions;
+import io.nextval.sql.reading.term.Numbers;
 import io.nextval.sql.statement.AlterSequence;
 import io.nextval.sql.text.Scanner;
 import io.nextval.sql.text.Token;

@@ -1,10 +1,10 @@
 package io.nextval.sql.reading;
 
-import io.nextval.sql.Errors;
-import io.nextval.sql.Identifier;
-import io.nextval.sql.OtherSettings;
-import io.nextval.sql.SqlException;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.Errors;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.Identifier;
+import io.nextval.sql.statement.OtherSettings;
 import io.nextval.sql.statement.Session;
 import io.nextval.sql.statement.SessionAction;
 import io.nextval.sql.statement.SessionAction.Kind;

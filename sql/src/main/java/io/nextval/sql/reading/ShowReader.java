@@ -1,8 +1,9 @@
 package io.nextval.sql.reading;
 
-import io.nextval.sql.Errors;
-import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SqlException;
+import io.nextval.sql.error.Errors;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.model.QualifiedName;
+import io.nextval.sql.reading.term.Expected;
 import io.nextval.sql.statement.Show;
 import io.nextval.sql.statement.Show.What;
 import io.nextval.sql.statement.ShowCounters;

@@ -1,9 +1,19 @@
 package io.nextval.sql.reading;
 
-import io.nextval.sql.Errors;
-import io.nextval.sql.Identifier;
-import io.nextval.sql.SqlException;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.Errors;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.Identifier;
+import io.nextval.sql.reading.query.AccountCallReader;
+import io.nextval.sql.reading.query.CounterCallReader;
+import io.nextval.sql.reading.query.ForwardSetvalReader;
+import io.nextval.sql.reading.query.Grammar;
+import io.nextval.sql.reading.query.QueryTree;
+import io.nextval.sql.reading.query.SelectReader;
+import io.nextval.sql.reading.query.SequenceCalls;
+import io.nextval.sql.reading.query.SetConfigReader;
+import io.nextval.sql.reading.term.Expected;
+import io.nextval.sql.reading.term.Names;
 import io.nextval.sql.statement.AccountCall;
 import io.nextval.sql.statement.CounterCall;
 import io.nextval.sql.statement.Explain;

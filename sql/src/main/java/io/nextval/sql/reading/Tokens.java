@@ -1,10 +1,13 @@
 package io.nextval.sql.reading;
 
-import io.nextval.sql.Errors;
-import io.nextval.sql.Identifier;
-import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SqlException;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.Errors;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.Identifier;
+import io.nextval.sql.model.QualifiedName;
+import io.nextval.sql.reading.term.Expected;
+import io.nextval.sql.reading.term.Names;
+import io.nextval.sql.reading.term.Numbers;
 import io.nextval.sql.text.PostgresWords;
 import io.nextval.sql.text.Scanner;
 import io.nextval.sql.text.SourceText;

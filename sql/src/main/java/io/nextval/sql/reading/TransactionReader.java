@@ -1,6 +1,6 @@
 package io.nextval.sql.reading;
 
-import io.nextval.sql.SqlException;
+import io.nextval.sql.error.SqlException;
 import io.nextval.sql.statement.Session;
 import io.nextval.sql.statement.SessionAction;
 import io.nextval.sql.statement.SessionAction.Kind;

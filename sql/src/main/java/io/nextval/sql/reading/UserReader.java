@@ -1,9 +1,9 @@
 package io.nextval.sql.reading;
 
-import io.nextval.sql.Errors;
-import io.nextval.sql.SqlException;
-import io.nextval.sql.SqlLimits;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.Errors;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.error.SqlLimits;
+import io.nextval.sql.error.SqlState;
 import io.nextval.sql.statement.AlterUser;
 import io.nextval.sql.statement.CreateUser;
 import io.nextval.sql.statement.DropUser;

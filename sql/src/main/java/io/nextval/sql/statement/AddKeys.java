@@ -1,6 +1,6 @@
 package io.nextval.sql.statement;
 
-import io.nextval.sql.QualifiedName;
+import io.nextval.sql.model.QualifiedName;
 
 /**
  * {@code ALTER SEQUENCE name ADD KEYS 'packed'}: keys with their numbers, as a dump has them.

@@ -1,6 +1,6 @@
 package io.nextval.sql.statement;
 
-import io.nextval.sql.QualifiedName;
+import io.nextval.sql.model.QualifiedName;
 
 /**
  * {@code ALTER SEQUENCE name ADD OPTIMIZER 'pooled 50' [INSTEAD OF 'pooled-lo 50']}: records how an

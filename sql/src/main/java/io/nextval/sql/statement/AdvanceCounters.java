@@ -1,6 +1,6 @@
 package io.nextval.sql.statement;
 
-import io.nextval.sql.QualifiedName;
+import io.nextval.sql.model.QualifiedName;
 
 import java.util.List;
 
@@ -13,7 +13,7 @@ public record AdvanceCounters(QualifiedName name, List<Position> positions) impl
      * Where a counter continues, in the form of {@code setval}'s arguments.
      *
      * @param series empty for NULL
-     * @param day any day of the period, see {@link io.nextval.sql.Days}
+     * @param day any day of the period, see {@link io.nextval.sql.model.Days}
      */
     public record Position(String series, int day, long value, boolean called) {}
 

@@ -1,7 +1,7 @@
 package io.nextval.sql.statement;
 
-import io.nextval.sql.Days;
-import io.nextval.sql.QualifiedName;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.QualifiedName;
 
 /**
  * {@code ALTER SEQUENCE name} with {@code CLOSE BEFORE 'date'}, {@code NEW COUNTERS SKIP n} or

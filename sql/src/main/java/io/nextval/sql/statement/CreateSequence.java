@@ -1,7 +1,7 @@
 package io.nextval.sql.statement;
 
-import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SequenceOptions;
+import io.nextval.sql.model.QualifiedName;
+import io.nextval.sql.model.SequenceOptions;
 
 /**
  * {@code CREATE SEQUENCE [IF NOT EXISTS] name options}.

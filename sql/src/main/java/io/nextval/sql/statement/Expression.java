@@ -90,7 +90,7 @@ public sealed interface Expression {
      * statement, which has one column and one row.
      *
      * @param key an expression without sequence functions in any number of {@link Cast}s, which may
-     *     also be to {@code uuid} and {@code bytea}; see {@link io.nextval.sql.KeyText}
+     *     also be to {@code uuid} and {@code bytea}; see {@link io.nextval.sql.model.KeyText}
      */
     record NumberFor(SequenceReference sequence, Expression key) implements Expression {
         @Override

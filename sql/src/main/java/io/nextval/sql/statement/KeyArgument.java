@@ -1,9 +1,9 @@
 package io.nextval.sql.statement;
 
-import io.nextval.sql.Errors;
-import io.nextval.sql.KeyText;
-import io.nextval.sql.SqlException;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.Errors;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.KeyText;
 
 import org.jspecify.annotations.Nullable;
 

@@ -9,7 +9,7 @@ import java.util.Locale;
  * An argument that is passed by name, as in {@code series => 'acme'}.
  *
  * @param value an expression without sequence functions; a series or a key may have casts, see
- *     {@link io.nextval.sql.KeyText}
+ *     {@link io.nextval.sql.model.KeyText}
  */
 public record NamedArgument(Name name, Expression value) {
     /** The supported argument names. */

@@ -1,7 +1,7 @@
 package io.nextval.sql.statement;
 
-import io.nextval.sql.Identifier;
-import io.nextval.sql.QualifiedName;
+import io.nextval.sql.model.Identifier;
+import io.nextval.sql.model.QualifiedName;
 
 /**
  * {@code ALTER SEQUENCE [IF EXISTS] name RENAME TO new_name}, or {@code … SET SCHEMA new_schema}.

@@ -1,7 +1,7 @@
 package io.nextval.sql.statement;
 
-import io.nextval.sql.Identifier;
-import io.nextval.sql.SqlException;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.model.Identifier;
 import io.nextval.sql.text.Scanner;
 
 import java.util.ArrayList;

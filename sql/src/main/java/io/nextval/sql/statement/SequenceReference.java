@@ -1,6 +1,6 @@
 package io.nextval.sql.statement;
 
-import io.nextval.sql.QualifiedName;
+import io.nextval.sql.model.QualifiedName;
 
 /** Which sequence a function is asked about. */
 public sealed interface SequenceReference {

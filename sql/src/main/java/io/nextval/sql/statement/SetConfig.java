@@ -1,6 +1,6 @@
 package io.nextval.sql.statement;
 
-import io.nextval.sql.SqlException;
+import io.nextval.sql.error.SqlException;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.nextval.sql.statement;
 
-import io.nextval.sql.QualifiedName;
+import io.nextval.sql.model.QualifiedName;
 
 import org.jspecify.annotations.Nullable;
 

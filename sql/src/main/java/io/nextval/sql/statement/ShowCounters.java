@@ -1,6 +1,6 @@
 package io.nextval.sql.statement;
 
-import io.nextval.sql.QualifiedName;
+import io.nextval.sql.model.QualifiedName;
 
 /**
  * {@code SHOW COUNTERS OF name [WITH ACCOUNTS] [FROM 'cursor']}: one page of a sequence's counters,

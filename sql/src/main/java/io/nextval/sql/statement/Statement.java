@@ -1,7 +1,5 @@
 package io.nextval.sql.statement;
 
-import io.nextval.sql.StatementText;
-
 /**
  * One parsed SQL statement. Made by {@code Parser.parse}; immutable, thread-safe.
  *

@@ -1,6 +1,6 @@
 package io.nextval.sql.statement;
 
-import io.nextval.sql.Identifier;
+import io.nextval.sql.model.Identifier;
 
 /**
  * A reference to a user in a statement.

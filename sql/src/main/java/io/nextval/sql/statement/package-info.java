@@ -3,8 +3,8 @@
  * in.
  *
  * <p>{@link io.nextval.sql.Parser} creates the records, and the server creates some in order to
- * print SQL. A new kind needs a reader, a case in {@link io.nextval.sql.StatementText} and a case
- * in the server's planner. The compiler does not detect a missing case.
+ * print SQL. A new kind needs a reader, a case in {@link io.nextval.sql.statement.StatementText}
+ * and a case in the server's planner. The compiler does not detect a missing case.
  *
  * <p>There are two kinds of query. A {@link Select} holds expressions that do not need the query
  * engine, and is the only query that can draw sequence values. A {@link Query} holds SQL text for

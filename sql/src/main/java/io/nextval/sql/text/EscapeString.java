@@ -1,8 +1,8 @@
 package io.nextval.sql.text;
 
-import io.nextval.sql.Errors;
-import io.nextval.sql.SqlException;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.Errors;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.error.SqlState;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;

@@ -1,5 +1,7 @@
 package io.nextval.sql.text;
 
+import io.nextval.sql.model.ReservedWords;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

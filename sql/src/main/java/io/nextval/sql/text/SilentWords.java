@@ -1,6 +1,6 @@
 package io.nextval.sql.text;
 
-import io.nextval.sql.Identifier;
+import io.nextval.sql.model.Identifier;
 
 import java.util.ArrayList;
 import java.util.List;

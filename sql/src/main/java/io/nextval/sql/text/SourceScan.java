@@ -1,10 +1,10 @@
 package io.nextval.sql.text;
 
-import io.nextval.sql.Errors;
-import io.nextval.sql.Identifier;
-import io.nextval.sql.SqlException;
-import io.nextval.sql.SqlLimits;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.Errors;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.error.SqlLimits;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.Identifier;
 
 import java.util.Set;
 

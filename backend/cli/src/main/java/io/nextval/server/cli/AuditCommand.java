@@ -14,11 +14,11 @@ import io.nextval.server.instruments.LogText;
 import io.nextval.server.monitoring.report.AuditReport;
 import io.nextval.server.monitoring.report.ReportFormat;
 import io.nextval.server.monitoring.report.ReportScope;
-import io.nextval.sql.Days;
-import io.nextval.sql.Numbering;
-import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SequenceDefinition;
-import io.nextval.sql.SqlException;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Numbering;
+import io.nextval.sql.model.QualifiedName;
+import io.nextval.sql.model.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
 

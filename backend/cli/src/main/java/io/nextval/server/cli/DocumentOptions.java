@@ -10,7 +10,7 @@ import io.nextval.server.cli.tables.InvoiceTable;
 import io.nextval.server.cli.tables.TableSettings;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.StartupException;
-import io.nextval.sql.QualifiedName;
+import io.nextval.sql.model.QualifiedName;
 
 import org.jspecify.annotations.Nullable;
 

@@ -7,7 +7,7 @@ import io.nextval.server.cli.backup.RenamedException;
 import io.nextval.server.cli.backup.TransferMark;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.StartupException;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.nextval.server.cli;
 
 import io.nextval.server.cli.backup.MarginRule;
-import io.nextval.sql.QualifiedName;
+import io.nextval.sql.model.QualifiedName;
 
 import picocli.CommandLine.Option;
 

@@ -14,9 +14,9 @@ import io.nextval.server.cli.ids.IdRepair;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.command.AccountBatch;
 import io.nextval.server.config.StartupException;
-import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SequenceDefinition;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.QualifiedName;
+import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.sql.statement.AddAccounts;
 
 import org.jspecify.annotations.Nullable;

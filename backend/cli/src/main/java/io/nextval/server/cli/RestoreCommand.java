@@ -26,7 +26,7 @@ import io.nextval.server.cli.restore.RestoreScope;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.text.TextFile;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -4,7 +4,7 @@ import io.nextval.server.cli.tables.InvoiceTable;
 import io.nextval.server.cli.tables.TableFile;
 import io.nextval.server.cli.tables.TableKey;
 import io.nextval.server.cli.tables.TableSettings;
-import io.nextval.sql.QualifiedName;
+import io.nextval.sql.model.QualifiedName;
 
 import org.jspecify.annotations.Nullable;
 

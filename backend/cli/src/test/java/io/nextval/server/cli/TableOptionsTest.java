@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nextval.server.cli.connect.SourceDatabase;
 import io.nextval.server.cli.tables.InvoiceTable;
-import io.nextval.sql.QualifiedName;
+import io.nextval.sql.model.QualifiedName;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

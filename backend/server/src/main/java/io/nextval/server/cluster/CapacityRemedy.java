@@ -3,8 +3,8 @@ package io.nextval.server.cluster;
 import io.nextval.server.state.value.Quota;
 import io.nextval.server.state.view.AccountRate;
 import io.nextval.server.state.view.SequenceGrowth;
-import io.nextval.sql.Interval;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.Interval;
+import io.nextval.sql.model.SequenceDefinition;
 
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package io.nextval.server.config;
 
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 /**
  * The limits on the resources that one client, or all clients, may use on a node; {@code

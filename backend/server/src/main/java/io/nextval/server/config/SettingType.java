@@ -1,6 +1,6 @@
 package io.nextval.server.config;
 
-import io.nextval.sql.SqlLimits;
+import io.nextval.sql.error.SqlLimits;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;

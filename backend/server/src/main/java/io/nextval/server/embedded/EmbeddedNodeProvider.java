@@ -6,7 +6,7 @@ import io.nextval.server.config.NodeConfig;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.node.Node;
 import io.nextval.sql.Parser;
-import io.nextval.sql.SqlException;
+import io.nextval.sql.error.SqlException;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import io.nextval.server.consensus.raft.GroupUnavailableException;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.view.KnownNode;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

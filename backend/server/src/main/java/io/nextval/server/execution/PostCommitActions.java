@@ -11,7 +11,7 @@ import io.nextval.server.execution.errors.NearestNames;
 import io.nextval.server.execution.statements.Today;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.value.Answer;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 import io.nextval.wire.Failure;
 
 import org.jspecify.annotations.Nullable;

@@ -9,7 +9,7 @@ import io.nextval.server.query.value.QueryCasts;
 import io.nextval.server.query.value.QueryException;
 import io.nextval.server.query.value.QueryLimits;
 import io.nextval.server.query.value.Values;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 import io.nextval.sql.statement.Expression;
 import io.nextval.sql.statement.RowSource;
 import io.nextval.sql.statement.Select;

@@ -14,9 +14,9 @@ import io.nextval.server.query.value.PlanDeadline;
 import io.nextval.server.query.value.QueryException;
 import io.nextval.server.query.value.QueryLimits;
 import io.nextval.sql.Parser;
-import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SqlException;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.statement.Query;
 
 import org.apache.calcite.rel.RelNode;

@@ -11,8 +11,8 @@ import io.nextval.server.query.view.CatalogView;
 import io.nextval.server.query.view.Relation;
 import io.nextval.server.query.view.Scan;
 import io.nextval.server.state.value.SequenceName;
-import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.QualifiedName;
 import io.nextval.wire.program.ResultColumn;
 
 import org.apache.calcite.rel.type.RelDataType;

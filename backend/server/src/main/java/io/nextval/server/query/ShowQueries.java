@@ -3,8 +3,8 @@ package io.nextval.server.query;
 import io.nextval.server.query.run.SessionInfo;
 import io.nextval.server.query.value.QueryException;
 import io.nextval.server.query.view.CatalogView;
-import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.statement.Query;
 import io.nextval.sql.statement.Show;
 

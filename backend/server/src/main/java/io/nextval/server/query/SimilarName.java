@@ -1,6 +1,6 @@
 package io.nextval.server.query;
 
-import io.nextval.sql.QualifiedName;
+import io.nextval.sql.model.QualifiedName;
 
 import java.util.Locale;
 

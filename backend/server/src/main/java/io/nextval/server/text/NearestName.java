@@ -1,6 +1,6 @@
 package io.nextval.server.text;
 
-import io.nextval.sql.EditDistance;
+import io.nextval.sql.error.EditDistance;
 
 import java.util.Collection;
 import java.util.Locale;

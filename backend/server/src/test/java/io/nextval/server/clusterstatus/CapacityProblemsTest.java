@@ -7,7 +7,7 @@ import io.nextval.server.cluster.CapacityForecast;
 import io.nextval.server.clusterstatus.Problem.Kind;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.text.ReplicatedTexts;
-import io.nextval.sql.SqlException;
+import io.nextval.sql.error.SqlException;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

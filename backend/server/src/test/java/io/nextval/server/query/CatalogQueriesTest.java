@@ -11,8 +11,8 @@ import io.nextval.server.query.run.SessionInfo;
 import io.nextval.server.query.value.QueryLimits;
 import io.nextval.server.query.view.DumpRows;
 import io.nextval.sql.Parser;
-import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SqlException;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.statement.CreateSequence;
 import io.nextval.testkit.Size;
 

@@ -15,9 +15,9 @@ import io.nextval.server.state.view.SchemaInfo;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.SequenceUsage;
 import io.nextval.server.state.view.UserInfo;
-import io.nextval.sql.DataType;
-import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.DataType;
+import io.nextval.sql.model.QualifiedName;
+import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.wire.GroupInfo;
 import io.nextval.wire.SlotRun;
 

@@ -12,10 +12,10 @@ import io.nextval.server.command.NextByNameCommand;
 import io.nextval.server.command.OnCounterCommand;
 import io.nextval.server.state.TestDefinitions;
 import io.nextval.server.state.value.Answer;
-import io.nextval.sql.DataType;
-import io.nextval.sql.Days;
-import io.nextval.sql.Numbering;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.DataType;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Numbering;
+import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.sql.statement.AdvanceCounters;
 import io.nextval.wire.Ticket;
 

@@ -11,11 +11,11 @@ import io.nextval.server.command.CreateSequenceCommand;
 import io.nextval.server.command.RestoreAccountsCommand;
 import io.nextval.server.command.Summary;
 import io.nextval.server.state.TestDefinitions;
-import io.nextval.sql.DataType;
-import io.nextval.sql.Days;
-import io.nextval.sql.Numbering;
-import io.nextval.sql.Secret;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.DataType;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Numbering;
+import io.nextval.sql.model.Secret;
+import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.sql.statement.AdvanceCounters;
 
 import org.junit.jupiter.api.AfterEach;

@@ -2,7 +2,7 @@ package io.nextval.server.query;
 
 import io.nextval.jdbc.functions.value.ValueCasts;
 import io.nextval.sql.Parser;
-import io.nextval.sql.SqlException;
+import io.nextval.sql.error.SqlException;
 import io.nextval.wire.Result;
 import io.nextval.wire.program.ResultColumn;
 

@@ -8,7 +8,7 @@ import io.nextval.server.config.ServerLimits;
 import io.nextval.server.query.value.QueryException;
 import io.nextval.server.query.value.QueryLimits;
 import io.nextval.sql.Parser;
-import io.nextval.sql.SqlException;
+import io.nextval.sql.error.SqlException;
 import io.nextval.sql.statement.Query;
 import io.nextval.sql.statement.Statement;
 

@@ -1,6 +1,6 @@
 package io.nextval.server.command;
 
-import io.nextval.sql.Days;
+import io.nextval.sql.model.Days;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
 

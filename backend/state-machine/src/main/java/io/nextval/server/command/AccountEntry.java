@@ -1,6 +1,6 @@
 package io.nextval.server.command;
 
-import io.nextval.sql.Days;
+import io.nextval.sql.model.Days;
 
 import org.jspecify.annotations.Nullable;
 

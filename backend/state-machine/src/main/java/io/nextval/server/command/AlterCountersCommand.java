@@ -1,6 +1,6 @@
 package io.nextval.server.command;
 
-import io.nextval.sql.Days;
+import io.nextval.sql.model.Days;
 import io.nextval.sql.statement.AlterCounters;
 import io.nextval.sql.statement.AlterSequenceQuota;
 import io.nextval.wire.Ticket;

@@ -6,7 +6,7 @@ import static io.nextval.server.command.CommandFields.readTicket;
 import static io.nextval.server.command.CommandFields.writeName;
 import static io.nextval.server.command.CommandFields.writeTicket;
 
-import io.nextval.sql.SequenceOptions;
+import io.nextval.sql.model.SequenceOptions;
 import io.nextval.wire.Ticket;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;

@@ -6,8 +6,8 @@ import static io.nextval.server.command.CommandFields.readTicket;
 import static io.nextval.server.command.CommandFields.writeName;
 import static io.nextval.server.command.CommandFields.writeTicket;
 
-import io.nextval.sql.NumberingOptions;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.NumberingOptions;
+import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.wire.Ticket;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;

@@ -1,10 +1,10 @@
 package io.nextval.server.command;
 
-import io.nextval.sql.DataType;
-import io.nextval.sql.Interval;
-import io.nextval.sql.Numbering;
-import io.nextval.sql.NumberingOptions;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.DataType;
+import io.nextval.sql.model.Interval;
+import io.nextval.sql.model.Numbering;
+import io.nextval.sql.model.NumberingOptions;
+import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
 

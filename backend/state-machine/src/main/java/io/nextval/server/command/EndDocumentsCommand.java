@@ -8,9 +8,9 @@ import static io.nextval.server.command.CommandFields.writeName;
 import static io.nextval.server.command.CommandFields.writeOptional;
 import static io.nextval.server.command.CommandFields.writeTicket;
 
-import io.nextval.sql.CodeReading;
-import io.nextval.sql.Days;
-import io.nextval.sql.Numbering;
+import io.nextval.sql.model.CodeReading;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Numbering;
 import io.nextval.wire.Ticket;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;

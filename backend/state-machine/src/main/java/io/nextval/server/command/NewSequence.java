@@ -1,6 +1,6 @@
 package io.nextval.server.command;
 
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.SequenceDefinition;
 
 /**
  * A sequence that is to be created together with others.

@@ -1,9 +1,9 @@
 package io.nextval.server.command;
 
-import io.nextval.sql.DataType;
-import io.nextval.sql.NumberingOptions;
-import io.nextval.sql.SequenceOptions;
-import io.nextval.sql.SequenceOptions.Bound;
+import io.nextval.sql.model.DataType;
+import io.nextval.sql.model.NumberingOptions;
+import io.nextval.sql.model.SequenceOptions;
+import io.nextval.sql.model.SequenceOptions.Bound;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
 

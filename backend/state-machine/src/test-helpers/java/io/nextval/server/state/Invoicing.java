@@ -19,10 +19,10 @@ import io.nextval.server.state.sequences.DueSummaries;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.view.Account;
 import io.nextval.server.state.view.AccountList;
-import io.nextval.sql.DataType;
-import io.nextval.sql.Days;
-import io.nextval.sql.Numbering;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.DataType;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Numbering;
+import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.wire.Ticket;
 
 import org.jspecify.annotations.Nullable;

@@ -15,8 +15,8 @@ import io.nextval.server.command.ReserveCommand;
 import io.nextval.server.state.clients.SecretNumber;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Slots;
-import io.nextval.sql.DataType;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.DataType;
+import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.wire.Ticket;
 
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.nextval.server.state;
 
-import io.nextval.sql.DataType;
-import io.nextval.sql.Numbering;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.DataType;
+import io.nextval.sql.model.Numbering;
+import io.nextval.sql.model.SequenceDefinition;
 
 /** Definitions for tests, unchecked. None is loading, protected or summarized. */
 public final class TestDefinitions {

@@ -15,7 +15,7 @@ import io.nextval.server.command.SetSequenceOwnerCommand;
 import io.nextval.server.command.SetValueCommand;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.view.SequenceInfo;
-import io.nextval.sql.SequenceOptions;
+import io.nextval.sql.model.SequenceOptions;
 import io.nextval.wire.Ticket;
 
 import net.jqwik.api.ForAll;

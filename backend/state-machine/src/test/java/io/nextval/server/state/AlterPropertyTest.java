@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nextval.server.command.AlterSequenceCommand;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.view.SequenceInfo;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.SequenceDefinition;
 
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;

@@ -8,8 +8,8 @@ import io.nextval.server.command.SetSequenceOwnerCommand;
 import io.nextval.server.command.SetValueCommand;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Answers;
-import io.nextval.sql.DataType;
-import io.nextval.sql.SequenceOptions;
+import io.nextval.sql.model.DataType;
+import io.nextval.sql.model.SequenceOptions;
 import io.nextval.wire.Ticket;
 
 import net.jqwik.api.ForAll;

@@ -29,11 +29,11 @@ import io.nextval.server.state.value.Answers;
 import io.nextval.server.state.value.CounterKeys;
 import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.CounterSummary;
-import io.nextval.sql.DataType;
-import io.nextval.sql.Days;
-import io.nextval.sql.Numbering;
-import io.nextval.sql.SequenceDefinition;
-import io.nextval.sql.SequenceOptions;
+import io.nextval.sql.model.DataType;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Numbering;
+import io.nextval.sql.model.SequenceDefinition;
+import io.nextval.sql.model.SequenceOptions;
 import io.nextval.sql.statement.AlterCounters;
 import io.nextval.wire.Ticket;
 

@@ -32,8 +32,8 @@ import io.nextval.server.state.value.Slots;
 import io.nextval.server.state.view.Account;
 import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.SequenceInfo;
-import io.nextval.sql.Days;
-import io.nextval.sql.SequenceOptions;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.SequenceOptions;
 import io.nextval.sql.statement.AdvanceCounters;
 import io.nextval.wire.Ticket;
 

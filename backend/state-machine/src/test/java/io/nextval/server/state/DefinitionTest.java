@@ -20,8 +20,8 @@ import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Answers;
 import io.nextval.server.state.value.NoticeText;
 import io.nextval.server.state.value.Slots;
-import io.nextval.sql.DataType;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.DataType;
+import io.nextval.sql.model.SequenceDefinition;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

@@ -21,8 +21,8 @@ import io.nextval.server.command.Target;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Answers;
 import io.nextval.server.state.value.StateLimits;
-import io.nextval.sql.DataType;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.DataType;
+import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.wire.Ticket;
 
 import org.junit.jupiter.api.Test;

@@ -26,9 +26,9 @@ import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.StateLimits;
 import io.nextval.server.state.view.AccountList;
 import io.nextval.server.state.view.SequenceInfo;
-import io.nextval.sql.DataType;
-import io.nextval.sql.SequenceDefinition;
-import io.nextval.sql.SequenceOptions;
+import io.nextval.sql.model.DataType;
+import io.nextval.sql.model.SequenceDefinition;
+import io.nextval.sql.model.SequenceOptions;
 import io.nextval.wire.Ticket;
 
 import org.jspecify.annotations.Nullable;

@@ -20,8 +20,8 @@ import io.nextval.server.command.SetSequenceOwnerCommand;
 import io.nextval.server.command.SetValueCommand;
 import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
-import io.nextval.sql.SequenceDefinition;
-import io.nextval.sql.SequenceOptions;
+import io.nextval.sql.model.SequenceDefinition;
+import io.nextval.sql.model.SequenceOptions;
 import io.nextval.wire.Ticket;
 
 import java.util.Arrays;

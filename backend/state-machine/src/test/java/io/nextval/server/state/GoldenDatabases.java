@@ -10,7 +10,7 @@ import io.nextval.server.command.ForDatabaseCommand;
 import io.nextval.server.command.NextByNameCommand;
 import io.nextval.server.command.SetValueCommand;
 import io.nextval.server.command.UseSequenceCommand;
-import io.nextval.sql.SequenceOptions;
+import io.nextval.sql.model.SequenceOptions;
 import io.nextval.wire.Ticket;
 
 import java.util.List;

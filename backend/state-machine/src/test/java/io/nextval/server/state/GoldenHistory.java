@@ -16,10 +16,10 @@ import io.nextval.server.command.DropSequenceCommand;
 import io.nextval.server.command.NodeRecord;
 import io.nextval.server.command.RecordNodeCommand;
 import io.nextval.server.state.value.Answer;
-import io.nextval.sql.DataType;
-import io.nextval.sql.Numbering;
-import io.nextval.sql.NumberingOptions;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.DataType;
+import io.nextval.sql.model.Numbering;
+import io.nextval.sql.model.NumberingOptions;
+import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.wire.SlotRun;
 import io.nextval.wire.Ticket;
 

@@ -17,9 +17,9 @@ import io.nextval.server.command.SchemaRef;
 import io.nextval.server.command.SetValueCommand;
 import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
-import io.nextval.sql.DataType;
-import io.nextval.sql.SequenceOptions;
-import io.nextval.sql.SequenceOptions.Bound;
+import io.nextval.sql.model.DataType;
+import io.nextval.sql.model.SequenceOptions;
+import io.nextval.sql.model.SequenceOptions.Bound;
 import io.nextval.wire.Ticket;
 
 import java.util.List;

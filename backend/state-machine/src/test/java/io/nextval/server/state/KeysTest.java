@@ -17,9 +17,9 @@ import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Answers;
 import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.view.DumpedKeys;
-import io.nextval.sql.DataType;
-import io.nextval.sql.SequenceDefinition;
-import io.nextval.sql.SequenceOptions;
+import io.nextval.sql.model.DataType;
+import io.nextval.sql.model.SequenceDefinition;
+import io.nextval.sql.model.SequenceOptions;
 import io.nextval.wire.Ticket;
 
 import org.junit.jupiter.api.BeforeEach;

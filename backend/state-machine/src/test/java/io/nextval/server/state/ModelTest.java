@@ -17,9 +17,9 @@ import io.nextval.server.state.value.Answers;
 import io.nextval.server.state.view.CounterInfo;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.Violation;
-import io.nextval.sql.Days;
-import io.nextval.sql.SequenceDefinition;
-import io.nextval.sql.SequenceOptions;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.SequenceDefinition;
+import io.nextval.sql.model.SequenceOptions;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.SetValueCommand;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.wire.Ticket;
 
 import org.junit.jupiter.api.Test;

@@ -1,9 +1,9 @@
 package io.nextval.server.state;
 
 import io.nextval.server.command.AlterSequenceCommand;
-import io.nextval.sql.DataType;
-import io.nextval.sql.SequenceDefinition;
-import io.nextval.sql.SequenceOptions;
+import io.nextval.sql.model.DataType;
+import io.nextval.sql.model.SequenceDefinition;
+import io.nextval.sql.model.SequenceOptions;
 
 import org.jspecify.annotations.Nullable;
 

@@ -39,8 +39,8 @@ import io.nextval.server.command.Task;
 import io.nextval.server.command.UseSequenceCommand;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.StateLimits;
-import io.nextval.sql.DataType;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.DataType;
+import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.wire.SlotRun;
 import io.nextval.wire.Ticket;
 

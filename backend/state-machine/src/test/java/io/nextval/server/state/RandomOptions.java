@@ -1,8 +1,8 @@
 package io.nextval.server.state;
 
-import io.nextval.sql.DataType;
-import io.nextval.sql.SequenceOptions;
-import io.nextval.sql.SequenceOptions.Bound;
+import io.nextval.sql.model.DataType;
+import io.nextval.sql.model.SequenceOptions;
+import io.nextval.sql.model.SequenceOptions.Bound;
 
 import org.jspecify.annotations.Nullable;
 

@@ -18,8 +18,8 @@ import io.nextval.server.command.SetValueCommand;
 import io.nextval.server.state.estimate.TimeLeft;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.view.SequenceInfo;
-import io.nextval.sql.SequenceDefinition;
-import io.nextval.sql.SequenceOptions;
+import io.nextval.sql.model.SequenceDefinition;
+import io.nextval.sql.model.SequenceOptions;
 import io.nextval.wire.Ticket;
 
 import org.junit.jupiter.api.Test;

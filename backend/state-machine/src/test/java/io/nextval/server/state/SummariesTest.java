@@ -27,7 +27,7 @@ import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Answers;
 import io.nextval.server.state.value.CodedText;
 import io.nextval.server.state.view.Account;
-import io.nextval.sql.SequenceOptions;
+import io.nextval.sql.model.SequenceOptions;
 import io.nextval.sql.statement.AlterCounters;
 
 import org.jspecify.annotations.Nullable;

@@ -23,7 +23,7 @@ import io.nextval.server.command.RegisterClientCommand;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Answers;
 import io.nextval.server.state.value.StateLimits;
-import io.nextval.sql.SequenceOptions;
+import io.nextval.sql.model.SequenceOptions;
 import io.nextval.wire.Ticket;
 
 import org.junit.jupiter.api.Test;

@@ -38,10 +38,10 @@ import io.nextval.server.state.value.StateLimits;
 import io.nextval.server.state.view.DumpedKeys;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.TaskInfo;
-import io.nextval.sql.DataType;
-import io.nextval.sql.Days;
-import io.nextval.sql.Numbering;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.DataType;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Numbering;
+import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.wire.SlotRun;
 import io.nextval.wire.Ticket;
 

@@ -14,11 +14,11 @@ import io.nextval.server.command.RegisterClientCommand;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.view.SequenceInfo;
-import io.nextval.sql.Days;
 import io.nextval.sql.Parser;
-import io.nextval.sql.SequenceDefinition;
-import io.nextval.sql.SequenceOptions;
-import io.nextval.sql.SqlException;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.SequenceDefinition;
+import io.nextval.sql.model.SequenceOptions;
 import io.nextval.sql.statement.CreateSequence;
 import io.nextval.wire.Ticket;
 

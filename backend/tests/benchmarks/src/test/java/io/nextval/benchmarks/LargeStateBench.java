@@ -12,8 +12,8 @@ import io.nextval.server.command.RegisterClientCommand;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.SnapshotWriter;
 import io.nextval.server.state.value.Answer;
-import io.nextval.sql.SequenceOptions;
-import io.nextval.sql.SqlException;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.model.SequenceOptions;
 import io.nextval.wire.Ticket;
 
 import org.junit.jupiter.api.Test;

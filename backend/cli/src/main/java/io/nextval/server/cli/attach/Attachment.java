@@ -9,7 +9,7 @@ import io.nextval.server.cli.attach.CounterComparison.Advance;
 import io.nextval.server.cli.tables.InvoiceTable;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.StartupException;
-import io.nextval.sql.Numbering;
+import io.nextval.sql.model.Numbering;
 
 import org.jspecify.annotations.Nullable;
 

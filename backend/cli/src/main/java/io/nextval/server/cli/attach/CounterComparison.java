@@ -11,8 +11,8 @@ import io.nextval.server.cli.spill.Codec;
 import io.nextval.server.cli.spill.SpillFile;
 import io.nextval.server.monitoring.report.Periods;
 import io.nextval.server.state.accounts.Accounts;
-import io.nextval.sql.Days;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
 

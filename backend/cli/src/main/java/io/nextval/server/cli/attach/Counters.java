@@ -4,9 +4,9 @@ import io.nextval.numbering.RowKey;
 import io.nextval.numbering.SequenceName;
 import io.nextval.server.cli.attach.CounterComparison.Advance;
 import io.nextval.server.cli.documents.Takeover;
-import io.nextval.sql.Days;
-import io.nextval.sql.ExpressionText;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.SequenceDefinition;
+import io.nextval.sql.statement.ExpressionText;
 
 import org.jspecify.annotations.Nullable;
 

@@ -6,7 +6,7 @@ import io.nextval.numbering.sql.TableCatalog.Field;
 import io.nextval.numbering.sql.TableCatalog.Index;
 import io.nextval.numbering.sql.TableCatalog.Relation;
 import io.nextval.numbering.sql.TableDescription;
-import io.nextval.sql.Numbering;
+import io.nextval.sql.model.Numbering;
 
 import java.sql.SQLException;
 import java.util.ArrayList;

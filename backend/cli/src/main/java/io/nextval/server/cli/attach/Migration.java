@@ -3,7 +3,7 @@ package io.nextval.server.cli.attach;
 import io.nextval.numbering.sql.Guard;
 import io.nextval.server.cli.attach.Dialect.Creation;
 import io.nextval.server.cli.attach.Dialect.Trigger;
-import io.nextval.sql.Numbering;
+import io.nextval.sql.model.Numbering;
 
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -4,11 +4,11 @@ import io.nextval.numbering.sql.JdbcColumns;
 import io.nextval.numbering.sql.TableCatalog.Field;
 import io.nextval.server.cli.backup.Definitions;
 import io.nextval.server.cli.tables.InvoiceTable;
-import io.nextval.sql.Numbering;
 import io.nextval.sql.Parser;
-import io.nextval.sql.Secret;
-import io.nextval.sql.SequenceDefinition;
-import io.nextval.sql.SqlException;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.model.Numbering;
+import io.nextval.sql.model.Secret;
+import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.sql.statement.CreateSequence;
 
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package io.nextval.server.cli.attach;
 
 import io.nextval.numbering.sql.TableCatalog.Field;
 import io.nextval.numbering.sql.TableCatalog.Relation;
-import io.nextval.sql.Numbering;
+import io.nextval.sql.model.Numbering;
 
 import org.jspecify.annotations.Nullable;
 

@@ -13,7 +13,7 @@ import io.nextval.numbering.sql.TableDescription;
 import io.nextval.numbering.sql.Triggers;
 import io.nextval.server.cli.tables.InvoiceTable;
 import io.nextval.server.config.StartupException;
-import io.nextval.sql.Numbering;
+import io.nextval.sql.model.Numbering;
 
 import org.jspecify.annotations.Nullable;
 

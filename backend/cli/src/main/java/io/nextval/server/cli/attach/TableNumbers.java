@@ -7,10 +7,10 @@ import io.nextval.numbering.sql.SqlTable;
 import io.nextval.server.cli.attach.Counters.Position;
 import io.nextval.server.cli.spill.Codec;
 import io.nextval.server.cli.spill.SortedSpill;
-import io.nextval.sql.CodeReading;
-import io.nextval.sql.Days;
-import io.nextval.sql.Numbering;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.CodeReading;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Numbering;
+import io.nextval.sql.model.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
 

@@ -4,7 +4,7 @@ import io.nextval.numbering.sql.JdbcColumns;
 import io.nextval.numbering.sql.TableCatalog.Field;
 import io.nextval.numbering.sql.TableCatalog.Index;
 import io.nextval.numbering.sql.TableDescription;
-import io.nextval.sql.Numbering;
+import io.nextval.sql.model.Numbering;
 
 import org.jspecify.annotations.Nullable;
 

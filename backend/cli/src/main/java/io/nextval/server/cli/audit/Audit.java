@@ -22,7 +22,7 @@ import io.nextval.server.monitoring.report.ReportOrigin;
 import io.nextval.server.monitoring.report.ReportScope;
 import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.server.monitoring.report.RowStore;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
 

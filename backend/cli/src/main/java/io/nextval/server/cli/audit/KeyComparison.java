@@ -9,7 +9,7 @@ import io.nextval.server.cli.documents.SummarizedRange;
 import io.nextval.server.monitoring.report.AuditReport;
 import io.nextval.server.monitoring.report.AuditReport.Finding;
 import io.nextval.server.monitoring.report.ReportedAccount;
-import io.nextval.sql.Days;
+import io.nextval.sql.model.Days;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

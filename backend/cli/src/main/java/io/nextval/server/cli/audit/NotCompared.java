@@ -6,8 +6,8 @@ import io.nextval.server.monitoring.report.AuditReport;
 import io.nextval.server.monitoring.report.Counts;
 import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.server.state.view.Account;
-import io.nextval.sql.Days;
-import io.nextval.sql.Numbering;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Numbering;
 
 /** Counts what only one of an account and its document has, for the verdict. One thread. */
 final class NotCompared {

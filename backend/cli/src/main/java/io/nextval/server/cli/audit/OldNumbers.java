@@ -15,8 +15,8 @@ import io.nextval.server.monitoring.report.Counts;
 import io.nextval.server.monitoring.report.ReportScope;
 import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.server.state.view.Account;
-import io.nextval.sql.Days;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
 

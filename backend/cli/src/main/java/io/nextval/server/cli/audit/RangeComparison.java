@@ -10,7 +10,7 @@ import io.nextval.server.monitoring.report.ReportScope;
 import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.server.monitoring.report.ReportedSummaries.Uncompared;
 import io.nextval.server.state.view.Account;
-import io.nextval.sql.Days;
+import io.nextval.sql.model.Days;
 
 import org.jspecify.annotations.Nullable;
 

@@ -6,7 +6,7 @@ import io.nextval.server.instruments.LogText;
 import io.nextval.server.monitoring.report.AuditReport;
 import io.nextval.server.monitoring.report.AuditReport.Finding;
 import io.nextval.server.monitoring.report.ReportScope;
-import io.nextval.sql.Days;
+import io.nextval.sql.model.Days;
 
 import java.io.Closeable;
 import java.nio.ByteBuffer;

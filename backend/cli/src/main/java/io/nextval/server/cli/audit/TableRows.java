@@ -6,7 +6,7 @@ import io.nextval.server.cli.documents.UnnumberedRows;
 import io.nextval.server.monitoring.report.AuditReport;
 import io.nextval.server.monitoring.report.AuditReport.Finding;
 import io.nextval.server.monitoring.report.ReportedAccount;
-import io.nextval.sql.Days;
+import io.nextval.sql.model.Days;
 
 import java.util.List;
 

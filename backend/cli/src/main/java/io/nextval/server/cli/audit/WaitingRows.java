@@ -9,7 +9,7 @@ import io.nextval.server.monitoring.report.AuditReport.Finding;
 import io.nextval.server.monitoring.report.Counts;
 import io.nextval.server.monitoring.report.ReportScope;
 import io.nextval.server.monitoring.report.ReportedAccount;
-import io.nextval.sql.Days;
+import io.nextval.sql.model.Days;
 
 import org.jspecify.annotations.Nullable;
 

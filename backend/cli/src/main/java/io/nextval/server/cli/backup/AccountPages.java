@@ -4,9 +4,9 @@ import io.nextval.server.command.AccountEntry;
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.command.Summary;
 import io.nextval.server.state.value.Grid;
-import io.nextval.sql.Days;
-import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.QualifiedName;
 
 import org.jspecify.annotations.Nullable;
 

@@ -4,11 +4,11 @@ import io.nextval.server.command.PackedKeys;
 import io.nextval.server.state.value.Grid;
 import io.nextval.server.text.PlainText;
 import io.nextval.sql.Parser;
-import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SequenceDefinition;
-import io.nextval.sql.SequenceOptions;
-import io.nextval.sql.SqlException;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.QualifiedName;
+import io.nextval.sql.model.SequenceDefinition;
+import io.nextval.sql.model.SequenceOptions;
 import io.nextval.sql.statement.AlterSequence;
 import io.nextval.sql.statement.CreateSequence;
 

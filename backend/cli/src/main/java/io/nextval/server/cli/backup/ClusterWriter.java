@@ -3,8 +3,8 @@ package io.nextval.server.cli.backup;
 import io.nextval.server.command.AccountBatch;
 import io.nextval.server.command.AccountEntry;
 import io.nextval.server.command.CounterChoice;
-import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.statement.Statement;
 
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.nextval.server.cli.backup;
 
 import io.nextval.server.command.AccountBatch;
 import io.nextval.server.command.AccountEntry;
-import io.nextval.sql.QualifiedName;
+import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.statement.AdvanceCounters;
 import io.nextval.sql.statement.ShowCounters;
 

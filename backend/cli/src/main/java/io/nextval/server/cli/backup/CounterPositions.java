@@ -2,9 +2,9 @@ package io.nextval.server.cli.backup;
 
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.state.value.Positions;
-import io.nextval.sql.Days;
-import io.nextval.sql.Numbering;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Numbering;
+import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.sql.statement.AdvanceCounters;
 
 import org.jspecify.annotations.Nullable;

@@ -2,8 +2,8 @@ package io.nextval.server.cli.backup;
 
 import io.nextval.server.state.view.CounterSummary;
 import io.nextval.server.state.view.SequenceInfo;
-import io.nextval.sql.Days;
-import io.nextval.sql.Numbering;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Numbering;
 import io.nextval.sql.statement.AlterCounters;
 import io.nextval.sql.statement.AlterSequenceQuota;
 

@@ -1,11 +1,11 @@
 package io.nextval.server.cli.backup;
 
 import io.nextval.sql.Parser;
-import io.nextval.sql.QualifiedName;
-import io.nextval.sql.Secret;
-import io.nextval.sql.SequenceDefinition;
-import io.nextval.sql.SqlException;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.QualifiedName;
+import io.nextval.sql.model.Secret;
+import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.sql.statement.CreateSequence;
 
 import org.jspecify.annotations.Nullable;

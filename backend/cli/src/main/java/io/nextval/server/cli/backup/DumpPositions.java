@@ -2,9 +2,9 @@ package io.nextval.server.cli.backup;
 
 import io.nextval.server.state.value.Slots;
 import io.nextval.server.text.TextFile;
-import io.nextval.sql.Days;
-import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.QualifiedName;
+import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.sql.statement.AdvanceCounters;
 
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.nextval.server.cli.backup;
 
 import io.nextval.sql.Parser;
-import io.nextval.sql.SqlException;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.error.SqlState;
 import io.nextval.sql.statement.AlterSequenceOwner;
 import io.nextval.sql.statement.CreateSchema;
 import io.nextval.sql.statement.CreateUser;

@@ -1,10 +1,10 @@
 package io.nextval.server.cli.backup;
 
-import io.nextval.sql.Days;
-import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SequenceDefinition;
-import io.nextval.sql.SqlException;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.QualifiedName;
+import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.sql.statement.AdvanceCounters;
 import io.nextval.sql.statement.CreateSequence;
 import io.nextval.sql.statement.Statement;

@@ -3,9 +3,9 @@ package io.nextval.server.cli.backup;
 import io.nextval.server.command.PackedKeys;
 import io.nextval.server.state.value.CounterKeys;
 import io.nextval.server.state.value.KeyId;
-import io.nextval.sql.Numbering;
-import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.Numbering;
+import io.nextval.sql.model.QualifiedName;
+import io.nextval.sql.model.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
 

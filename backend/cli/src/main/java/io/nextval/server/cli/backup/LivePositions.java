@@ -2,9 +2,9 @@ package io.nextval.server.cli.backup;
 
 import io.nextval.server.command.CounterChoice;
 import io.nextval.sql.Parser;
-import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SequenceDefinition;
-import io.nextval.sql.SqlException;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.model.QualifiedName;
+import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.sql.statement.AdvanceCounters;
 import io.nextval.sql.statement.CreateSequence;
 

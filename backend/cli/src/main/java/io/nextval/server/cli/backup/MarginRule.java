@@ -1,8 +1,8 @@
 package io.nextval.server.cli.backup;
 
 import io.nextval.server.config.StartupException;
-import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.QualifiedName;
+import io.nextval.sql.model.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
 

@@ -27,7 +27,7 @@ public record PackedKey(KeyId hash, long number, long tag) {
         return keys;
     }
 
-    /** The date of its document, see {@link io.nextval.sql.Days}. */
+    /** The date of its document, see {@link io.nextval.sql.model.Days}. */
     public int day() {
         return CounterKeys.day(tag);
     }

@@ -1,7 +1,7 @@
 package io.nextval.server.cli.backup;
 
 import io.nextval.server.state.value.Grid;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.sql.statement.AdvanceCounters;
 
 /**

@@ -1,6 +1,6 @@
 package io.nextval.server.cli.backup;
 
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 import java.sql.Connection;
 import java.sql.ResultSet;

@@ -2,7 +2,7 @@ package io.nextval.server.cli.bench;
 
 import io.nextval.server.cli.connect.DriverJars;
 import io.nextval.server.cli.connect.ShownUrl;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 import org.jspecify.annotations.Nullable;
 

@@ -4,7 +4,7 @@ import io.nextval.client.settings.Password;
 import io.nextval.jdbc.NextvalDriver;
 import io.nextval.routing.SearchPath;
 import io.nextval.server.config.StartupException;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 import org.jspecify.annotations.Nullable;
 

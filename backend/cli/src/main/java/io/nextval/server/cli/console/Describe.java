@@ -1,6 +1,6 @@
 package io.nextval.server.cli.console;
 
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

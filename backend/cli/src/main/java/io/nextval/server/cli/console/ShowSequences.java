@@ -1,6 +1,6 @@
 package io.nextval.server.cli.console;
 
-import io.nextval.sql.Identifier;
+import io.nextval.sql.model.Identifier;
 
 import org.jspecify.annotations.Nullable;
 

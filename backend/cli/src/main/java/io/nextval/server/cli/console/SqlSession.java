@@ -4,7 +4,7 @@ import io.nextval.server.cli.connect.Target;
 import io.nextval.server.cli.console.result.Display;
 import io.nextval.server.cli.console.result.OutputFormat;
 import io.nextval.server.cli.console.result.ResultPrinter;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 import org.jspecify.annotations.Nullable;
 

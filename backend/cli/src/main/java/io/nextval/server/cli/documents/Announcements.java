@@ -3,7 +3,7 @@ package io.nextval.server.cli.documents;
 import io.nextval.numbering.RowKey;
 import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.server.state.view.Account;
-import io.nextval.sql.QualifiedName;
+import io.nextval.sql.model.QualifiedName;
 
 import java.io.Closeable;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.nextval.server.cli.documents;
 
 import io.nextval.server.cli.backup.CounterPositions;
 import io.nextval.server.command.CounterChoice;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.sql.statement.AdvanceCounters.Position;
 
 import java.math.BigInteger;

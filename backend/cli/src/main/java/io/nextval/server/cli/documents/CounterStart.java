@@ -1,8 +1,8 @@
 package io.nextval.server.cli.documents;
 
 import io.nextval.server.cli.backup.CounterPositions;
-import io.nextval.sql.Days;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.sql.statement.AdvanceCounters.Position;
 
 import org.jspecify.annotations.Nullable;

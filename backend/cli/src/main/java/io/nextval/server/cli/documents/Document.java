@@ -6,7 +6,7 @@ import io.nextval.server.cli.spill.Codec;
 import io.nextval.server.command.AccountEntry;
 import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.server.state.view.Account;
-import io.nextval.sql.Days;
+import io.nextval.sql.model.Days;
 
 import org.jspecify.annotations.Nullable;
 

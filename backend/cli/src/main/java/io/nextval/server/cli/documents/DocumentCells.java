@@ -3,9 +3,9 @@ package io.nextval.server.cli.documents;
 import io.nextval.server.command.CommandLimits;
 import io.nextval.server.instruments.LogText;
 import io.nextval.server.state.view.Account;
-import io.nextval.sql.CodeReading;
-import io.nextval.sql.Days;
-import io.nextval.sql.Numbering;
+import io.nextval.sql.model.CodeReading;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Numbering;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.nextval.server.cli.documents;
 
 import io.nextval.server.config.StartupException;
-import io.nextval.sql.Identifier;
-import io.nextval.sql.QualifiedName;
+import io.nextval.sql.model.Identifier;
+import io.nextval.sql.model.QualifiedName;
 
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.nextval.server.cli.documents;
 
 import io.nextval.server.config.StartupException;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.SequenceDefinition;
 
 import java.io.Closeable;
 import java.io.IOException;

@@ -5,10 +5,10 @@ import io.nextval.server.command.CounterChoice;
 import io.nextval.server.instruments.LogText;
 import io.nextval.server.monitoring.report.Periods;
 import io.nextval.server.monitoring.report.ReportedAccount;
-import io.nextval.sql.CodeReading;
-import io.nextval.sql.Days;
-import io.nextval.sql.Numbering;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.CodeReading;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Numbering;
+import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.sql.statement.AdvanceCounters.Position;
 
 import org.jspecify.annotations.Nullable;

@@ -6,9 +6,9 @@ import io.nextval.server.command.CounterChoice;
 import io.nextval.server.command.Summary;
 import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.server.state.view.Account;
-import io.nextval.sql.Days;
-import io.nextval.sql.Numbering;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Numbering;
+import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.sql.statement.AdvanceCounters.Position;
 
 import org.jspecify.annotations.Nullable;

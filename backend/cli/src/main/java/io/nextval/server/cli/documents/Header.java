@@ -1,7 +1,7 @@
 package io.nextval.server.cli.documents;
 
 import io.nextval.server.instruments.LogText;
-import io.nextval.sql.Numbering;
+import io.nextval.sql.model.Numbering;
 
 import org.jspecify.annotations.Nullable;
 

@@ -6,10 +6,10 @@ import io.nextval.server.cli.spill.SortedSpill;
 import io.nextval.server.instruments.LogText;
 import io.nextval.server.state.value.CounterKeys;
 import io.nextval.server.state.value.KeyId;
-import io.nextval.sql.Days;
-import io.nextval.sql.Numbering;
-import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Numbering;
+import io.nextval.sql.model.QualifiedName;
+import io.nextval.sql.model.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
 

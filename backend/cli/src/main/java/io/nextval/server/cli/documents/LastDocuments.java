@@ -2,7 +2,7 @@ package io.nextval.server.cli.documents;
 
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.instruments.LogText;
-import io.nextval.sql.Days;
+import io.nextval.sql.model.Days;
 
 import org.jspecify.annotations.Nullable;
 

@@ -8,7 +8,7 @@ import io.nextval.server.command.Summary;
 import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.server.state.value.Grid;
 import io.nextval.server.state.view.Account;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.SequenceDefinition;
 
 import java.util.ArrayDeque;
 import java.util.Deque;

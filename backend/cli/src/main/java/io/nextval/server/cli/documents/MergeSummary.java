@@ -1,7 +1,7 @@
 package io.nextval.server.cli.documents;
 
 import io.nextval.server.instruments.LogText;
-import io.nextval.sql.QualifiedName;
+import io.nextval.sql.model.QualifiedName;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.nextval.server.cli.backup.RecordSink;
 import io.nextval.server.cli.backup.RecordSpool;
 import io.nextval.server.command.AccountEntry;
 import io.nextval.server.command.CounterChoice;
-import io.nextval.sql.QualifiedName;
+import io.nextval.sql.model.QualifiedName;
 
 import java.io.Closeable;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package io.nextval.server.cli.documents;
 
 import io.nextval.server.config.StartupException;
 import io.nextval.server.text.PlainText;
-import io.nextval.sql.Days;
-import io.nextval.sql.QualifiedName;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.QualifiedName;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.nextval.server.cli.documents;
 
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.SequenceDefinition;
 
 import java.util.List;
 import java.util.Locale;

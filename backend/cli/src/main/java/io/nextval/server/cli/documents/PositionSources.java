@@ -3,7 +3,7 @@ package io.nextval.server.cli.documents;
 import io.nextval.server.cli.backup.MarginRule;
 import io.nextval.server.cli.ids.IdColumns;
 import io.nextval.server.config.StartupException;
-import io.nextval.sql.QualifiedName;
+import io.nextval.sql.model.QualifiedName;
 
 import org.jspecify.annotations.Nullable;
 

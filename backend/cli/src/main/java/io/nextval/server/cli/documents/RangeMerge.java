@@ -3,7 +3,7 @@ package io.nextval.server.cli.documents;
 import io.nextval.server.cli.backup.CounterPositions;
 import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.server.state.view.Account;
-import io.nextval.sql.Numbering;
+import io.nextval.sql.model.Numbering;
 
 import org.jspecify.annotations.Nullable;
 

@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.nextval.server.command.Summary;
 import io.nextval.server.monitoring.report.ReportedAccount;
-import io.nextval.sql.Days;
-import io.nextval.sql.Numbering;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Numbering;
 
 import org.jspecify.annotations.Nullable;
 

@@ -6,8 +6,8 @@ import io.nextval.server.cli.backup.PrivateFile;
 import io.nextval.server.cli.spill.Codec;
 import io.nextval.server.cli.spill.SpillFile;
 import io.nextval.server.text.CsvText;
-import io.nextval.sql.Days;
-import io.nextval.sql.QualifiedName;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.QualifiedName;
 
 import java.io.Closeable;
 import java.io.IOException;

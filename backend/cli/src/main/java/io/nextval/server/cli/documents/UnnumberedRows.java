@@ -3,7 +3,7 @@ package io.nextval.server.cli.documents;
 import io.nextval.server.cli.spill.Codec;
 import io.nextval.server.cli.spill.SpillFile;
 import io.nextval.server.text.PlainText;
-import io.nextval.sql.Days;
+import io.nextval.sql.model.Days;
 
 import java.io.Closeable;
 import java.nio.ByteBuffer;

@@ -4,8 +4,8 @@ import io.nextval.server.cli.backup.DumpMarks;
 import io.nextval.server.cli.backup.Margin;
 import io.nextval.server.cli.backup.Position;
 import io.nextval.server.cli.ids.IdEvidence;
-import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.QualifiedName;
+import io.nextval.sql.model.SequenceDefinition;
 
 import java.util.ArrayList;
 import java.util.List;

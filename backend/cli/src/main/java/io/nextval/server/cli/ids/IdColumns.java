@@ -4,8 +4,8 @@ import io.nextval.server.cli.tables.SettingsFile;
 import io.nextval.server.cli.tables.TableSettings;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.text.NearestName;
-import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.QualifiedName;
+import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.wire.optimizers.OptimizerList;
 
 import org.jspecify.annotations.Nullable;

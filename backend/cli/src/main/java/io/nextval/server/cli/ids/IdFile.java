@@ -5,7 +5,7 @@ import io.nextval.server.cli.tables.SettingsFile.Line;
 import io.nextval.server.cli.tables.TableKey;
 import io.nextval.server.cli.tables.TableSettings;
 import io.nextval.server.config.StartupException;
-import io.nextval.sql.QualifiedName;
+import io.nextval.sql.model.QualifiedName;
 
 import java.nio.file.Path;
 import java.util.ArrayList;

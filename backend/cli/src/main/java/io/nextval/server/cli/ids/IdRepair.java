@@ -2,8 +2,8 @@ package io.nextval.server.cli.ids;
 
 import io.nextval.server.cli.backup.Definitions;
 import io.nextval.server.cli.backup.LiveSequence;
-import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.QualifiedName;
+import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.sql.statement.AdvanceCounters;
 import io.nextval.wire.optimizers.IdOptimizer;
 import io.nextval.wire.optimizers.OptimizerList;

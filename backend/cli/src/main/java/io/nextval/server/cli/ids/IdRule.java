@@ -1,6 +1,6 @@
 package io.nextval.server.cli.ids;
 
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.wire.optimizers.IdOptimizer;
 
 import org.jspecify.annotations.Nullable;

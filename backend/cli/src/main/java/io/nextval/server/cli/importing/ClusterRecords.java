@@ -13,11 +13,11 @@ import io.nextval.server.cli.backup.RecordSink;
 import io.nextval.server.cli.backup.RecordSpool;
 import io.nextval.server.cli.backup.RenamedException;
 import io.nextval.server.cli.backup.TransferMark;
-import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SequenceDefinition;
-import io.nextval.sql.SequenceOptions;
-import io.nextval.sql.SqlException;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.QualifiedName;
+import io.nextval.sql.model.SequenceDefinition;
+import io.nextval.sql.model.SequenceOptions;
 import io.nextval.sql.statement.AddKeys;
 import io.nextval.sql.statement.AlterSequenceQuota;
 

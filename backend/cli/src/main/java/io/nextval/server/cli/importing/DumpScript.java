@@ -5,7 +5,7 @@ import io.nextval.server.cli.backup.RecordSink;
 import io.nextval.server.cli.console.StatementReader;
 import io.nextval.server.text.TextFile;
 import io.nextval.sql.Parser;
-import io.nextval.sql.SqlException;
+import io.nextval.sql.error.SqlException;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.nextval.server.cli.importing;
 
 import io.nextval.server.cli.importing.script.Dump;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;

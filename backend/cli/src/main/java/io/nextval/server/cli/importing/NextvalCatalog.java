@@ -1,6 +1,6 @@
 package io.nextval.server.cli.importing;
 
-import io.nextval.sql.QualifiedName;
+import io.nextval.sql.model.QualifiedName;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package io.nextval.server.cli.importing;
 
-import io.nextval.sql.Numbering;
-import io.nextval.sql.NumberingOptions;
-import io.nextval.sql.Secret;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.Numbering;
+import io.nextval.sql.model.NumberingOptions;
+import io.nextval.sql.model.Secret;
+import io.nextval.sql.model.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
 

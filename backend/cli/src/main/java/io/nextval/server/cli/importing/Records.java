@@ -1,7 +1,7 @@
 package io.nextval.server.cli.importing;
 
 import io.nextval.server.cli.backup.RecordSink;
-import io.nextval.sql.QualifiedName;
+import io.nextval.sql.model.QualifiedName;
 
 import java.io.IOException;
 import java.sql.SQLException;

@@ -2,10 +2,10 @@ package io.nextval.server.cli.importing;
 
 import io.nextval.server.cli.backup.Definitions;
 import io.nextval.server.cli.backup.Position;
-import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SequenceDefinition;
-import io.nextval.sql.SequenceOptions;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.QualifiedName;
+import io.nextval.sql.model.SequenceDefinition;
+import io.nextval.sql.model.SequenceOptions;
 import io.nextval.sql.statement.AlterSequence;
 import io.nextval.sql.statement.AlterSequenceOwner;
 import io.nextval.sql.statement.CreateSequence;

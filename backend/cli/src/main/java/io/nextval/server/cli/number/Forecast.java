@@ -6,11 +6,11 @@ import io.nextval.numbering.KeyedDraws.Call;
 import io.nextval.numbering.SequenceName;
 import io.nextval.server.cli.backup.Definitions;
 import io.nextval.server.monitoring.report.Periods;
-import io.nextval.sql.CodeFormat;
-import io.nextval.sql.Days;
-import io.nextval.sql.Numbering;
-import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.CodeFormat;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Numbering;
+import io.nextval.sql.model.QualifiedName;
+import io.nextval.sql.model.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
 

@@ -13,7 +13,7 @@ import io.nextval.server.cli.backup.Definitions;
 import io.nextval.server.cli.tables.InvoiceTable;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.StartupException;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.SequenceDefinition;
 
 import java.sql.Connection;
 import java.sql.ResultSet;

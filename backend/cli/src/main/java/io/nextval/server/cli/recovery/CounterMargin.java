@@ -6,8 +6,8 @@ import io.nextval.server.cli.backup.PositionRule;
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.state.view.CounterInfo;
 import io.nextval.server.state.view.CounterList;
-import io.nextval.sql.Numbering;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.Numbering;
+import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.sql.statement.AdvanceCounters;
 
 import java.util.LinkedHashSet;

@@ -11,9 +11,9 @@ import io.nextval.server.state.value.Slots;
 import io.nextval.server.state.view.SchemaInfo;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.text.ReplicatedTexts;
-import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SequenceDefinition;
-import io.nextval.sql.SequenceOptions;
+import io.nextval.sql.model.QualifiedName;
+import io.nextval.sql.model.SequenceDefinition;
+import io.nextval.sql.model.SequenceOptions;
 
 import java.util.List;
 import java.util.Objects;

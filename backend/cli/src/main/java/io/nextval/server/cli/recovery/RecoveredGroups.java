@@ -22,8 +22,8 @@ import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.SequenceInfo;
-import io.nextval.sql.Days;
-import io.nextval.sql.QualifiedName;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.statement.AdvanceCounters;
 
 import java.util.ArrayList;

@@ -11,7 +11,7 @@ import io.nextval.server.cli.ids.IdColumns;
 import io.nextval.server.cli.ids.IdEvidence;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.state.view.SequenceInfo;
-import io.nextval.sql.QualifiedName;
+import io.nextval.sql.model.QualifiedName;
 
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,7 @@ package io.nextval.server.cli.recovery;
 import io.nextval.server.cli.backup.Position;
 import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.view.SequenceInfo;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.SequenceDefinition;
 
 /**
  * The safety margin that a recovery applies to one sequence.

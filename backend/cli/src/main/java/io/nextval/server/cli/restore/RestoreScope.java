@@ -10,10 +10,10 @@ import io.nextval.server.cli.documents.Documents;
 import io.nextval.server.cli.documents.KnownNames;
 import io.nextval.server.cli.documents.Purpose;
 import io.nextval.server.config.StartupException;
-import io.nextval.sql.Days;
-import io.nextval.sql.Numbering;
-import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Numbering;
+import io.nextval.sql.model.QualifiedName;
+import io.nextval.sql.model.SequenceDefinition;
 
 import java.io.IOException;
 import java.sql.Connection;

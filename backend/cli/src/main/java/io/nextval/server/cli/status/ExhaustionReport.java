@@ -2,7 +2,7 @@ package io.nextval.server.cli.status;
 
 import io.nextval.server.cli.status.ClusterStatus.Ending;
 import io.nextval.server.cli.status.ClusterStatus.Problem;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 import org.jspecify.annotations.Nullable;
 

@@ -11,7 +11,7 @@ import io.nextval.server.cli.status.ClusterStatus.Rates;
 import io.nextval.server.cli.status.ClusterStatus.Tick;
 import io.nextval.server.clusterstatus.ActionStatus;
 import io.nextval.server.clusterstatus.PlannerStatus;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 import org.jspecify.annotations.Nullable;
 

@@ -5,7 +5,7 @@ import io.nextval.numbering.sql.Connections;
 import io.nextval.numbering.sql.JdbcColumns;
 import io.nextval.numbering.sql.TableDescription;
 import io.nextval.server.cli.connect.SourceDatabase;
-import io.nextval.sql.QualifiedName;
+import io.nextval.sql.model.QualifiedName;
 
 import org.jspecify.annotations.Nullable;
 

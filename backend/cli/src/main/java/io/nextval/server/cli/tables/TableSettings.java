@@ -8,8 +8,8 @@ import io.nextval.numbering.sql.TableDescription;
 import io.nextval.server.cli.connect.SourceDatabase;
 import io.nextval.server.config.StartupException;
 import io.nextval.sql.Parser;
-import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SqlException;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.model.QualifiedName;
 
 import org.jspecify.annotations.Nullable;
 

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.nextval.server.cli.backup.DumpPositions.Rate;
 import io.nextval.server.cli.backup.MarginRule.Known;
 import io.nextval.sql.Parser;
-import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SequenceDefinition;
-import io.nextval.sql.SqlException;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.model.QualifiedName;
+import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.sql.statement.CreateSequence;
 
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,7 @@ package io.nextval.server.cli.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.sql.Parser;
-import io.nextval.sql.SqlException;
+import io.nextval.sql.error.SqlException;
 import io.nextval.sql.statement.CreateSequence;
 
 import org.junit.jupiter.api.Timeout;

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import io.nextval.server.cli.documents.FirstAccounts.Age;
 import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.server.state.view.Account.State;
-import io.nextval.sql.Days;
 import io.nextval.sql.Parser;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.sql.statement.AdvanceCounters.Position;
 import io.nextval.sql.statement.CreateSequence;
 

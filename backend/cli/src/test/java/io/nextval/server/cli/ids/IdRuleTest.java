@@ -3,8 +3,8 @@ package io.nextval.server.cli.ids;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.sql.Parser;
-import io.nextval.sql.SequenceDefinition;
-import io.nextval.sql.SqlException;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.sql.statement.CreateSequence;
 import io.nextval.wire.optimizers.IdOptimizer;
 

@@ -17,8 +17,8 @@ import io.nextval.server.state.GroupState;
 import io.nextval.server.state.TestDefinitions;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.view.SchemaInfo;
-import io.nextval.sql.DataType;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.DataType;
+import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.wire.SlotRun;
 
 import org.junit.jupiter.api.BeforeEach;

@@ -19,7 +19,7 @@ import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.SlotRuns;
 import io.nextval.server.state.value.Slots;
 import io.nextval.server.state.view.SequenceInfo;
-import io.nextval.sql.DataType;
+import io.nextval.sql.model.DataType;
 import io.nextval.testkit.Seed;
 import io.nextval.wire.SlotRun;
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.nextval.numbering.sql.JdbcColumns;
 import io.nextval.server.cli.connect.SourceDatabase;
 import io.nextval.server.config.StartupException;
-import io.nextval.sql.QualifiedName;
+import io.nextval.sql.model.QualifiedName;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

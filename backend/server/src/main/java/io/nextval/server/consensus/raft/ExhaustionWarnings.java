@@ -3,9 +3,9 @@ package io.nextval.server.consensus.raft;
 import io.nextval.server.state.estimate.TimeLeft;
 import io.nextval.server.state.value.NumbersLeft;
 import io.nextval.server.state.view.SequenceInfo;
-import io.nextval.sql.DataType;
-import io.nextval.sql.Identifier;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.DataType;
+import io.nextval.sql.model.Identifier;
+import io.nextval.sql.model.SequenceDefinition;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

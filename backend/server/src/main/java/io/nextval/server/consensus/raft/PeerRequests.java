@@ -21,7 +21,7 @@ import io.nextval.server.state.GroupState;
 import io.nextval.server.state.StepAnswers;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.text.ReplicatedTexts;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;

@@ -10,7 +10,7 @@ import io.nextval.server.config.ServerLimits;
 import io.nextval.server.endpoint.listener.Admission;
 import io.nextval.server.instruments.ClientActivity;
 import io.nextval.server.threads.DeferredWakeUps;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 import io.nextval.wire.Envelope;
 import io.nextval.wire.Failure;
 import io.nextval.wire.Forwarding;

@@ -6,7 +6,7 @@ import io.nextval.server.config.Auth;
 import io.nextval.server.endpoint.listener.ClientAddresses;
 import io.nextval.server.endpoint.listener.LoginFlow;
 import io.nextval.server.security.auth.SessionUser;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 import io.nextval.wire.Authenticate;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Hello;

@@ -9,7 +9,7 @@ import io.nextval.server.endpoint.listener.MemoryPool;
 import io.nextval.server.endpoint.listener.UnreadReplies;
 import io.nextval.server.instruments.Meters;
 import io.nextval.server.threads.DeferredWakeUps;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 import io.nextval.wire.Failure;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Retry;

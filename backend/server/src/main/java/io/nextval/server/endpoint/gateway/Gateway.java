@@ -16,7 +16,7 @@ import io.nextval.jdbc.values.Errors;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.ServerLimits;
 import io.nextval.server.security.tls.ServerTls;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 import io.nextval.wire.Retry;
 
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.nextval.server.endpoint.postgres;
 
 import io.netty.buffer.ByteBuf;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;

@@ -12,7 +12,7 @@ import io.nextval.jdbc.rows.Session;
 import io.nextval.jdbc.values.Errors;
 import io.nextval.server.endpoint.binary.ClientInfo;
 import io.nextval.server.endpoint.gateway.Gateway;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 import io.nextval.wire.Notice;
 import io.nextval.wire.Retry;
 import io.nextval.wire.program.SessionAction;

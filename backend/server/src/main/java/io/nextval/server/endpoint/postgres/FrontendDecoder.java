@@ -5,7 +5,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.nextval.server.config.ServerLimits;
 import io.nextval.server.endpoint.listener.LargeFrames;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.nextval.server.endpoint.postgres;
 
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 /** Thrown if a client violates the protocol or exceeds a limit; its connection is closed. */
 final class MalformedException extends RuntimeException {

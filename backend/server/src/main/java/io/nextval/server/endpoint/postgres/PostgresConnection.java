@@ -18,7 +18,7 @@ import io.nextval.server.endpoint.listener.Admission;
 import io.nextval.server.instruments.ClientActivity;
 import io.nextval.server.security.auth.LoginConnection;
 import io.nextval.server.sockets.GracefulClose;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

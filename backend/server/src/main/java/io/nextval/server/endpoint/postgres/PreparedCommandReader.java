@@ -1,8 +1,8 @@
 package io.nextval.server.endpoint.postgres;
 
-import io.nextval.sql.Errors;
-import io.nextval.sql.Identifier;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.Errors;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.Identifier;
 import io.nextval.sql.text.Scanner;
 import io.nextval.sql.text.Token;
 

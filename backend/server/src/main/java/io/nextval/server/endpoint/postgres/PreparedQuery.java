@@ -1,7 +1,7 @@
 package io.nextval.server.endpoint.postgres;
 
 import io.nextval.client.PreparedProgram;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 import io.nextval.wire.Program;
 import io.nextval.wire.program.ColumnSource;
 import io.nextval.wire.program.ProgramColumn;

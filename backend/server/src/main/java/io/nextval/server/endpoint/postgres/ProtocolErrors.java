@@ -3,8 +3,8 @@ package io.nextval.server.endpoint.postgres;
 import io.nextval.client.ClientException;
 import io.nextval.jdbc.SqlErrorDetail;
 import io.nextval.jdbc.values.Errors;
-import io.nextval.sql.SqlException;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.error.SqlState;
 import io.nextval.wire.Failure;
 import io.nextval.wire.Retry;
 

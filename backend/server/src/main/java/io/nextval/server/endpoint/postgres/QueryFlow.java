@@ -6,8 +6,8 @@ import io.nextval.jdbc.SqlErrorDetail;
 import io.nextval.jdbc.connection.NextvalConnection;
 import io.nextval.jdbc.rows.Session;
 import io.nextval.sql.Parser;
-import io.nextval.sql.SqlException;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.error.SqlState;
 import io.nextval.wire.program.NameArgument;
 import io.nextval.wire.program.ResultColumn;
 

@@ -1,7 +1,7 @@
 package io.nextval.server.endpoint.postgres;
 
 import io.nextval.server.endpoint.listener.MemoryPool;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 import java.sql.SQLException;
 

@@ -10,7 +10,7 @@ import io.nextval.server.endpoint.listener.ClientAddresses;
 import io.nextval.server.endpoint.listener.LoginFlow;
 import io.nextval.server.security.auth.LoginConnection;
 import io.nextval.server.security.auth.SessionUser;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 import org.jspecify.annotations.Nullable;
 

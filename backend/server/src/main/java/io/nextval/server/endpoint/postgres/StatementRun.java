@@ -12,7 +12,7 @@ import io.nextval.jdbc.connection.NextvalResultSet;
 import io.nextval.jdbc.values.Errors;
 import io.nextval.server.endpoint.binary.ClientInfo;
 import io.nextval.server.instruments.AuditLog;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 import io.nextval.wire.Program;
 import io.nextval.wire.ValueText;
 import io.nextval.wire.program.NameArgument;

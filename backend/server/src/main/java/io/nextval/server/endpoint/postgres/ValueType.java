@@ -4,9 +4,9 @@ import io.netty.buffer.ByteBuf;
 import io.nextval.jdbc.functions.value.ArrayTexts;
 import io.nextval.jdbc.values.Casts;
 import io.nextval.jdbc.values.ColumnType;
-import io.nextval.sql.KeyText;
-import io.nextval.sql.SqlException;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.KeyText;
 import io.nextval.wire.ValueText;
 
 import org.jspecify.annotations.Nullable;

@@ -4,8 +4,8 @@ import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.query.run.Actor;
 import io.nextval.server.security.auth.SessionUser;
 import io.nextval.server.state.view.UserInfo;
-import io.nextval.sql.SqlException;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.error.SqlState;
 
 import org.jspecify.annotations.Nullable;
 

@@ -5,9 +5,9 @@ import io.nextval.server.execution.errors.PermissionErrors;
 import io.nextval.server.query.run.Actor;
 import io.nextval.server.state.view.SchemaInfo;
 import io.nextval.server.text.NearestName;
-import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SqlException;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.QualifiedName;
 
 import java.util.List;
 import java.util.Optional;

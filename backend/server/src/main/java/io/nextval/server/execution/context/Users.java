@@ -4,8 +4,8 @@ import io.nextval.server.execution.errors.Hints;
 import io.nextval.server.query.run.Actor;
 import io.nextval.server.state.view.UserInfo;
 import io.nextval.server.text.NearestName;
-import io.nextval.sql.SqlException;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.error.SqlState;
 import io.nextval.sql.statement.UserReference;
 
 import org.jspecify.annotations.Nullable;

@@ -5,8 +5,8 @@ import io.nextval.server.command.Feature;
 import io.nextval.server.consensus.raft.GroupUnavailableException;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.text.ReplicatedTexts;
-import io.nextval.sql.SqlException;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.error.SqlState;
 import io.nextval.wire.Failure;
 import io.nextval.wire.Retry;
 

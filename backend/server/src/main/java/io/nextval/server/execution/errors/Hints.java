@@ -1,6 +1,6 @@
 package io.nextval.server.execution.errors;
 
-import io.nextval.sql.QualifiedName;
+import io.nextval.sql.model.QualifiedName;
 import io.nextval.wire.Failure;
 
 /** Hints with a name in them, as they are written everywhere. */

@@ -5,7 +5,7 @@ import io.nextval.server.cluster.reads.GroupReads;
 import io.nextval.server.query.SimilarName;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.text.NearestName;
-import io.nextval.sql.QualifiedName;
+import io.nextval.sql.model.QualifiedName;
 import io.nextval.wire.Failure;
 
 import java.util.List;

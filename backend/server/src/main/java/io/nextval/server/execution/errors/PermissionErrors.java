@@ -1,7 +1,7 @@
 package io.nextval.server.execution.errors;
 
-import io.nextval.sql.SqlException;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.error.SqlState;
 
 /** The errors for a missing privilege, in PostgreSQL's wording. Stateless. */
 public final class PermissionErrors {

@@ -2,9 +2,9 @@ package io.nextval.server.execution.expressions;
 
 import io.nextval.jdbc.functions.Calculator;
 import io.nextval.jdbc.functions.value.TypeNames;
-import io.nextval.sql.Errors;
-import io.nextval.sql.SqlException;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.Errors;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.error.SqlState;
 import io.nextval.sql.statement.Expression;
 import io.nextval.wire.program.ColumnSource;
 

@@ -1,8 +1,8 @@
 package io.nextval.server.execution.expressions;
 
 import io.nextval.jdbc.functions.value.TypeNames;
-import io.nextval.sql.KeyText;
-import io.nextval.sql.SqlException;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.model.KeyText;
 import io.nextval.sql.statement.Expression;
 import io.nextval.sql.statement.KeyArgument;
 import io.nextval.wire.program.ColumnSource;

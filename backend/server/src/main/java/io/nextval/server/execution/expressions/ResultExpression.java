@@ -2,7 +2,7 @@ package io.nextval.server.execution.expressions;
 
 import io.nextval.jdbc.functions.Calculator;
 import io.nextval.jdbc.functions.value.ValueException;
-import io.nextval.sql.SqlException;
+import io.nextval.sql.error.SqlException;
 import io.nextval.sql.statement.Expression;
 import io.nextval.wire.program.ColumnSource;
 

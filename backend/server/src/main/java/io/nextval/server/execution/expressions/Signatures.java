@@ -5,9 +5,9 @@ import io.nextval.jdbc.functions.time.TimeRoutines;
 import io.nextval.jdbc.functions.value.TypeNames;
 import io.nextval.jdbc.functions.value.ValueFunction;
 import io.nextval.jdbc.functions.value.ValueFunctions;
-import io.nextval.sql.Errors;
-import io.nextval.sql.SqlException;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.Errors;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.error.SqlState;
 import io.nextval.sql.statement.Expression;
 import io.nextval.wire.program.ColumnSource;
 

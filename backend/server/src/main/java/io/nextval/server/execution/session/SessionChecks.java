@@ -3,8 +3,8 @@ package io.nextval.server.execution.session;
 import io.nextval.jdbc.functions.time.Zones;
 import io.nextval.server.execution.errors.Hints;
 import io.nextval.server.text.NearestName;
-import io.nextval.sql.SqlException;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.error.SqlState;
 import io.nextval.wire.program.SessionVariable;
 
 import org.jspecify.annotations.Nullable;

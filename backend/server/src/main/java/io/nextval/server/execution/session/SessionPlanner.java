@@ -1,8 +1,8 @@
 package io.nextval.server.execution.session;
 
-import io.nextval.sql.OtherSettings;
-import io.nextval.sql.SqlException;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.statement.OtherSettings;
 import io.nextval.sql.statement.Session;
 import io.nextval.sql.statement.SetConfig;
 import io.nextval.wire.Notice;

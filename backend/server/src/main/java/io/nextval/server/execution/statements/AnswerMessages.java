@@ -1,7 +1,7 @@
 package io.nextval.server.execution.statements;
 
 import io.nextval.server.execution.context.Schemas;
-import io.nextval.sql.QualifiedName;
+import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.statement.AlterSequence;
 import io.nextval.sql.statement.CommentOnSequence;
 import io.nextval.sql.statement.DropSequence;

@@ -2,11 +2,11 @@ package io.nextval.server.execution.statements;
 
 import io.nextval.server.execution.expressions.ExpressionTyper;
 import io.nextval.server.execution.expressions.Typed;
-import io.nextval.sql.Errors;
-import io.nextval.sql.ExpressionText;
-import io.nextval.sql.SqlException;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.Errors;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.error.SqlState;
 import io.nextval.sql.statement.Expression;
+import io.nextval.sql.statement.ExpressionText;
 import io.nextval.sql.statement.ForwardSetval;
 import io.nextval.sql.statement.RowSource;
 import io.nextval.sql.statement.Select;

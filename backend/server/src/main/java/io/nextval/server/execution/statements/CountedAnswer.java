@@ -7,7 +7,7 @@ import io.nextval.server.instruments.EntryTimes;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Refusals;
 import io.nextval.server.state.value.SequenceName;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 import io.nextval.sql.statement.AccountCall.Function;
 import io.nextval.wire.Failure;
 import io.nextval.wire.Frame;

@@ -14,7 +14,7 @@ import io.nextval.server.execution.context.PlanningContext;
 import io.nextval.server.instruments.Events;
 import io.nextval.sql.Parser;
 import io.nextval.sql.Reading;
-import io.nextval.sql.SqlException;
+import io.nextval.sql.error.SqlException;
 import io.nextval.sql.statement.CreateSequence;
 import io.nextval.wire.Execute;
 import io.nextval.wire.Frame;

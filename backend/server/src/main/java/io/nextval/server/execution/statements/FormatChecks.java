@@ -9,7 +9,7 @@ import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.execution.errors.FailureFrames;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.threads.DaemonThreads;
-import io.nextval.sql.Numbering;
+import io.nextval.sql.model.Numbering;
 
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;

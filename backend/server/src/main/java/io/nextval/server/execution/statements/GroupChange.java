@@ -7,8 +7,8 @@ import io.nextval.server.state.SlotPlan;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Refusals;
 import io.nextval.server.state.value.StateLimits;
-import io.nextval.sql.SqlException;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.error.SqlState;
 import io.nextval.wire.SlotRun;
 
 import java.util.ArrayList;

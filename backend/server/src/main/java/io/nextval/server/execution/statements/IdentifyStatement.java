@@ -7,7 +7,7 @@ import io.nextval.server.state.GroupState;
 import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.value.Slots;
 import io.nextval.server.state.view.SequenceInfo;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 import io.nextval.wire.Execute;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Redirect;

@@ -5,7 +5,7 @@ import io.nextval.server.cluster.reads.GroupReads;
 import io.nextval.server.execution.errors.FailureFrames;
 import io.nextval.server.query.run.Actor;
 import io.nextval.server.state.view.DumpedKeys;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Result;
 import io.nextval.wire.program.ResultColumn;

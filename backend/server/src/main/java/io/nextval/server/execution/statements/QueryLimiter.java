@@ -8,7 +8,7 @@ import io.nextval.server.query.CatalogQueries;
 import io.nextval.server.query.Description;
 import io.nextval.server.query.run.SessionInfo;
 import io.nextval.server.threads.DaemonThreads;
-import io.nextval.sql.SqlException;
+import io.nextval.sql.error.SqlException;
 import io.nextval.sql.statement.Statement;
 import io.nextval.wire.Frame;
 

@@ -4,7 +4,7 @@ import io.nextval.server.config.HeapPlan;
 import io.nextval.server.config.SqlCache;
 import io.nextval.sql.Parser;
 import io.nextval.sql.Reading;
-import io.nextval.sql.SqlException;
+import io.nextval.sql.error.SqlException;
 import io.nextval.sql.statement.Explain;
 import io.nextval.sql.statement.Statement;
 

@@ -9,9 +9,9 @@ import io.nextval.server.command.NextCommand;
 import io.nextval.server.command.NumberForCommand;
 import io.nextval.server.command.OnCounterCommand;
 import io.nextval.server.state.value.Answer;
-import io.nextval.sql.Days;
-import io.nextval.sql.Numbering;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Numbering;
 
 import org.jspecify.annotations.Nullable;
 

@@ -8,7 +8,7 @@ import io.nextval.server.state.view.Grant;
 import io.nextval.server.state.view.SchemaInfo;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.UserInfo;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 import io.nextval.wire.Failure;
 import io.nextval.wire.Retry;
 

@@ -1,7 +1,7 @@
 package io.nextval.server.execution.statements;
 
-import io.nextval.sql.SqlException;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.error.SqlState;
 import io.nextval.wire.Plan;
 import io.nextval.wire.Program;
 import io.nextval.wire.program.ColumnSource;

@@ -18,9 +18,9 @@ import io.nextval.server.state.view.CounterInfo;
 import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.UserInfo;
-import io.nextval.sql.Days;
-import io.nextval.sql.Numbering;
-import io.nextval.sql.SqlException;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Numbering;
 
 import java.io.IOException;
 import java.util.ArrayList;

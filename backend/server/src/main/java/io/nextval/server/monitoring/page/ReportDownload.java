@@ -14,10 +14,10 @@ import io.nextval.server.state.view.Account;
 import io.nextval.server.state.view.CounterInfo;
 import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.SequenceInfo;
-import io.nextval.sql.Days;
-import io.nextval.sql.Numbering;
-import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SqlException;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Numbering;
+import io.nextval.sql.model.QualifiedName;
 
 import java.io.IOException;
 import java.io.StringWriter;

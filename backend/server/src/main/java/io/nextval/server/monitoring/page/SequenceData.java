@@ -12,8 +12,8 @@ import io.nextval.server.state.estimate.TimeLeft;
 import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.CounterSummary;
 import io.nextval.server.state.view.SequenceInfo;
-import io.nextval.sql.Days;
-import io.nextval.sql.Numbering;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Numbering;
 
 import java.io.IOException;
 import java.time.LocalDate;

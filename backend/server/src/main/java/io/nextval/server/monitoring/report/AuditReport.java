@@ -2,7 +2,7 @@ package io.nextval.server.monitoring.report;
 
 import io.nextval.server.command.Summary;
 import io.nextval.server.state.view.Account;
-import io.nextval.sql.Days;
+import io.nextval.sql.model.Days;
 
 import org.jspecify.annotations.Nullable;
 

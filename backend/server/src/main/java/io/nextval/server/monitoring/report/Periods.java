@@ -1,7 +1,7 @@
 package io.nextval.server.monitoring.report;
 
-import io.nextval.sql.Days;
-import io.nextval.sql.Numbering;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Numbering;
 
 import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;

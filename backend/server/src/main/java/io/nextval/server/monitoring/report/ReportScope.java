@@ -1,9 +1,9 @@
 package io.nextval.server.monitoring.report;
 
 import io.nextval.server.command.Summary;
-import io.nextval.sql.Days;
-import io.nextval.sql.Numbering;
-import io.nextval.sql.QualifiedName;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Numbering;
+import io.nextval.sql.model.QualifiedName;
 
 import java.time.Instant;
 import java.time.LocalDate;

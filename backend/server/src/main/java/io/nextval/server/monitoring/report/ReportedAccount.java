@@ -3,8 +3,8 @@ package io.nextval.server.monitoring.report;
 import io.nextval.server.command.Summary;
 import io.nextval.server.state.view.Account;
 import io.nextval.server.state.view.CounterInfo;
-import io.nextval.sql.Days;
-import io.nextval.sql.Numbering;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Numbering;
 
 import org.jspecify.annotations.Nullable;
 

@@ -6,7 +6,7 @@ import io.nextval.server.query.pattern.RegexFunctions;
 import io.nextval.server.query.value.QueryException;
 import io.nextval.server.query.value.Types;
 import io.nextval.server.text.NearestName;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.sql.SqlBasicFunction;

@@ -1,8 +1,8 @@
 package io.nextval.server.query.function;
 
 import io.nextval.server.query.value.Types;
+import io.nextval.sql.model.ReservedWords;
 import io.nextval.sql.text.PostgresWords;
-import io.nextval.sql.text.ReservedWords;
 
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;

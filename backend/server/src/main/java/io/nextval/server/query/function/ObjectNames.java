@@ -12,9 +12,9 @@ import io.nextval.server.query.view.PgRows;
 import io.nextval.server.query.view.PgType;
 import io.nextval.server.query.view.SequenceLookup;
 import io.nextval.server.state.view.UserInfo;
-import io.nextval.sql.Identifier;
-import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.Identifier;
+import io.nextval.sql.model.QualifiedName;
 
 import org.jspecify.annotations.Nullable;
 

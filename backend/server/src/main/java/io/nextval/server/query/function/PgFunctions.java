@@ -18,9 +18,9 @@ import io.nextval.server.query.view.Scan;
 import io.nextval.server.query.view.SequenceLookup;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.Parser;
-import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SequenceDefinition;
-import io.nextval.sql.SqlException;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.model.QualifiedName;
+import io.nextval.sql.model.SequenceDefinition;
 
 import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;

@@ -11,8 +11,8 @@ import io.nextval.server.query.view.PgRows;
 import io.nextval.server.state.view.SchemaInfo;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.UserInfo;
-import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.QualifiedName;
 
 import org.jspecify.annotations.Nullable;
 

@@ -7,7 +7,7 @@ import io.nextval.server.query.run.Operator;
 import io.nextval.server.query.run.Operator.Scalar;
 import io.nextval.server.query.value.QueryException;
 import io.nextval.server.query.value.Types;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 import org.apache.calcite.sql.SqlFunction;
 import org.apache.calcite.sql.SqlFunctionCategory;

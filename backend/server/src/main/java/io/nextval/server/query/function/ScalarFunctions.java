@@ -15,7 +15,7 @@ import io.nextval.jdbc.functions.value.ValueOrder;
 import io.nextval.server.config.ServerVersion;
 import io.nextval.server.query.run.Execution;
 import io.nextval.server.query.value.Values;
-import io.nextval.sql.Identifier;
+import io.nextval.sql.model.Identifier;
 
 import org.jspecify.annotations.Nullable;
 

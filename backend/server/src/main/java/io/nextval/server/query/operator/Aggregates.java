@@ -11,7 +11,7 @@ import io.nextval.server.query.value.QueryCasts;
 import io.nextval.server.query.value.QueryException;
 import io.nextval.server.query.value.Types;
 import io.nextval.server.query.value.Values;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 import io.nextval.wire.IntervalValue;
 
 import org.apache.calcite.rel.RelFieldCollation;

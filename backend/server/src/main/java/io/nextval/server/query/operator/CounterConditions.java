@@ -9,7 +9,7 @@ import io.nextval.server.query.view.CatalogView;
 import io.nextval.server.query.view.SeriesRows;
 import io.nextval.server.state.view.CounterInfo;
 import io.nextval.server.state.view.SequenceInfo;
-import io.nextval.sql.Days;
+import io.nextval.sql.model.Days;
 
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rex.RexBuilder;

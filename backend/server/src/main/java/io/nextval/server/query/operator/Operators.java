@@ -9,7 +9,7 @@ import io.nextval.server.query.value.QueryException;
 import io.nextval.server.query.value.Values;
 import io.nextval.server.query.view.CatalogRows;
 import io.nextval.server.query.view.Relation;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.util.ImmutableBitSet;

@@ -8,7 +8,7 @@ import io.nextval.server.query.value.Budget;
 import io.nextval.server.query.value.QueryException;
 import io.nextval.server.query.value.Values;
 import io.nextval.server.query.view.Scan;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.core.CorrelationId;

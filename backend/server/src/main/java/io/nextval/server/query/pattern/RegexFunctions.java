@@ -3,7 +3,7 @@ package io.nextval.server.query.pattern;
 import io.nextval.jdbc.functions.value.Texts;
 import io.nextval.server.query.value.Budget;
 import io.nextval.server.query.value.QueryException;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,7 +2,7 @@ package io.nextval.server.query.pattern;
 
 import io.nextval.server.query.value.QueryException;
 import io.nextval.server.query.value.QueryLimits;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,7 +2,7 @@ package io.nextval.server.query.pattern;
 
 import io.nextval.jdbc.functions.value.Texts;
 import io.nextval.server.query.value.QueryException;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 /** The patterns of SIMILAR TO, as regular expressions. */
 final class SimilarPattern {

@@ -3,7 +3,7 @@ package io.nextval.server.query.plan;
 import io.nextval.jdbc.functions.value.TypeNames;
 import io.nextval.server.query.value.QueryException;
 import io.nextval.server.query.value.Types;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;

@@ -4,8 +4,8 @@ import io.nextval.jdbc.functions.value.Texts;
 import io.nextval.server.query.value.QueryException;
 import io.nextval.server.query.view.CatalogView;
 import io.nextval.server.text.NearestName;
-import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.QualifiedName;
 
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;

@@ -7,8 +7,8 @@ import io.nextval.server.query.function.RowFunction;
 import io.nextval.server.query.pattern.RegexFunctions;
 import io.nextval.server.query.value.QueryException;
 import io.nextval.sql.Parser;
-import io.nextval.sql.SqlException;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.error.SqlState;
 import io.nextval.sql.statement.Query;
 
 import org.apache.calcite.sql.SqlBasicTypeNameSpec;

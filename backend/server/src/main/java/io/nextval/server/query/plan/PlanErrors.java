@@ -4,7 +4,7 @@ import io.nextval.jdbc.functions.value.TypeNames;
 import io.nextval.jdbc.functions.value.ValueException;
 import io.nextval.server.query.value.QueryException;
 import io.nextval.server.query.value.Types;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 import org.apache.calcite.runtime.CalciteContextException;
 import org.apache.calcite.runtime.CalciteException;

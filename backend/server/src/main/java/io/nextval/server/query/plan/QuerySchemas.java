@@ -4,7 +4,7 @@ import io.nextval.server.query.value.Types;
 import io.nextval.server.query.view.CatalogView;
 import io.nextval.server.query.view.Relation;
 import io.nextval.server.query.view.ViewColumn;
-import io.nextval.sql.QualifiedName;
+import io.nextval.sql.model.QualifiedName;
 
 import org.apache.calcite.jdbc.CalciteSchema;
 import org.apache.calcite.rel.type.RelDataType;

@@ -6,8 +6,8 @@ import io.nextval.server.query.value.PlanDeadline;
 import io.nextval.server.query.value.QueryException;
 import io.nextval.server.query.value.QueryLimits;
 import io.nextval.server.query.value.Types;
-import io.nextval.sql.SqlLimits;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlLimits;
+import io.nextval.sql.error.SqlState;
 
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;

@@ -6,7 +6,7 @@ import io.nextval.jdbc.functions.value.TypeNames;
 import io.nextval.server.query.function.TimeFunction;
 import io.nextval.server.query.value.QueryException;
 import io.nextval.server.query.value.Types;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexBuilder;

@@ -4,7 +4,7 @@ import io.nextval.jdbc.functions.time.TimeRoutines;
 import io.nextval.server.query.function.Functions;
 import io.nextval.server.query.value.QueryException;
 import io.nextval.server.query.value.Types;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 import org.apache.calcite.sql.SqlAbstractDateTimeLiteral;
 import org.apache.calcite.sql.SqlBasicTypeNameSpec;

@@ -17,7 +17,7 @@ import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.KnownNode;
 import io.nextval.server.state.view.SequenceInfo;
-import io.nextval.sql.QualifiedName;
+import io.nextval.sql.model.QualifiedName;
 import io.nextval.wire.GroupInfo;
 import io.nextval.wire.SlotRun;
 

@@ -5,9 +5,9 @@ import io.nextval.server.state.value.Grid;
 import io.nextval.server.state.view.Account;
 import io.nextval.server.state.view.AccountList;
 import io.nextval.server.state.view.CounterInfo;
-import io.nextval.sql.CodeReading;
-import io.nextval.sql.Days;
-import io.nextval.sql.Numbering;
+import io.nextval.sql.model.CodeReading;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Numbering;
 
 import org.jspecify.annotations.Nullable;
 

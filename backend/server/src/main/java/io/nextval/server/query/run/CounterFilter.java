@@ -14,7 +14,8 @@ import java.util.function.Predicate;
  *
  * @param sequences passes the names of all sequences that matter
  * @param series the only series that matters; null if that is not known
- * @param firstPeriod no period that starts before this day matters, see {@link io.nextval.sql.Days}
+ * @param firstPeriod no period that starts before this day matters, see {@link
+ *     io.nextval.sql.model.Days}
  * @param lastPeriod no period that starts after this day matters
  * @param test passes exactly the counters that fulfil the query's conditions on sequence, series
  *     and period

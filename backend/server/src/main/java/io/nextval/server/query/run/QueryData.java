@@ -4,7 +4,7 @@ import io.nextval.server.cluster.MoveProgress;
 import io.nextval.server.clusterstatus.ClusterReport;
 import io.nextval.server.instruments.Events.Event;
 import io.nextval.server.state.view.CounterList;
-import io.nextval.sql.QualifiedName;
+import io.nextval.sql.model.QualifiedName;
 import io.nextval.wire.GroupInfo;
 
 import org.jspecify.annotations.Nullable;

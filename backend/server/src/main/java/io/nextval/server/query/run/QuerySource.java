@@ -5,7 +5,7 @@ import io.nextval.server.clusterstatus.ClusterReport;
 import io.nextval.server.instruments.Events.Event;
 import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.view.CounterList;
-import io.nextval.sql.QualifiedName;
+import io.nextval.sql.model.QualifiedName;
 import io.nextval.wire.GroupInfo;
 import io.nextval.wire.SlotRun;
 

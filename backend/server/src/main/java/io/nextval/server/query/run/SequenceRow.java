@@ -2,7 +2,7 @@ package io.nextval.server.query.run;
 
 import io.nextval.server.state.estimate.FurthestCounters;
 import io.nextval.server.state.view.SequenceInfo;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
 

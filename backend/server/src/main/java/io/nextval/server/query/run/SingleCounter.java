@@ -6,7 +6,7 @@ import io.nextval.server.state.view.CounterInfo;
 import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.SequenceList;
-import io.nextval.sql.Days;
+import io.nextval.sql.model.Days;
 
 import org.jspecify.annotations.Nullable;
 

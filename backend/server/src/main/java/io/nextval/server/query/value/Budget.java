@@ -1,6 +1,6 @@
 package io.nextval.server.query.value;
 
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 import org.jspecify.annotations.Nullable;
 

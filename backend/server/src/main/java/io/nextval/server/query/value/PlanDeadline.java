@@ -1,6 +1,6 @@
 package io.nextval.server.query.value;
 
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;

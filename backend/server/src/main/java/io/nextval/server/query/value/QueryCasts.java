@@ -6,8 +6,8 @@ import io.nextval.jdbc.functions.value.Texts;
 import io.nextval.jdbc.functions.value.TypeNames;
 import io.nextval.jdbc.functions.value.ValueCasts;
 import io.nextval.jdbc.functions.value.ValueException;
-import io.nextval.sql.KeyText;
-import io.nextval.sql.SqlException;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.model.KeyText;
 
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.sql.type.SqlTypeName;

@@ -2,9 +2,9 @@ package io.nextval.server.query.value;
 
 import io.nextval.jdbc.functions.value.Texts;
 import io.nextval.jdbc.functions.value.ValueException;
-import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SqlException;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.QualifiedName;
 
 import org.jspecify.annotations.Nullable;
 

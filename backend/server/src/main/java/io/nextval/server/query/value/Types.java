@@ -1,7 +1,7 @@
 package io.nextval.server.query.value;
 
 import io.nextval.jdbc.functions.value.TypeNames;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;

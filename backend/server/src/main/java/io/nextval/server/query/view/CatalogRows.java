@@ -12,8 +12,8 @@ import io.nextval.server.query.run.QueryData;
 import io.nextval.server.query.run.QuerySource;
 import io.nextval.server.query.run.SequenceRow;
 import io.nextval.server.query.run.SessionInfo;
-import io.nextval.sql.DataType;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.DataType;
+import io.nextval.sql.model.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
 

@@ -11,7 +11,7 @@ import io.nextval.server.state.view.Account;
 import io.nextval.server.state.view.AccountList;
 import io.nextval.server.state.view.CounterInfo;
 import io.nextval.server.state.view.SequenceInfo;
-import io.nextval.sql.Numbering;
+import io.nextval.sql.model.Numbering;
 
 import org.jspecify.annotations.Nullable;
 

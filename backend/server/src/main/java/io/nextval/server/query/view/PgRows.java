@@ -10,7 +10,7 @@ import io.nextval.server.query.value.NamedOid;
 import io.nextval.server.state.view.Grant;
 import io.nextval.server.state.view.SchemaInfo;
 import io.nextval.server.state.view.SequenceInfo;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
 

@@ -4,8 +4,8 @@ import io.nextval.jdbc.functions.value.Texts;
 import io.nextval.server.config.ServerVersion;
 import io.nextval.server.query.run.Execution;
 import io.nextval.server.query.value.QueryException;
-import io.nextval.sql.Identifier;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.Identifier;
 
 import org.jspecify.annotations.Nullable;
 

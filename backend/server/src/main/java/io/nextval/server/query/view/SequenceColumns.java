@@ -6,9 +6,9 @@ import io.nextval.server.state.estimate.TimeLeft;
 import io.nextval.server.state.value.Slots;
 import io.nextval.server.state.view.CounterSummary;
 import io.nextval.server.state.view.SequenceInfo;
-import io.nextval.sql.Interval;
-import io.nextval.sql.Numbering;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.Interval;
+import io.nextval.sql.model.Numbering;
+import io.nextval.sql.model.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,7 @@ package io.nextval.server.query.view;
 import io.nextval.server.query.run.Execution;
 import io.nextval.server.query.run.QueryData;
 import io.nextval.server.query.run.SequenceRow;
-import io.nextval.sql.QualifiedName;
+import io.nextval.sql.model.QualifiedName;
 
 import org.jspecify.annotations.Nullable;
 

@@ -6,7 +6,7 @@ import io.nextval.server.query.run.Operator;
 import io.nextval.server.state.view.AccountList;
 import io.nextval.server.state.view.CounterInfo;
 import io.nextval.server.state.view.SequenceInfo;
-import io.nextval.sql.Days;
+import io.nextval.sql.model.Days;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.nextval.server.security.auth;
 
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 /** A failed login: the SQLSTATE and message for the client, and the reason for the operator. */
 public final class LoginException extends Exception {

@@ -15,7 +15,7 @@ import io.nextval.server.config.NodeConfig;
 import io.nextval.server.config.ServerLimits;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.config.TlsConfig;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 import io.nextval.wire.Goodbye;
 import io.nextval.wire.codec.FrameCodec;
 

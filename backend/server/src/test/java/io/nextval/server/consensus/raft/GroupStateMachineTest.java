@@ -15,8 +15,8 @@ import io.nextval.server.config.StartupException;
 import io.nextval.server.security.tls.ServerTls;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.TestDefinitions;
-import io.nextval.sql.DataType;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.DataType;
+import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.wire.Ticket;
 
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;

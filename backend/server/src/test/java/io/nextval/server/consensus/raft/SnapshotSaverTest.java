@@ -10,8 +10,8 @@ import io.nextval.server.command.Target;
 import io.nextval.server.instruments.GroupMeters;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.TestDefinitions;
-import io.nextval.sql.DataType;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.DataType;
+import io.nextval.sql.model.SequenceDefinition;
 
 import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.protocol.TermIndex;

@@ -3,7 +3,7 @@ package io.nextval.server.execution.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.execution.statements.Planned;
-import io.nextval.sql.SqlException;
+import io.nextval.sql.error.SqlException;
 import io.nextval.wire.Program;
 import io.nextval.wire.program.ProgramKind;
 import io.nextval.wire.program.SessionAction;

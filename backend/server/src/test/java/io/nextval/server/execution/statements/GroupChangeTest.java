@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nextval.server.cluster.MemoryReport;
 import io.nextval.server.state.memory.MemoryUsage;
-import io.nextval.sql.SqlException;
+import io.nextval.sql.error.SqlException;
 import io.nextval.wire.SlotRun;
 
 import org.junit.jupiter.api.Test;

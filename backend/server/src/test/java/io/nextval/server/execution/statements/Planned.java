@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.nextval.server.execution.context.Schemas;
 import io.nextval.server.state.view.SchemaInfo;
 import io.nextval.sql.Parser;
-import io.nextval.sql.SqlException;
+import io.nextval.sql.error.SqlException;
 import io.nextval.wire.Program;
 
 import java.util.List;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.state.value.Slots;
 import io.nextval.sql.Parser;
-import io.nextval.sql.SqlException;
+import io.nextval.sql.error.SqlException;
 import io.nextval.wire.Program;
 import io.nextval.wire.SequenceRef;
 import io.nextval.wire.program.ColumnSource;

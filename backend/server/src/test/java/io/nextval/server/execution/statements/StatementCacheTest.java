@@ -2,7 +2,7 @@ package io.nextval.server.execution.statements;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.sql.SqlException;
+import io.nextval.sql.error.SqlException;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

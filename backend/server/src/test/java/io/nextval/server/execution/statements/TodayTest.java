@@ -15,9 +15,9 @@ import io.nextval.server.command.OnCounterCommand;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.Requests;
 import io.nextval.server.state.value.Answer;
-import io.nextval.sql.Days;
 import io.nextval.sql.Parser;
-import io.nextval.sql.SqlException;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.model.Days;
 import io.nextval.sql.statement.CreateSequence;
 
 import org.junit.jupiter.api.Test;

@@ -8,8 +8,8 @@ import io.nextval.server.query.run.Actor;
 import io.nextval.server.state.TestDefinitions;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.SequenceUsage;
-import io.nextval.sql.DataType;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.DataType;
+import io.nextval.sql.model.SequenceDefinition;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

@@ -6,7 +6,7 @@ import io.nextval.server.command.CommandLimits;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.NoticeText;
 import io.nextval.server.state.value.StateLimits;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 import java.util.List;
 

@@ -12,7 +12,7 @@ import io.nextval.server.state.value.Refusals;
 import io.nextval.server.state.value.StateLimits;
 import io.nextval.server.state.view.SchemaInfo;
 import io.nextval.server.state.view.UserInfo;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 import org.jspecify.annotations.Nullable;
 

@@ -5,7 +5,7 @@ import io.nextval.server.command.Summary;
 import io.nextval.server.state.value.BrokenStateException;
 import io.nextval.server.state.view.Account;
 import io.nextval.server.state.view.Account.State;
-import io.nextval.sql.Days;
+import io.nextval.sql.model.Days;
 import io.nextval.wire.codec.ByteWriter;
 
 import org.jspecify.annotations.Nullable;

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.nextval.server.command.AccountEntry;
 import io.nextval.server.command.Summary;
 import io.nextval.server.state.view.Account;
-import io.nextval.sql.Days;
+import io.nextval.sql.model.Days;
 
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -5,7 +5,7 @@ import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Refusals;
 import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.value.StateLimits;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 import java.util.List;
 

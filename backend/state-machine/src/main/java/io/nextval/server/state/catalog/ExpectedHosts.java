@@ -2,7 +2,7 @@ package io.nextval.server.state.catalog;
 
 import io.nextval.server.command.NodeRecord;
 import io.nextval.server.state.value.StateLimits;
-import io.nextval.sql.Identifier;
+import io.nextval.sql.model.Identifier;
 
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -3,8 +3,8 @@ package io.nextval.server.state.catalog;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Refusals;
 import io.nextval.server.state.value.StateLimits;
-import io.nextval.sql.Identifier;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.Identifier;
 
 /** The refusals of commands on nodes, with hints that tell the operator what to do. */
 final class NodeRefusals {

@@ -12,7 +12,7 @@ import io.nextval.server.state.value.NoticeText;
 import io.nextval.server.state.value.Refusals;
 import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.view.TaskInfo;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 import java.util.ArrayList;
 import java.util.HashSet;

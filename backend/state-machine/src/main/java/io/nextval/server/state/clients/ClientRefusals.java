@@ -3,7 +3,7 @@ package io.nextval.server.state.clients;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Refusals;
 import io.nextval.server.state.value.StateLimits;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 /** The refusals for clients that exceed a capacity, or retry an acknowledged call. */
 public final class ClientRefusals {

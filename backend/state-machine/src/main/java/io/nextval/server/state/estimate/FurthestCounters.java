@@ -5,8 +5,8 @@ import io.nextval.server.state.view.CounterInfo;
 import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.SequenceList;
-import io.nextval.sql.Days;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.nextval.server.state.memory;
 
 import io.nextval.server.state.value.SequenceName;
-import io.nextval.sql.Numbering;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.Numbering;
+import io.nextval.sql.model.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
 

@@ -7,9 +7,9 @@ import io.nextval.server.state.value.Refusals;
 import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.value.StateLimits;
 import io.nextval.server.state.view.Account;
-import io.nextval.sql.Days;
-import io.nextval.sql.Numbering;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Numbering;
 
 import org.jspecify.annotations.Nullable;
 

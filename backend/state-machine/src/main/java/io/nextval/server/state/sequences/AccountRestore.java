@@ -15,9 +15,9 @@ import io.nextval.server.state.value.Grid;
 import io.nextval.server.state.value.KeyId;
 import io.nextval.server.state.value.Refusals;
 import io.nextval.server.state.view.Account;
-import io.nextval.sql.Days;
-import io.nextval.sql.Numbering;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Numbering;
 
 import org.jspecify.annotations.Nullable;
 

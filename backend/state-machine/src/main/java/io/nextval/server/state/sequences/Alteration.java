@@ -2,8 +2,8 @@ package io.nextval.server.state.sequences;
 
 import io.nextval.server.command.AlterSequenceCommand;
 import io.nextval.server.state.accounts.Accounts;
-import io.nextval.sql.AlteredDefinition;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.AlteredDefinition;
+import io.nextval.sql.model.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
 

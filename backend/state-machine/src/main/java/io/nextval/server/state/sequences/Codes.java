@@ -3,7 +3,7 @@ package io.nextval.server.state.sequences;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Grid;
 import io.nextval.server.state.value.NoticeText;
-import io.nextval.sql.CodeFormat;
+import io.nextval.sql.model.CodeFormat;
 
 import org.jspecify.annotations.Nullable;
 

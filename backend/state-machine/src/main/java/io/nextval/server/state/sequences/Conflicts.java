@@ -3,7 +3,7 @@ package io.nextval.server.state.sequences;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Refusals;
 import io.nextval.server.state.value.SequenceName;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 import org.jspecify.annotations.Nullable;
 

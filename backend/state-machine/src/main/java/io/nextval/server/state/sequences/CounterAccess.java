@@ -8,9 +8,9 @@ import io.nextval.server.state.value.Grid;
 import io.nextval.server.state.value.NoticeText;
 import io.nextval.server.state.value.Refusals;
 import io.nextval.server.state.value.SequenceName;
-import io.nextval.sql.Days;
-import io.nextval.sql.SequenceDefinition;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
 

@@ -13,9 +13,9 @@ import io.nextval.server.state.value.CounterKeys;
 import io.nextval.server.state.value.Positions;
 import io.nextval.server.state.value.Refusals;
 import io.nextval.server.state.value.SequenceName;
-import io.nextval.sql.Days;
-import io.nextval.sql.Numbering;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Numbering;
+import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.sql.statement.AdvanceCounters;
 
 import org.jspecify.annotations.Nullable;

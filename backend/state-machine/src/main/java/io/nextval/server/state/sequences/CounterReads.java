@@ -7,10 +7,10 @@ import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.CounterReader;
 import io.nextval.server.state.view.SequenceList;
-import io.nextval.sql.CodeReading;
-import io.nextval.sql.Days;
-import io.nextval.sql.Numbering;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.CodeReading;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Numbering;
+import io.nextval.sql.model.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
 

@@ -3,10 +3,10 @@ package io.nextval.server.state.sequences;
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Refusals;
-import io.nextval.sql.CodeFormat;
-import io.nextval.sql.Days;
-import io.nextval.sql.Numbering;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.CodeFormat;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Numbering;
 
 import org.jspecify.annotations.Nullable;
 

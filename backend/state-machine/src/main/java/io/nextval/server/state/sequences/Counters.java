@@ -10,8 +10,8 @@ import io.nextval.server.state.value.CounterKeys;
 import io.nextval.server.state.value.Quota;
 import io.nextval.server.state.view.Account;
 import io.nextval.server.state.view.CounterSummary;
-import io.nextval.sql.Days;
-import io.nextval.sql.Numbering;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Numbering;
 
 import org.jspecify.annotations.Nullable;
 

@@ -4,9 +4,9 @@ import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.accounts.AccountsCodec;
 import io.nextval.server.state.value.CounterKeys;
 import io.nextval.server.state.value.Quota;
-import io.nextval.sql.Days;
-import io.nextval.sql.Numbering;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Numbering;
+import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
 

@@ -7,7 +7,7 @@ import io.nextval.server.state.memory.HeapBytes;
 import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.value.Slots;
 import io.nextval.server.state.view.Access;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.SequenceDefinition;
 
 import java.util.ArrayList;
 import java.util.List;

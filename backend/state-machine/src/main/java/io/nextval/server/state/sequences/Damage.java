@@ -8,7 +8,7 @@ import io.nextval.server.state.value.Positions;
 import io.nextval.server.state.view.DamagedSequence;
 import io.nextval.server.state.view.Violation;
 import io.nextval.server.state.view.Violation.Rule;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
 

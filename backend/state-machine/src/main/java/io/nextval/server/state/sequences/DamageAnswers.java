@@ -6,10 +6,10 @@ import io.nextval.server.state.value.Refusals;
 import io.nextval.server.state.view.DamagedSequence;
 import io.nextval.server.state.view.Violation;
 import io.nextval.server.state.view.Violation.Rule;
-import io.nextval.sql.Days;
-import io.nextval.sql.Identifier;
-import io.nextval.sql.SequenceDefinition;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Identifier;
+import io.nextval.sql.model.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
 

@@ -16,7 +16,7 @@ import io.nextval.server.state.value.NoticeText;
 import io.nextval.server.state.value.Positions;
 import io.nextval.server.state.value.Refusals;
 import io.nextval.server.state.value.SequenceName;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
 

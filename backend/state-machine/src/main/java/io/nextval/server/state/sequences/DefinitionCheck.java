@@ -2,10 +2,10 @@ package io.nextval.server.state.sequences;
 
 import io.nextval.server.state.value.CodedText;
 import io.nextval.server.state.value.NoticeText;
-import io.nextval.sql.DataType;
-import io.nextval.sql.Numbering;
-import io.nextval.sql.SequenceDefinition;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.DataType;
+import io.nextval.sql.model.Numbering;
+import io.nextval.sql.model.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
 

@@ -9,9 +9,9 @@ import io.nextval.server.state.value.CounterKeys;
 import io.nextval.server.state.value.KeyId;
 import io.nextval.server.state.value.NoticeText;
 import io.nextval.server.state.view.Account;
-import io.nextval.sql.CodeReading;
-import io.nextval.sql.Days;
-import io.nextval.sql.Numbering;
+import io.nextval.sql.model.CodeReading;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Numbering;
 
 import org.jspecify.annotations.Nullable;
 

@@ -7,10 +7,10 @@ import io.nextval.server.state.value.NoticeText;
 import io.nextval.server.state.value.Positions;
 import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.value.StateLimits;
-import io.nextval.sql.Days;
-import io.nextval.sql.Identifier;
-import io.nextval.sql.SequenceDefinition;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Identifier;
+import io.nextval.sql.model.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
 

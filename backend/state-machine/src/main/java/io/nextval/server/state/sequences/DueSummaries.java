@@ -5,7 +5,7 @@ import io.nextval.server.command.SummarizeCommand;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.accounts.Summaries;
 import io.nextval.server.state.collection.PagedTable;
-import io.nextval.sql.Days;
+import io.nextval.sql.model.Days;
 
 import org.jspecify.annotations.Nullable;
 

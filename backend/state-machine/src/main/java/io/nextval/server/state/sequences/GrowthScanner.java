@@ -9,7 +9,7 @@ import io.nextval.server.state.view.AccountRate;
 import io.nextval.server.state.view.GroupGrowth;
 import io.nextval.server.state.view.SequenceGrowth;
 import io.nextval.server.state.view.SequenceGrowth.Limit;
-import io.nextval.sql.Numbering;
+import io.nextval.sql.model.Numbering;
 
 import org.jspecify.annotations.Nullable;
 

@@ -7,8 +7,8 @@ import io.nextval.server.state.value.CounterKeys;
 import io.nextval.server.state.value.Positions;
 import io.nextval.server.state.view.Violation;
 import io.nextval.server.state.view.Violation.Rule;
-import io.nextval.sql.Days;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
 

@@ -12,7 +12,7 @@ import io.nextval.server.state.value.CounterKeys;
 import io.nextval.server.state.value.KeyId;
 import io.nextval.server.state.view.Account;
 import io.nextval.server.state.view.DumpedKeys;
-import io.nextval.sql.Numbering;
+import io.nextval.sql.model.Numbering;
 import io.nextval.wire.codec.ByteWriter;
 
 import org.jspecify.annotations.Nullable;

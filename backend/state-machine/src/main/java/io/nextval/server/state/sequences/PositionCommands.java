@@ -14,7 +14,7 @@ import io.nextval.server.state.value.Answers;
 import io.nextval.server.state.value.Grid;
 import io.nextval.server.state.value.NoticeText;
 import io.nextval.server.state.value.SequenceName;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
 

@@ -8,7 +8,7 @@ import io.nextval.server.state.value.Answers;
 import io.nextval.server.state.value.Quota;
 import io.nextval.server.state.value.Refusals;
 import io.nextval.server.state.value.SequenceName;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 import org.jspecify.annotations.Nullable;
 

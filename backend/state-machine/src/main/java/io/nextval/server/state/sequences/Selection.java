@@ -2,8 +2,8 @@ package io.nextval.server.state.sequences;
 
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.state.value.CounterKeys;
-import io.nextval.sql.Days;
-import io.nextval.sql.Numbering;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Numbering;
 
 import org.jspecify.annotations.Nullable;
 

@@ -15,8 +15,8 @@ import io.nextval.server.state.view.Access;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.SequenceUsage;
 import io.nextval.server.state.view.Violation;
-import io.nextval.sql.Days;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.wire.Wrap;
 
 import org.jspecify.annotations.Nullable;

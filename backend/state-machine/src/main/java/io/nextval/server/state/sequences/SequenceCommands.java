@@ -28,7 +28,7 @@ import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.value.Slots;
 import io.nextval.server.state.view.Access;
 import io.nextval.server.state.view.SequenceUsage;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
 

@@ -4,7 +4,7 @@ import io.nextval.server.state.GroupState;
 import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.value.StateLimits;
 import io.nextval.server.state.view.SequenceInfo;
-import io.nextval.sql.EditDistance;
+import io.nextval.sql.error.EditDistance;
 
 import org.jspecify.annotations.Nullable;
 

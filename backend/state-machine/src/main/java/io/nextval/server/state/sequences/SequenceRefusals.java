@@ -4,8 +4,8 @@ import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Refusals;
 import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.value.StateLimits;
-import io.nextval.sql.SequenceDefinition;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.SequenceDefinition;
 
 /** The refusals of commands on sequences, in PostgreSQL's wording where it has one. */
 final class SequenceRefusals {

@@ -16,7 +16,7 @@ import io.nextval.server.state.value.SlotRuns;
 import io.nextval.server.state.value.Slots;
 import io.nextval.server.state.value.StateLimits;
 import io.nextval.server.state.view.Access;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.wire.SlotRun;
 
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.nextval.server.state.value;
 
 import io.nextval.server.command.Finding;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 import io.nextval.wire.Wrap;
 
 import org.jspecify.annotations.Nullable;

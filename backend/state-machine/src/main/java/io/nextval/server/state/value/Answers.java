@@ -1,6 +1,6 @@
 package io.nextval.server.state.value;
 
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.nextval.server.state.value;
 
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.SequenceDefinition;
 
 import java.util.Arrays;
 import java.util.stream.Collectors;

@@ -1,7 +1,7 @@
 package io.nextval.server.state.value;
 
-import io.nextval.sql.Days;
-import io.nextval.sql.Numbering;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Numbering;
 
 import org.jspecify.annotations.Nullable;
 

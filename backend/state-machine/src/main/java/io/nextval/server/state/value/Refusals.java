@@ -1,6 +1,6 @@
 package io.nextval.server.state.value;
 
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 /**
  * Refusals that several parts of the state share, in PostgreSQL's wording where it has one. The

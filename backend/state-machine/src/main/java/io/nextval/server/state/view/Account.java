@@ -1,7 +1,7 @@
 package io.nextval.server.state.view;
 
 import io.nextval.server.command.Summary;
-import io.nextval.sql.Days;
+import io.nextval.sql.model.Days;
 
 import org.jspecify.annotations.Nullable;
 

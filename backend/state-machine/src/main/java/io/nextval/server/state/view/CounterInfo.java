@@ -10,7 +10,7 @@ public interface CounterInfo {
     /** Empty if the sequence has no series. */
     String series();
 
-    /** The first day of its period, see {@link io.nextval.sql.Days}. */
+    /** The first day of its period, see {@link io.nextval.sql.model.Days}. */
     int periodStart();
 
     /** The last value issued, or the next one unless {@link #isCalled}. */

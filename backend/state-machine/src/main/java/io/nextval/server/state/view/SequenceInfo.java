@@ -3,7 +3,7 @@ package io.nextval.server.state.view;
 import io.nextval.server.state.value.NumbersLeft;
 import io.nextval.server.state.value.Positions;
 import io.nextval.server.state.value.SequenceName;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
 

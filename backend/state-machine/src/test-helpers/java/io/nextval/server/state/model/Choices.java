@@ -2,14 +2,14 @@ package io.nextval.server.state.model;
 
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.state.view.SequenceInfo;
-import io.nextval.sql.DataType;
-import io.nextval.sql.Days;
-import io.nextval.sql.Numbering;
-import io.nextval.sql.NumberingOptions;
-import io.nextval.sql.Secret;
-import io.nextval.sql.SequenceDefinition;
-import io.nextval.sql.SequenceOptions;
-import io.nextval.sql.SequenceOptions.Bound;
+import io.nextval.sql.model.DataType;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Numbering;
+import io.nextval.sql.model.NumberingOptions;
+import io.nextval.sql.model.Secret;
+import io.nextval.sql.model.SequenceDefinition;
+import io.nextval.sql.model.SequenceOptions;
+import io.nextval.sql.model.SequenceOptions.Bound;
 
 import java.time.LocalDate;
 import java.util.List;

@@ -22,12 +22,12 @@ import io.nextval.server.state.Requests;
 import io.nextval.server.state.TestDefinitions;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.view.SequenceInfo;
-import io.nextval.sql.DataType;
-import io.nextval.sql.Days;
-import io.nextval.sql.Interval;
-import io.nextval.sql.Numbering;
-import io.nextval.sql.SequenceDefinition;
-import io.nextval.sql.SequenceOptions;
+import io.nextval.sql.model.DataType;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Interval;
+import io.nextval.sql.model.Numbering;
+import io.nextval.sql.model.SequenceDefinition;
+import io.nextval.sql.model.SequenceOptions;
 import io.nextval.sql.statement.AdvanceCounters;
 import io.nextval.wire.Ticket;
 

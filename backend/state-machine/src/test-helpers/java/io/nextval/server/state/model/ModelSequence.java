@@ -4,9 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.state.view.Account;
-import io.nextval.sql.Days;
-import io.nextval.sql.Numbering;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Numbering;
+import io.nextval.sql.model.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
 

@@ -11,7 +11,7 @@ import io.nextval.server.state.model.ModelSequence.KeptKey;
 import io.nextval.server.state.model.ModelSequence.Track;
 import io.nextval.server.state.view.Account;
 import io.nextval.server.state.view.AccountList;
-import io.nextval.sql.Days;
+import io.nextval.sql.model.Days;
 
 import org.jspecify.annotations.Nullable;
 

@@ -28,9 +28,9 @@ import io.nextval.server.state.GroupState;
 import io.nextval.server.state.Requests;
 import io.nextval.server.state.TestDefinitions;
 import io.nextval.server.state.value.Answer;
-import io.nextval.sql.DataType;
-import io.nextval.sql.Days;
-import io.nextval.sql.Numbering;
+import io.nextval.sql.model.DataType;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Numbering;
 import io.nextval.wire.Ticket;
 
 import org.junit.jupiter.api.Tag;

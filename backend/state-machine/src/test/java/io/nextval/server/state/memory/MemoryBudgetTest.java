@@ -30,8 +30,8 @@ import io.nextval.server.state.snapshot.SnapshotFormat;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.SequenceMemory;
-import io.nextval.sql.DataType;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.DataType;
+import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.wire.Ticket;
 
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.nextval.server.state.sequences;
 
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.SequenceDefinition;
 
 import java.math.BigInteger;
 

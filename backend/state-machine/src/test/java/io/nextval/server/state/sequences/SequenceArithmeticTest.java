@@ -9,7 +9,7 @@ import io.nextval.server.state.Requests;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.view.Access;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.SequenceDefinition;
 
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;

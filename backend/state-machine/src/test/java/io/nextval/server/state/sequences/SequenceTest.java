@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.view.Access;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.wire.Wrap;
 
 import org.junit.jupiter.api.Test;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nextval.client.ClientLimits;
 import io.nextval.server.command.CommandLimits;
 import io.nextval.server.state.value.StateLimits;
-import io.nextval.sql.SqlLimits;
+import io.nextval.sql.error.SqlLimits;
 import io.nextval.testkit.SourceTree;
 import io.nextval.wire.WireLimits;
 

@@ -19,8 +19,8 @@ import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.NoticeText;
 import io.nextval.server.state.value.Slots;
 import io.nextval.server.state.value.StateLimits;
-import io.nextval.sql.SequenceOptions;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.SequenceOptions;
 import io.nextval.testkit.Distribution;
 
 import org.jspecify.annotations.Nullable;

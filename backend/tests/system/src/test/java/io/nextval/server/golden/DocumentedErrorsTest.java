@@ -2,7 +2,7 @@ package io.nextval.server.golden;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 import io.nextval.testkit.SourceTree;
 
 import org.junit.jupiter.api.Test;

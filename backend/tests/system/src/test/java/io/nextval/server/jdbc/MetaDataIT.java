@@ -202,7 +202,7 @@ class MetaDataIT {
 
     @Test
     void quotesTheWordsThatTheGrammarReserves() throws Exception {
-        Field words = Class.forName("io.nextval.sql.text.ReservedWords").getDeclaredField("WORDS");
+        Field words = Class.forName("io.nextval.sql.model.ReservedWords").getDeclaredField("WORDS");
         words.setAccessible(true);
         Set<?> reserved = (Set<?>) words.get(null);
         assertThat(reserved).hasSizeGreaterThan(100);

@@ -3,7 +3,7 @@ package io.nextval.server.endpoint.http.api;
 import io.nextval.server.endpoint.http.AuthorizedRequest;
 import io.nextval.server.endpoint.http.HttpReply;
 import io.nextval.server.endpoint.http.Json;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 import org.jspecify.annotations.Nullable;
 

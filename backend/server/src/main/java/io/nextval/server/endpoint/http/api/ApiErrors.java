@@ -5,8 +5,8 @@ import io.nextval.jdbc.SqlErrorDetail;
 import io.nextval.server.endpoint.http.AuthorizedRequest;
 import io.nextval.server.endpoint.http.HttpReply;
 import io.nextval.server.endpoint.http.ProblemDetails;
-import io.nextval.sql.SqlException;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.error.SqlState;
 import io.nextval.wire.Retry;
 
 import org.slf4j.Logger;

@@ -2,18 +2,18 @@ package io.nextval.server.endpoint.http.api;
 
 import io.nextval.server.endpoint.http.HttpReply;
 import io.nextval.server.endpoint.http.Json;
-import io.nextval.sql.DataType;
-import io.nextval.sql.Interval;
-import io.nextval.sql.Numbering;
-import io.nextval.sql.NumberingOptions;
 import io.nextval.sql.Parser;
-import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SequenceOptions;
-import io.nextval.sql.SequenceOptions.Bound;
-import io.nextval.sql.SqlException;
-import io.nextval.sql.SqlState;
-import io.nextval.sql.StatementText;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.DataType;
+import io.nextval.sql.model.Interval;
+import io.nextval.sql.model.Numbering;
+import io.nextval.sql.model.NumberingOptions;
+import io.nextval.sql.model.QualifiedName;
+import io.nextval.sql.model.SequenceOptions;
+import io.nextval.sql.model.SequenceOptions.Bound;
 import io.nextval.sql.statement.CreateSequence;
+import io.nextval.sql.statement.StatementText;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,9 +2,9 @@ package io.nextval.server.endpoint.http.api;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 
-import io.nextval.sql.Numbering;
-import io.nextval.sql.NumberingOptions;
-import io.nextval.sql.Secret;
+import io.nextval.sql.model.Numbering;
+import io.nextval.sql.model.NumberingOptions;
+import io.nextval.sql.model.Secret;
 
 import org.jspecify.annotations.Nullable;
 

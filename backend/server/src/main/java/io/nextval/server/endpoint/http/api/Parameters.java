@@ -2,7 +2,7 @@ package io.nextval.server.endpoint.http.api;
 
 import io.nextval.server.endpoint.http.Json;
 import io.nextval.server.text.NearestName;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 import org.jspecify.annotations.Nullable;
 

@@ -8,7 +8,7 @@ import io.nextval.server.endpoint.http.HttpHandler;
 import io.nextval.server.endpoint.http.HttpPort;
 import io.nextval.server.endpoint.http.HttpReply;
 import io.nextval.server.endpoint.http.ProblemDetails;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
 
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,10 +2,10 @@ package io.nextval.server.endpoint.http.api;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 
-import io.nextval.sql.Interval;
-import io.nextval.sql.Numbering;
-import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.Interval;
+import io.nextval.sql.model.Numbering;
+import io.nextval.sql.model.QualifiedName;
+import io.nextval.sql.model.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
 

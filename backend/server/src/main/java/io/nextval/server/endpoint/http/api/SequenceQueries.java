@@ -3,11 +3,11 @@ package io.nextval.server.endpoint.http.api;
 import io.nextval.server.endpoint.http.HttpReply;
 import io.nextval.server.endpoint.http.Json;
 import io.nextval.sql.Parser;
-import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SqlException;
-import io.nextval.sql.SqlState;
-import io.nextval.sql.StatementText;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.statement.Show;
+import io.nextval.sql.statement.StatementText;
 
 import org.jspecify.annotations.Nullable;
 

@@ -12,8 +12,8 @@ import io.nextval.server.command.NumberForCommand;
 import io.nextval.server.command.RecordNodeCommand;
 import io.nextval.server.state.model.History;
 import io.nextval.server.state.model.ModelCluster;
-import io.nextval.sql.Days;
-import io.nextval.sql.SequenceOptions;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.SequenceOptions;
 import io.nextval.testkit.Sql;
 
 import org.junit.jupiter.api.Tag;

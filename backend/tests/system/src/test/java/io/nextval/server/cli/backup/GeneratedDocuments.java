@@ -2,7 +2,7 @@ package io.nextval.server.cli.backup;
 
 import io.nextval.server.state.model.Model;
 import io.nextval.server.state.view.Account;
-import io.nextval.sql.Days;
+import io.nextval.sql.model.Days;
 import io.nextval.testkit.Sql;
 
 import java.io.IOException;

@@ -20,7 +20,7 @@ import io.nextval.server.state.model.Model.KnownKey;
 import io.nextval.server.state.model.ModelCluster;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.view.SequenceInfo;
-import io.nextval.sql.Identifier;
+import io.nextval.sql.model.Identifier;
 import io.nextval.testkit.Size;
 import io.nextval.testkit.Sql;
 

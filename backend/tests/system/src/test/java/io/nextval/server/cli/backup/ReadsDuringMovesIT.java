@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.nextval.server.fixtures.ThreeNodes;
 import io.nextval.sql.Parser;
-import io.nextval.sql.SqlException;
+import io.nextval.sql.error.SqlException;
 import io.nextval.sql.statement.AddKeys;
 import io.nextval.sql.statement.CreateSequence;
 

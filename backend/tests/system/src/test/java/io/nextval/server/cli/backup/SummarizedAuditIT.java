@@ -14,10 +14,10 @@ import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.monitoring.report.AuditReport;
 import io.nextval.server.monitoring.report.ReportFormat;
 import io.nextval.server.monitoring.report.ReportScope;
-import io.nextval.sql.Days;
-import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SequenceDefinition;
-import io.nextval.sql.SqlState;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.QualifiedName;
+import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.testkit.Sql;
 
 import org.junit.jupiter.api.AfterAll;

@@ -8,7 +8,7 @@ import io.nextval.server.command.CounterChoice;
 import io.nextval.server.command.PackedKeys;
 import io.nextval.server.fault.OperatingPage;
 import io.nextval.server.state.value.KeyId;
-import io.nextval.sql.QualifiedName;
+import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.statement.AddKeys;
 import io.nextval.testkit.Sql;
 

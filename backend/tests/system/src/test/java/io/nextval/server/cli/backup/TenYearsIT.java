@@ -14,7 +14,7 @@ import io.nextval.server.state.Invoicing;
 import io.nextval.server.state.model.History;
 import io.nextval.server.state.model.ModelCluster;
 import io.nextval.server.state.value.Answer;
-import io.nextval.sql.Days;
+import io.nextval.sql.model.Days;
 import io.nextval.testkit.Sql;
 
 import org.junit.jupiter.api.Tag;

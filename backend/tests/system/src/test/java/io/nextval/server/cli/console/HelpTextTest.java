@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.nextval.server.golden.SqlPages;
 import io.nextval.server.query.view.CatalogView;
-import io.nextval.sql.CodeFormat;
+import io.nextval.sql.model.CodeFormat;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

@@ -19,8 +19,8 @@ import io.nextval.server.state.TestDefinitions;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.NoticeText;
 import io.nextval.server.state.view.TaskInfo;
-import io.nextval.sql.DataType;
-import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.model.DataType;
+import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.wire.SlotRun;
 
 import org.junit.jupiter.api.Tag;

@@ -9,7 +9,7 @@ import io.nextval.server.execution.LiveNode;
 import io.nextval.server.query.run.SessionInfo;
 import io.nextval.server.security.auth.SessionUser;
 import io.nextval.sql.Parser;
-import io.nextval.sql.SqlException;
+import io.nextval.sql.error.SqlException;
 import io.nextval.sql.statement.Explain;
 import io.nextval.sql.statement.Statement;
 import io.nextval.wire.Compile;
