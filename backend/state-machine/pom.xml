@@ -15,6 +15,18 @@
     <dependency>
       <groupId>io.nextval</groupId>
       <artifactId>nextval-sql</artifactId>
+      <!-- The state machine uses the model of a sequence, and parses nothing. The server gets the
+           parser and Calcite from its own dependency on nextval-sql. -->
+      <exclusions>
+        <exclusion>
+          <groupId>io.nextval</groupId>
+          <artifactId>nextval-sql-parser</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.apache.calcite</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.nextval</groupId>

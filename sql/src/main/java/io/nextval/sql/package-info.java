@@ -3,15 +3,15 @@
  * thread-safe.
  *
  * <p>{@link Parser#read} accepts untrusted input. It returns a {@link
- * io.nextval.sql.statement.Statement} or throws a {@link SqlException} with a SQLSTATE, a position
- * and often a hint; it throws nothing else. {@link StatementText} prints the equivalent canonical
- * SQL. Names, sequence options and data types are also here, because the whole server uses them.
+ * io.nextval.sql.statement.Statement} or throws a {@code SqlException} with a SQLSTATE, a position
+ * and often a hint; it throws nothing else.
  *
  * <p>The package {@code text} tokenizes and checks the input, and {@code reading} parses it into
- * one of the records in {@code statement}.
+ * one of the records in {@code statement}, which can print itself as canonical SQL. The package
+ * {@code model} describes a sequence, and knows neither statements nor the parser.
  *
  * <p>The SQL of a statement about a user can contain a password and must not be displayed or
- * logged. A short statement can cause much work; {@link SqlLimits} lists the limits. The API
+ * logged. A short statement can cause much work; {@code SqlLimits} lists the limits. The API
  * exposes no Calcite types except the tree that {@link Parser#queryTree} returns.
  *
  * <p><b>Why Calcite parses queries but not commands.</b> Tools send arbitrary SELECTs over the

@@ -2,6 +2,7 @@ package io.nextval.sql;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -21,7 +22,11 @@ class ArchitectureTest {
     void calciteStaysBehindTheParserThatGivesItsTree() {
         noClasses()
                 .that()
-                .resideInAnyPackage("io.nextval.sql", "io.nextval.sql.statement")
+                .resideInAnyPackage(
+                        "io.nextval.sql",
+                        "io.nextval.sql.error",
+                        "io.nextval.sql.model",
+                        "io.nextval.sql.statement")
                 .and()
                 .doNotHaveSimpleName("Parser")
                 .should()
@@ -44,8 +49,13 @@ class ArchitectureTest {
                 .resideInAnyPackage("io.nextval.sql.statement", "io.nextval.sql.text")
                 .should()
                 .dependOnClassesThat()
-                .resideInAPackage("io.nextval.sql.reading")
+                .resideInAPackage("io.nextval.sql.reading..")
                 .check(SQL);
+    }
+
+    @Test
+    void packagesHaveNoCycles() {
+        slices().matching("io.nextval.(**)").should().beFreeOfCycles().check(SQL);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.nextval.server;
 
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -10,6 +11,7 @@ import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
+import com.tngtech.archunit.core.domain.properties.HasName;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 
@@ -180,6 +182,38 @@ final class ArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("io.nextval.server..", DRIVER[0], DRIVER[1], DRIVER[2])
+                .check(CLASSES);
+    }
+
+    /** Its pom excludes Calcite. Of the statements, it uses the values that its commands carry. */
+    @Test
+    void theStateMachineNeedsNoParser() {
+        noClasses()
+                .that()
+                .resideInAnyPackage(SERVER + "state..", SERVER + "command..")
+                .should()
+                .dependOnClassesThat(
+                        JavaClass.Predicates.resideInAnyPackage(
+                                        "io.nextval.sql..", "org.apache.calcite..")
+                                .and(
+                                        JavaClass.Predicates.resideOutsideOfPackages(
+                                                "io.nextval.sql.model", "io.nextval.sql.error"))
+                                .and(
+                                        DescribedPredicate.not(
+                                                HasName.Predicates.nameMatching(
+                                                        ".*\\.statement\\.(AdvanceCounters|AlterCounters|AlterSequenceQuota)(\\$.*)?"))))
+                .check(CLASSES);
+        classes()
+                .that()
+                .resideInAnyPackage("io.nextval.sql.model", "io.nextval.sql.error")
+                .should()
+                .onlyDependOnClassesThat()
+                .resideInAnyPackage(
+                        "java..",
+                        "javax.crypto..",
+                        "org.jspecify..",
+                        "io.nextval.sql.model",
+                        "io.nextval.sql.error")
                 .check(CLASSES);
     }
 
