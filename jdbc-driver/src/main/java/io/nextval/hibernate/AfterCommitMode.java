@@ -6,16 +6,16 @@ import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.jspecify.annotations.Nullable;
 
 /** Draws nothing in the transaction. It notes the session, whose commit starts the numbering. */
-record AfterCommitMode(NextvalCluster cluster, MappedAttribute attribute) implements NumberMode {
+record AfterCommitMode(ClusterService service, MappedAttribute attribute) implements NumberMode {
     @Override
     public @Nullable Object next(
             SharedSessionContractImplementor session, @Nullable Object entity) {
-        cluster.documents(session).commits().see(session, requireNonNull(entity));
+        service.documents(session).commits().see(session, requireNonNull(entity));
         return attribute.placeholder();
     }
 
     @Override
     public void adopt(SharedSessionContractImplementor session, Object entity, Object value) {
-        cluster.documents(session).commits().see(session, entity);
+        service.documents(session).commits().see(session, entity);
     }
 }

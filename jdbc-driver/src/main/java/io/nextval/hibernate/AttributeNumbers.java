@@ -7,9 +7,6 @@ import io.nextval.numbering.SequenceName;
 
 import org.hibernate.HibernateException;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
-import org.hibernate.integrator.spi.Integrator;
-import org.hibernate.integrator.spi.IntegratorService;
-import org.hibernate.service.ServiceRegistry;
 import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
@@ -17,7 +14,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.StreamSupport;
 
 /**
  * What all {@link NumberMode}s of an attribute need: its blocks, arguments and draws. Thread-safe.
@@ -28,6 +24,7 @@ final class AttributeNumbers {
 
     private static final String NO_TENANT = "";
 
+    private final ClusterService service;
     private final NextvalCluster cluster;
     private final MappedAttribute attribute;
     private final Definition definition;
@@ -35,31 +32,17 @@ final class AttributeNumbers {
     private final List<ArgumentAttribute> arguments;
     private final Map<String, Block> blocks = new ConcurrentHashMap<>();
 
-    private AttributeNumbers(NextvalCluster cluster, MappedAttribute attribute) {
-        this.cluster = cluster;
+    AttributeNumbers(ClusterService service, MappedAttribute attribute) {
+        this.service = service;
+        this.cluster = service.cluster();
         this.attribute = attribute;
         this.definition = attribute.definition();
         this.type = attribute.type();
         this.arguments = ArgumentAttribute.of(definition);
     }
 
-    /** When the SessionFactory is built, so that its settings must be right. */
-    static AttributeNumbers of(ServiceRegistry registry, MappedAttribute attribute) {
-        NextvalCluster cluster = NextvalCluster.of(registry);
-        if (StreamSupport.stream(
-                        registry.requireService(IntegratorService.class)
-                                .getIntegrators()
-                                .spliterator(),
-                        false)
-                .noneMatch(NextvalMappings.class::isInstance)) {
-            throw ClusterErrors.lostServiceFile(Integrator.class, NextvalMappings.class);
-        }
-        cluster.add(attribute);
-        return new AttributeNumbers(cluster, attribute);
-    }
-
-    NextvalCluster cluster() {
-        return cluster;
+    ClusterService service() {
+        return service;
     }
 
     MappedAttribute attribute() {

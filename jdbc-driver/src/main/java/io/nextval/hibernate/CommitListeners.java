@@ -38,7 +38,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  */
 final class CommitListeners
         implements PostInsertEventListener, PostUpdateEventListener, PostLoadEventListener {
-    private final FactoryDocuments documents;
+    private final Tenants tenants;
     private final NumberedTables tables;
 
     private final WeakIdentityMap<Watch> bySession = new WeakIdentityMap<>();
@@ -46,6 +46,15 @@ final class CommitListeners
 
     /** The return type of an event's {@code getSession} differs between Hibernate's versions. */
     private final Map<Class<?>, Method> sessionGetters = new ConcurrentHashMap<>();
+
+    /** The tenants of the factory. */
+    interface Tenants {
+        /** Starts the workers for a tenant's database, unless they run. */
+        void addTenant(@Nullable Object tenant);
+
+        /** The tenant that selects the connections; null if all tenants have the same. */
+        @Nullable Object ofConnections(@Nullable Object tenant);
+    }
 
     private record Written(MappedTable table, EntityPersister persister, Object id) {}
 
@@ -58,20 +67,20 @@ final class CommitListeners
         final transient WeakReference<Thread> thread = new WeakReference<>(Thread.currentThread());
 
         /** Null in a deserialized session. */
-        private final transient @Nullable FactoryDocuments documents;
+        private final transient @Nullable CommitListeners listeners;
 
         private final transient Queue<Written> written = new ConcurrentLinkedQueue<>();
 
-        private Watch(FactoryDocuments documents, SharedSessionContractImplementor session) {
-            this.documents = documents;
+        private Watch(CommitListeners listeners, SharedSessionContractImplementor session) {
+            this.listeners = listeners;
             this.session = new WeakReference<>(session);
             this.tenant = session.getTenantIdentifierValue();
         }
 
         @Override
         public void transactionCompletion(boolean successful) {
-            FactoryDocuments numbering = documents;
-            if (numbering == null) {
+            CommitListeners owner = listeners;
+            if (owner == null) {
                 return;
             }
             Map<MappedTable, List<Object>> ids = new HashMap<>();
@@ -82,15 +91,14 @@ final class CommitListeners
             if (successful) {
                 ids.forEach(
                         (table, some) ->
-                                numbering
-                                        .tables()
-                                        .committed(table, numbering.ofConnections(tenant), some));
+                                owner.tables.committed(
+                                        table, owner.tenants.ofConnections(tenant), some));
             }
         }
     }
 
-    CommitListeners(FactoryDocuments documents, NumberedTables tables) {
-        this.documents = documents;
+    CommitListeners(Tenants tenants, NumberedTables tables) {
+        this.tenants = tenants;
         this.tables = tables;
     }
 
@@ -112,10 +120,10 @@ final class CommitListeners
     void see(SharedSessionContractImplementor session, Object entity) {
         Watch watch = bySession.get(session);
         if (watch == null) {
-            watch = new Watch(documents, session);
+            watch = new Watch(this, session);
             bySession.put(session, watch);
             session.getEventListenerManager().addListener(watch);
-            documents.addTenant(watch.tenant);
+            tenants.addTenant(watch.tenant);
         }
         byEntity.put(entity, watch);
     }

@@ -14,11 +14,11 @@ import java.util.Set;
 
 /** Decides whether an entity may store a number that was drawn earlier. Thread-safe. */
 final class DocumentChecks {
-    private final NextvalCluster cluster;
+    private final ClusterService service;
     private final Definition definition;
 
-    DocumentChecks(NextvalCluster cluster, Definition definition) {
-        this.cluster = cluster;
+    DocumentChecks(ClusterService service, Definition definition) {
+        this.service = service;
         this.definition = definition;
     }
 
@@ -42,7 +42,11 @@ final class DocumentChecks {
                             + " keeps no accounts that this user may read; add WITH ACCOUNTS, or grant USAGE on it");
         }
         Account account =
-                cluster.accounts().find(sequence, call.seriesOrEmpty(), codeOrNumber).stream()
+                service
+                        .cluster()
+                        .accounts()
+                        .find(sequence, call.seriesOrEmpty(), codeOrNumber)
+                        .stream()
                         .filter(each -> each.key().equals(call.key()))
                         .findFirst()
                         .orElse(null);
@@ -51,7 +55,7 @@ final class DocumentChecks {
         }
         // A key can be older than the accounts, or outlive a forgotten one.
         Set<FactoryDocuments.Holder> holders =
-                cluster.documents(session)
+                service.documents(session)
                         .holders(
                                 session,
                                 definition,
@@ -63,7 +67,7 @@ final class DocumentChecks {
                                                 codeOrNumber.toString()));
         boolean isOwn = holders.remove(FactoryDocuments.Holder.of(session, entity));
         if (!holders.isEmpty()
-                || cluster.settlements()
+                || service.settlements()
                         .isTaken(
                                 session,
                                 entity,
@@ -94,7 +98,7 @@ final class DocumentChecks {
             @Nullable String date)
             throws SQLException {
         Set<FactoryDocuments.Holder> holders =
-                cluster.documents(session).holders(session, definition, account);
+                service.documents(session).holders(session, definition, account);
         holders.remove(FactoryDocuments.Holder.of(session, entity));
         if (!holders.isEmpty()) {
             throw refusal(

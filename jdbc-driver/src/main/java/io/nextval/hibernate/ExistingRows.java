@@ -16,9 +16,14 @@ import java.util.List;
 /** Reads the numbers that an attribute's tables already contain, while a factory is built. */
 final class ExistingRows {
     private final SessionFactoryImplementor factory;
+    private final boolean hasTables;
 
-    ExistingRows(SessionFactoryImplementor factory) {
+    /**
+     * @param hasTables false if the factory itself connects to a cluster
+     */
+    ExistingRows(SessionFactoryImplementor factory, boolean hasTables) {
         this.factory = factory;
+        this.hasTables = hasTables;
     }
 
     /** Returns the greatest number, or the least; null if there is none, or they are texts. */
@@ -64,8 +69,7 @@ final class ExistingRows {
      * tables.
      */
     private boolean hasOneDatabase() {
-        return !factory.getSessionFactoryOptions().isMultiTenancyEnabled()
-                && !(factory.getJdbcServices().getDialect() instanceof NextvalDialect);
+        return !factory.getSessionFactoryOptions().isMultiTenancyEnabled() && hasTables;
     }
 
     private @Nullable Object ask(String query, IdType type) throws SQLException {

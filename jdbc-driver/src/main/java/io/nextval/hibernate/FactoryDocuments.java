@@ -37,7 +37,7 @@ import java.util.logging.Level;
  * The workers of one session factory: a {@link Settler} for each attribute with settle in each
  * database, and the {@link NumberedTables}. Thread-safe.
  */
-final class FactoryDocuments {
+final class FactoryDocuments implements CommitListeners.Tenants {
     private static final Duration DEFAULT_INTERVAL = Duration.ofMinutes(1);
 
     private final NextvalCluster cluster;
@@ -130,8 +130,8 @@ final class FactoryDocuments {
         return entities.getOrDefault(sequence, Set.of());
     }
 
-    /** Starts the workers for a tenant's database, unless they run. */
-    void addTenant(@Nullable Object tenant) {
+    @Override
+    public void addTenant(@Nullable Object tenant) {
         if (tenant != null) {
             sessions.see(tenant);
         }
@@ -162,8 +162,8 @@ final class FactoryDocuments {
         return numberingInterval().toNanos();
     }
 
-    /** The tenant that selects the connections; null if all tenants have the same. */
-    @Nullable Object ofConnections(@Nullable Object tenant) {
+    @Override
+    public @Nullable Object ofConnections(@Nullable Object tenant) {
         if (tenant == null && sessions.hasDatabasePerTenant()) {
             throw new HibernateException(
                     "the document's tenant is unknown; pass an object that a session has read or written");

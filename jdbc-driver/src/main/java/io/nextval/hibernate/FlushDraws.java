@@ -25,7 +25,7 @@ import java.util.function.BiFunction;
 final class FlushDraws {
     private static final int CALLS_MAX = 10_000;
 
-    private final NextvalCluster cluster;
+    private final ClusterService service;
     private final MappedAttribute attribute;
     private final BiFunction<SharedSessionContractImplementor, Object, Call> calls;
 
@@ -33,10 +33,10 @@ final class FlushDraws {
     record Early(Call call, Drawn drawn) {}
 
     FlushDraws(
-            NextvalCluster cluster,
+            ClusterService service,
             MappedAttribute attribute,
             BiFunction<SharedSessionContractImplementor, Object, Call> calls) {
-        this.cluster = cluster;
+        this.service = service;
         this.attribute = attribute;
         this.calls = calls;
     }
@@ -49,7 +49,7 @@ final class FlushDraws {
             Call call)
             throws SQLException {
         Map<Object, Early> early =
-                cluster.settlements().early(cluster.documents(session), session, attribute);
+                service.settlements().early(service.documents(session), session, attribute);
         Early known = early.remove(entity);
         if (known != null && known.call.equals(call)) {
             return known.drawn;
@@ -68,7 +68,7 @@ final class FlushDraws {
                 HibernateException
                         incomplete) { // That entity reports its missing value when it has its turn.
         }
-        List<Drawn> drawn = cluster.draws().draw(sequence, asText, all, true, 0);
+        List<Drawn> drawn = service.cluster().draws().draw(sequence, asText, all, true, 0);
         for (int i = 1; i < all.size(); i++) {
             early.put(following.get(i - 1), new Early(all.get(i), drawn.get(i)));
         }
@@ -88,7 +88,7 @@ final class FlushDraws {
                         ? null
                         : new Finality(attribute.definition(), persister.getMappedClass());
         Set<String> sharing =
-                cluster.documents(session).entitiesOf(attribute.definition().sequence());
+                service.documents(session).entitiesOf(attribute.definition().sequence());
         for (Map.Entry<Object, EntityEntry> each :
                 session.getPersistenceContextInternal().reentrantSafeEntityEntries()) {
             EntityEntry entry = each.getValue();

@@ -48,7 +48,7 @@ public final class NextvalAttributeGenerator
             finality = definition.afterCommit() ? null : checked; // the numbering asks, later
         }
         numbers =
-                NumberMode.of(
+                Registration.add(
                         context.getServiceRegistry(),
                         MappedAttribute.of(definition, type, false, context));
     }

@@ -11,14 +11,7 @@ import io.nextval.numbering.SequenceName;
 import io.nextval.numbering.UrlConnector;
 import io.nextval.wire.optimizers.IdOptimizer;
 
-import org.hibernate.SessionFactory;
 import org.hibernate.boot.model.relational.Database;
-import org.hibernate.engine.spi.SharedSessionContractImplementor;
-import org.hibernate.service.Service;
-import org.hibernate.service.ServiceRegistry;
-import org.hibernate.service.UnknownServiceException;
-import org.hibernate.service.spi.ServiceContributor;
-import org.hibernate.service.spi.Stoppable;
 import org.jspecify.annotations.Nullable;
 
 import java.sql.Connection;
@@ -27,8 +20,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -37,44 +28,26 @@ import java.util.concurrent.locks.ReentrantLock;
 import javax.sql.DataSource;
 
 /**
- * The cluster that a SessionFactory's ids come from; a service of its registry, which stops it when
- * the factory is closed. Thread-safe.
+ * The cluster that a SessionFactory's ids come from. Thread-safe.
  *
- * <p>It reads its settings only when a factory with the annotation is built. Quarkus creates every
- * service at build time, stops it, and uses it again at run time.
+ * <p>It reads its settings only when a factory with the annotation is built, and can be started
+ * again after a stop.
  */
-final class NextvalCluster implements Service, Stoppable {
-    private static final long serialVersionUID = 1L;
+final class NextvalCluster {
     private static final String NO_PERMISSION = "42501";
 
-    private final transient Log log = new Log("io.nextval.hibernate");
-    private final transient Advice advice = new Advice();
-    private final transient AccountCalls accounts = new AccountCalls(this::open, log);
-    private final transient KeyedDraws draws = new KeyedDraws(this::open, log);
-    private final transient Settlements settlements = new Settlements(accounts, log);
-    private final transient Map<SessionFactory, FactoryDocuments> documents =
-            Collections.synchronizedMap(new IdentityHashMap<>());
-    private final transient ReentrantLock lock = new ReentrantLock();
+    private final Log log = new Log("io.nextval.hibernate");
+    private final Advice advice = new Advice();
+    private final AccountCalls accounts = new AccountCalls(this::open, log);
+    private final KeyedDraws draws = new KeyedDraws(this::open, log);
+    private final ReentrantLock lock = new ReentrantLock();
 
     /** The attributes of factories that are being built. Guarded by the lock. */
-    private final transient List<MappedAttribute> attributes = new ArrayList<>();
+    private final List<MappedAttribute> attributes = new ArrayList<>();
 
-    private transient volatile @Nullable ClusterSettings settings;
-    private transient volatile @Nullable OptimizerClaim claim;
-    private transient volatile @Nullable UrlConnector byUrl;
-
-    static NextvalCluster of(ServiceRegistry registry) {
-        NextvalCluster cluster;
-        try {
-            cluster = registry.getService(NextvalCluster.class);
-        } catch (UnknownServiceException e) {
-            cluster = null;
-        }
-        if (cluster == null) {
-            throw ClusterErrors.lostServiceFile(ServiceContributor.class, NextvalServices.class);
-        }
-        return cluster;
-    }
+    private volatile @Nullable ClusterSettings settings;
+    private volatile @Nullable OptimizerClaim claim;
+    private volatile @Nullable UrlConnector byUrl;
 
     /** Reads the settings, unless another factory of the registry is using them. */
     void start(Map<String, Object> properties) {
@@ -126,26 +99,12 @@ final class NextvalCluster implements Service, Stoppable {
         return accounts;
     }
 
-    Settlements settlements() {
-        return settlements;
-    }
-
     KeyedDraws draws() {
         return draws;
     }
 
     Log log() {
         return log;
-    }
-
-    /** By factory, while it is open and has attributes with settle or afterCommit. */
-    Map<SessionFactory, FactoryDocuments> documents() {
-        return documents;
-    }
-
-    FactoryDocuments documents(SharedSessionContractImplementor session) {
-        return requireNonNull(
-                documents.get(session.getFactory()), "the SessionFactory is not open");
     }
 
     ClusterSettings settings() {
@@ -299,8 +258,7 @@ final class NextvalCluster implements Service, Stoppable {
         }
     }
 
-    @Override
-    public void stop() {
+    void stop() {
         UrlConnector open = byUrl;
         byUrl = null;
         if (open != null) {

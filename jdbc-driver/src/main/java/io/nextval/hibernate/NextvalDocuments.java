@@ -89,7 +89,7 @@ public final class NextvalDocuments {
 
     private static FactoryDocuments documents(SessionFactoryImplementor factory) {
         FactoryDocuments documents =
-                NextvalCluster.of(factory.getServiceRegistry()).documents().get(factory);
+                Registration.service(factory.getServiceRegistry()).documents().get(factory);
         if (documents == null) {
             throw new IllegalArgumentException(
                     "the factory is closed, or has no entity with @NextvalSequence(afterCommit = true)");

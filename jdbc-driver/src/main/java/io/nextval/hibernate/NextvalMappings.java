@@ -31,7 +31,8 @@ public final class NextvalMappings implements Integrator {
         factory.addObserver(new OptimizerChecks());
         Set<AnnotatedMember> members = AnnotatedMember.of(metadata.getEntityBindings());
         if (!members.isEmpty()) {
-            NextvalCluster.of(factory.getServiceRegistry())
+            Registration.service(factory.getServiceRegistry())
+                    .cluster()
                     .start(
                             factory.getServiceRegistry()
                                     .requireService(ConfigurationService.class)
@@ -84,7 +85,8 @@ public final class NextvalMappings implements Integrator {
         @Override
         public void sessionFactoryCreated(SessionFactory created) {
             SessionFactoryImplementor factory = (SessionFactoryImplementor) created;
-            NextvalCluster cluster = NextvalCluster.of(factory.getServiceRegistry());
+            ClusterService service = Registration.service(factory.getServiceRegistry());
+            NextvalCluster cluster = service.cluster();
             List<MappedAttribute> attributes = cluster.take(metadata.getDatabase());
             for (AnnotatedMember each : members) {
                 if (!each.isId()
@@ -101,11 +103,12 @@ public final class NextvalMappings implements Integrator {
             MappingRules.check(attributes, factory);
             WeakIdentityMap<Object> awaited = new WeakIdentityMap<>();
             NumberListeners.register(factory, metadata, attributes, awaited);
-            new SequencePlaces(cluster, factory).prepare(attributes);
+            boolean hasTables = !(factory.getJdbcServices().getDialect() instanceof NextvalDialect);
+            new SequencePlaces(cluster, new ExistingRows(factory, hasTables)).prepare(attributes);
             List<MappedAttribute> fixed =
                     attributes.stream().filter(each -> each.definition().isFixed()).toList();
             if (!fixed.isEmpty()) {
-                new SettlementListeners(cluster, factory, fixed)
+                new SettlementListeners(service, factory, fixed)
                         .addTo(factory.getEventEngine().getListenerRegistry());
             }
             List<MappedAttribute> withAccounts =
@@ -113,11 +116,11 @@ public final class NextvalMappings implements Integrator {
             if (!withAccounts.isEmpty()) {
                 FactoryDocuments documents =
                         new FactoryDocuments(cluster, factory, metadata, withAccounts, awaited);
-                cluster.documents().put(factory, documents);
+                service.documents().put(factory, documents);
                 stop =
                         () -> {
                             documents.stop();
-                            cluster.documents().remove(factory);
+                            service.documents().remove(factory);
                         };
                 documents.start();
             }

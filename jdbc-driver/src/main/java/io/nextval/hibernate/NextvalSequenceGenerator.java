@@ -75,7 +75,7 @@ public final class NextvalSequenceGenerator
     public void initialize(SqlStringGenerationContext names) {
         GeneratorCreationContext creation = requireNonNull(context);
         numbers =
-                NumberMode.of(
+                Registration.add(
                         creation.getServiceRegistry(),
                         MappedAttribute.of(requireNonNull(definition), idType, true, creation));
     }

@@ -13,16 +13,16 @@ import java.util.Map;
  * are not affected. Hibernate finds this class through the service loader.
  */
 public final class NextvalServices implements ServiceContributor {
-    private static final class Initiator implements StandardServiceInitiator<NextvalCluster> {
+    private static final class Initiator implements StandardServiceInitiator<ClusterService> {
         @Override
-        public Class<NextvalCluster> getServiceInitiated() {
-            return NextvalCluster.class;
+        public Class<ClusterService> getServiceInitiated() {
+            return ClusterService.class;
         }
 
         @Override
-        public NextvalCluster initiateService(
+        public ClusterService initiateService(
                 Map<String, Object> settings, ServiceRegistryImplementor registry) {
-            return new NextvalCluster();
+            return new ClusterService();
         }
     }
 

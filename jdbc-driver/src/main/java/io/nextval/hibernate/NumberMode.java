@@ -1,17 +1,15 @@
 package io.nextval.hibernate;
 
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
-import org.hibernate.service.ServiceRegistry;
 import org.jspecify.annotations.Nullable;
 
 /** How an attribute gets its numbers. The annotation selects one mode. Thread-safe. */
 sealed interface NumberMode permits PlainMode, SettleMode, AfterCommitMode {
-    /** Call it when the SessionFactory is built, so that its settings must be right. */
-    static NumberMode of(ServiceRegistry registry, MappedAttribute attribute) {
-        AttributeNumbers numbers = AttributeNumbers.of(registry, attribute);
+    static NumberMode of(ClusterService service, MappedAttribute attribute) {
+        AttributeNumbers numbers = new AttributeNumbers(service, attribute);
         Definition definition = attribute.definition();
         if (definition.afterCommit()) {
-            return new AfterCommitMode(numbers.cluster(), attribute);
+            return new AfterCommitMode(service, attribute);
         } else if (!definition.settle()) {
             return new PlainMode(numbers);
         }

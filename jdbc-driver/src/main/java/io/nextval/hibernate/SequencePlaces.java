@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNullElse;
 import io.nextval.numbering.SequenceName;
 import io.nextval.numbering.SummaryAge;
 
-import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.tool.schema.spi.SchemaManagementException;
 
 import java.math.BigInteger;
@@ -27,9 +26,9 @@ final class SequencePlaces {
     private final NextvalCluster cluster;
     private final ExistingRows rows;
 
-    SequencePlaces(NextvalCluster cluster, SessionFactoryImplementor factory) {
+    SequencePlaces(NextvalCluster cluster, ExistingRows rows) {
         this.cluster = cluster;
-        this.rows = new ExistingRows(factory);
+        this.rows = rows;
     }
 
     /**

@@ -24,7 +24,7 @@ final class SettleByKeyMode extends SettleMode {
         super(numbers);
         this.flushes =
                 new FlushDraws(
-                        cluster,
+                        service,
                         numbers.attribute(),
                         (session, entity) -> call(numbers.arguments(session, entity)));
     }

@@ -17,15 +17,17 @@ import java.util.Map;
 /** Draws in the transaction, and has the number follow its outcome. Thread-safe. */
 abstract sealed class SettleMode implements NumberMode permits SettleByValueMode, SettleByKeyMode {
     final AttributeNumbers numbers;
+    final ClusterService service;
     final NextvalCluster cluster;
     final DocumentChecks checks;
     private final Definition definition;
 
     SettleMode(AttributeNumbers numbers) {
         this.numbers = numbers;
-        this.cluster = numbers.cluster();
+        this.service = numbers.service();
+        this.cluster = service.cluster();
         this.definition = numbers.definition();
-        this.checks = new DocumentChecks(cluster, definition);
+        this.checks = new DocumentChecks(service, definition);
     }
 
     @Override
@@ -48,7 +50,7 @@ abstract sealed class SettleMode implements NumberMode permits SettleByValueMode
     /** Refuses a number that is void or in use, and settles an open one with its row. */
     @Override
     public void adopt(SharedSessionContractImplementor session, Object entity, Object value) {
-        if (cluster.settlements().has(entity, value)) {
+        if (service.settlements().has(entity, value)) {
             return;
         }
         Block block = numbers.block(session);
@@ -138,9 +140,9 @@ abstract sealed class SettleMode implements NumberMode permits SettleByValueMode
             Object value,
             boolean drawn,
             Map<Role, String> given) {
-        cluster.settlements()
+        service.settlements()
                 .add(
-                        cluster.documents(session),
+                        service.documents(session),
                         session,
                         entity,
                         new Settlements.Pending(

@@ -35,7 +35,7 @@ final class SettlementListeners
                 PostUpdateEventListener,
                 PreUpdateEventListener,
                 PreUpsertEventListener {
-    private final NextvalCluster cluster;
+    private final ClusterService service;
     private final SessionFactory factory;
     private final Settlements settlements;
 
@@ -43,10 +43,10 @@ final class SettlementListeners
     private final Map<String, List<MappedAttribute>> entities = new HashMap<>();
 
     SettlementListeners(
-            NextvalCluster cluster, SessionFactory factory, List<MappedAttribute> attributes) {
+            ClusterService service, SessionFactory factory, List<MappedAttribute> attributes) {
         this.factory = factory;
-        this.cluster = cluster;
-        this.settlements = cluster.settlements();
+        this.service = service;
+        this.settlements = service.settlements();
         for (MappedAttribute each : attributes) {
             each.entityNames()
                     .forEach(
@@ -126,7 +126,7 @@ final class SettlementListeners
      * numbering from storing one for the old date.
      */
     private @Nullable String storedNumber(PreUpdateEvent event) {
-        FactoryDocuments documents = requireNonNull(cluster.documents().get(factory));
+        FactoryDocuments documents = requireNonNull(service.documents().get(factory));
         MappedTable table =
                 requireNonNull(documents.tables().of(event.getPersister().getEntityName()));
         SharedSessionContractImplementor session = documents.commits().sessionOf(event);
@@ -142,7 +142,7 @@ final class SettlementListeners
             return requireNonNullElse(
                     definition.sequence().hasTenant() || definition.afterCommit()
                             ? null
-                            : cluster.options(definition.sequence()),
+                            : service.cluster().options(definition.sequence()),
                     definition.options());
         } catch (SQLException e) {
             throw ClusterErrors.of("could not look up sequence " + definition.sequence(), e);
