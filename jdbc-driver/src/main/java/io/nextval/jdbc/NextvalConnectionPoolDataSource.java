@@ -1,6 +1,7 @@
 package io.nextval.jdbc;
 
 import io.nextval.jdbc.connection.NextvalPooledConnection;
+import io.nextval.jdbc.metadata.NextvalDatabaseMetaData;
 import io.nextval.jdbc.values.Errors;
 
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,7 @@ public final class NextvalConnectionPoolDataSource extends NextvalCommonDataSour
     }
 
     private static PooledConnection open(ConnectionUrl url) throws SQLException {
-        return new NextvalPooledConnection(url.connection(), NextvalDriver.lease(url, 0));
+        return new NextvalPooledConnection(
+                url.connection(), NextvalDriver.lease(url, 0), NextvalDatabaseMetaData::new);
     }
 }

@@ -4,6 +4,7 @@ import io.nextval.client.ClientException;
 import io.nextval.client.Clients;
 import io.nextval.client.DriverVersion;
 import io.nextval.jdbc.connection.NextvalConnection;
+import io.nextval.jdbc.metadata.NextvalDatabaseMetaData;
 import io.nextval.jdbc.values.Errors;
 import io.nextval.routing.ClusterDriver;
 import io.nextval.routing.Routing;
@@ -93,7 +94,8 @@ public final class NextvalDriver implements Driver {
     }
 
     private static NextvalConnection connection(ConnectionUrl url, Clients.Lease lease) {
-        return new NextvalConnection(url.connection(), lease.client(), lease::close);
+        return new NextvalConnection(
+                url.connection(), lease.client(), lease::close, NextvalDatabaseMetaData::new);
     }
 
     /** Leases the shared client and waits until it can reach a node. */

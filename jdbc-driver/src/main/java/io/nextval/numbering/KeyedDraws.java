@@ -2,7 +2,7 @@ package io.nextval.numbering;
 
 import io.nextval.client.ClientException;
 import io.nextval.client.KeyOutcome;
-import io.nextval.jdbc.connection.NextvalPreparedStatement;
+import io.nextval.client.KeyedStatement;
 import io.nextval.wire.Execute;
 import io.nextval.wire.Notice;
 
@@ -108,9 +108,9 @@ public final class KeyedDraws {
                 try (PreparedStatement statement =
                         connection.prepareStatement(sql(sequence, asText, first))) {
                     statement.setQueryTimeout(timeoutSeconds);
-                    if (statement.isWrapperFor(NextvalPreparedStatement.class)) {
+                    if (statement.isWrapperFor(KeyedStatement.class)) {
                         for (KeyOutcome outcome :
-                                statement.unwrap(NextvalPreparedStatement.class).drawEach(alike)) {
+                                statement.unwrap(KeyedStatement.class).drawEach(alike)) {
                             drawn.add(drawn(outcome));
                         }
                     } else {

@@ -2,7 +2,6 @@ package io.nextval.jdbc.connection;
 
 import io.nextval.client.Client;
 import io.nextval.client.ClientException;
-import io.nextval.jdbc.metadata.NextvalDatabaseMetaData;
 import io.nextval.jdbc.rows.Session;
 import io.nextval.jdbc.values.Errors;
 import io.nextval.jdbc.values.Texts;
@@ -26,6 +25,7 @@ import java.util.Properties;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 
 /**
  * A lightweight session on a shared client. There are no transactions: each statement has taken
@@ -51,6 +51,7 @@ public final class NextvalConnection extends UnsupportedConnection {
     private final ConnectionSettings settings;
     private final Client client;
     private final ConnectionOwner owner;
+    private final Function<NextvalConnection, DatabaseMetaData> metaData;
     private final OpenStatements statements = new OpenStatements();
     private final AtomicBoolean ended = new AtomicBoolean();
     private final Session session;
@@ -60,10 +61,18 @@ public final class NextvalConnection extends UnsupportedConnection {
     private volatile boolean autoCommit = true;
     private volatile int networkTimeoutMillis;
 
-    public NextvalConnection(ConnectionSettings settings, Client client, ConnectionOwner owner) {
+    /**
+     * @param metaData creates the metadata, which runs its queries on this connection
+     */
+    public NextvalConnection(
+            ConnectionSettings settings,
+            Client client,
+            ConnectionOwner owner,
+            Function<NextvalConnection, DatabaseMetaData> metaData) {
         this.settings = settings;
         this.client = client;
         this.owner = owner;
+        this.metaData = metaData;
         this.networkTimeoutMillis = settings.networkTimeoutMillis();
         this.session = new Session(settings.path(), settings.user(), settings.applicationName());
     }
@@ -176,7 +185,7 @@ public final class NextvalConnection extends UnsupportedConnection {
     @Override
     public DatabaseMetaData getMetaData() throws SQLException {
         checkOpen();
-        return new NextvalDatabaseMetaData(this);
+        return metaData.apply(this);
     }
 
     @Override

@@ -6,12 +6,14 @@ import io.nextval.jdbc.values.Errors;
 import org.jspecify.annotations.Nullable;
 
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 import javax.sql.ConnectionEvent;
 import javax.sql.ConnectionEventListener;
@@ -27,14 +29,19 @@ import javax.sql.StatementEventListener;
 public final class NextvalPooledConnection implements PooledConnection {
     private final ConnectionSettings settings;
     private final Clients.Lease lease;
+    private final Function<NextvalConnection, DatabaseMetaData> metaData;
     private final List<ConnectionEventListener> listeners = new CopyOnWriteArrayList<>();
     private final List<StatementEventListener> statementListeners = new CopyOnWriteArrayList<>();
     private final AtomicReference<@Nullable Handle> current = new AtomicReference<>();
     private volatile boolean closed;
 
-    public NextvalPooledConnection(ConnectionSettings settings, Clients.Lease lease) {
+    public NextvalPooledConnection(
+            ConnectionSettings settings,
+            Clients.Lease lease,
+            Function<NextvalConnection, DatabaseMetaData> metaData) {
         this.settings = settings;
         this.lease = lease;
+        this.metaData = metaData;
     }
 
     /** A new session; the one before is closed, without an event. */
@@ -88,7 +95,8 @@ public final class NextvalPooledConnection implements PooledConnection {
 
     /** One logical session. It fires no events once it has been replaced. */
     private final class Handle implements ConnectionOwner {
-        final NextvalConnection connection = new NextvalConnection(settings, lease.client(), this);
+        final NextvalConnection connection =
+                new NextvalConnection(settings, lease.client(), this, metaData);
 
         @Override
         public void closed() {

@@ -1,6 +1,7 @@
 package io.nextval.jdbc.connection;
 
 import io.nextval.client.KeyOutcome;
+import io.nextval.client.KeyedStatement;
 import io.nextval.client.PreparedProgram;
 import io.nextval.jdbc.values.Errors;
 import io.nextval.routing.Statements;
@@ -22,7 +23,7 @@ import java.util.List;
  * One SQL text with its parameters; its program is asked for at first use and then kept. A text
  * with several statements has no program of its own: each of them has one.
  */
-public final class NextvalPreparedStatement extends ParameterSetters {
+public final class NextvalPreparedStatement extends ParameterSetters implements KeyedStatement {
     private static final int PARAMETERS_MAX = 65_535;
 
     /** The SQLSTATE class of syntax errors and access rule violations. */
@@ -230,11 +231,7 @@ public final class NextvalPreparedStatement extends ParameterSetters {
         batch().add(new StatementBatch.Entry(null, known, parameters));
     }
 
-    /**
-     * Executes a draw with an idempotency key for each list of texts, in one round trip. Unlike a
-     * JDBC batch, it gives each call its own error and notices. The list ends early if the
-     * remaining calls were not sent.
-     */
+    @Override
     public List<KeyOutcome> drawEach(List<List<@Nullable Object>> parameters) throws SQLException {
         checkOpen();
         begin();

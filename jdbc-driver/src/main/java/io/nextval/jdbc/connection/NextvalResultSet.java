@@ -4,6 +4,7 @@ import io.nextval.jdbc.rows.ListedRows;
 import io.nextval.jdbc.rows.PagedRows;
 import io.nextval.jdbc.rows.Rows;
 import io.nextval.jdbc.rows.SteppedRows;
+import io.nextval.jdbc.values.Arguments;
 import io.nextval.jdbc.values.ColumnType;
 import io.nextval.jdbc.values.Conversions;
 import io.nextval.jdbc.values.Errors;
@@ -41,7 +42,7 @@ import java.util.Map;
 
 /** Rows, read forward; all values are there already or are computed when asked for. */
 public final class NextvalResultSet extends LabelledResultSet {
-    private final StatementBase statement;
+    private final ResultOwner statement;
     private final List<ResultColumn> columns;
     private final Rows rows;
     private int fetchSize;
@@ -49,7 +50,7 @@ public final class NextvalResultSet extends LabelledResultSet {
     private boolean lastWasNull;
     private boolean closed;
 
-    public NextvalResultSet(StatementBase statement, List<ResultColumn> columns, Rows rows) {
+    public NextvalResultSet(ResultOwner statement, List<ResultColumn> columns, Rows rows) {
         this.statement = statement;
         this.columns = columns;
         this.rows = rows;
@@ -377,7 +378,7 @@ public final class NextvalResultSet extends LabelledResultSet {
     @Override
     public void setFetchSize(int size) throws SQLException {
         checkOpen();
-        fetchSize = (int) StatementSettings.notNegative(size, "fetch size");
+        fetchSize = (int) Arguments.notNegative(size, "fetch size");
     }
 
     @Override
@@ -389,7 +390,7 @@ public final class NextvalResultSet extends LabelledResultSet {
     @Override
     public void setFetchDirection(int direction) throws SQLException {
         checkOpen();
-        StatementSettings.checkDirection(direction);
+        Arguments.checkDirection(direction);
     }
 
     @Override
@@ -456,7 +457,7 @@ public final class NextvalResultSet extends LabelledResultSet {
     }
 
     private ZoneId zone() {
-        return statement.connection().session().zone();
+        return statement.zone();
     }
 
     private @Nullable Object value(int column) throws SQLException {

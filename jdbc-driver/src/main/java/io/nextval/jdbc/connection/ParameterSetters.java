@@ -1,5 +1,6 @@
 package io.nextval.jdbc.connection;
 
+import io.nextval.jdbc.values.Arguments;
 import io.nextval.jdbc.values.Errors;
 import io.nextval.jdbc.values.Parameters;
 import io.nextval.jdbc.values.TextStreams;
@@ -155,7 +156,7 @@ abstract class ParameterSetters extends StatementBase implements PreparedStateme
     @Override
     public void setCharacterStream(int index, @Nullable Reader value, long length)
             throws SQLException {
-        long unused = notNegative(length, "length");
+        long unused = Arguments.notNegative(length, "length");
         set(index, value == null ? null : TextStreams.read(value, length));
     }
 
@@ -197,7 +198,7 @@ abstract class ParameterSetters extends StatementBase implements PreparedStateme
     @Override
     public void setObject(int index, @Nullable Object value, int type, int scale)
             throws SQLException {
-        long unused = notNegative(scale, "scale or length");
+        long unused = Arguments.notNegative(scale, "scale or length");
         setTyped(index, value, type, scale);
     }
 
@@ -228,10 +229,6 @@ abstract class ParameterSetters extends StatementBase implements PreparedStateme
             throw Errors.missing("the type of the parameter");
         }
         return number;
-    }
-
-    private ZoneId zone() {
-        return connection().session().zone();
     }
 
     @Override

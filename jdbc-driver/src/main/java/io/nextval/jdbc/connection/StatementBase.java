@@ -21,6 +21,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -202,8 +203,9 @@ abstract class StatementBase extends StatementSettings {
         return result != null;
     }
 
-    /** Makes the next rows of a result of this statement; within a batch that is a step. */
-    final void load(SteppedRows rows, int fetchSize) throws SQLException {
+    /** Within a batch, this is a step. */
+    @Override
+    public final void load(SteppedRows rows, int fetchSize) throws SQLException {
         connection.client();
         BatchRun running = batchRun;
         if (running == null) {
@@ -405,7 +407,13 @@ abstract class StatementBase extends StatementSettings {
         }
     }
 
-    final void resultClosed() {
+    @Override
+    public final ZoneId zone() {
+        return connection.session().zone();
+    }
+
+    @Override
+    public final void resultClosed() {
         if (isToCloseOnCompletion() && !hasOpenResult()) {
             close();
         }

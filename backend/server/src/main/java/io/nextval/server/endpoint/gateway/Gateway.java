@@ -12,6 +12,7 @@ import io.nextval.client.settings.Endpoint;
 import io.nextval.client.tls.TlsSettings;
 import io.nextval.jdbc.connection.ConnectionSettings;
 import io.nextval.jdbc.connection.NextvalConnection;
+import io.nextval.jdbc.metadata.NextvalDatabaseMetaData;
 import io.nextval.jdbc.values.Errors;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.ServerLimits;
@@ -154,7 +155,8 @@ public final class Gateway implements AutoCloseable {
                             0,
                             TimeUnit.MILLISECONDS.toNanos(statementMillis)),
                     lease.client(),
-                    lease::close);
+                    lease::close,
+                    NextvalDatabaseMetaData::new);
         } catch (ClientException e) {
             throw Errors.of(e);
         }
