@@ -1,9 +1,7 @@
 package io.nextval.wire;
 
-import io.nextval.wire.codec.FrameCodec;
-
 /**
- * One message of the protocol, in either direction. Encoded and decoded by {@link FrameCodec}; the
+ * One message of the protocol, in either direction. Encoded and decoded by {@code FrameCodec}; the
  * bytes of each are described in docs/reference/protocol.md.
  */
 public sealed interface Frame

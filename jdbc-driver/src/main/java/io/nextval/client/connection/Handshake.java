@@ -134,7 +134,13 @@ public final class Handshake {
             boolean forwarded = false;
             if (target != null && answer instanceof Forwarding) {
                 forwarded = true;
-                secured = Tls.secure(secured, target.name(), settings.tls(), deadline);
+                secured =
+                        Tls.secure(
+                                secured,
+                                target.name().host(),
+                                target.name().port(),
+                                settings.tls(),
+                                deadline);
                 talk = new Conversation(secured, deadline);
                 answer = logIn(settings, null, secured, talk);
                 requireTarget(target, checked(answer));
@@ -178,7 +184,7 @@ public final class Handshake {
             OpeningSocket socket, Endpoint endpoint, ClientSettings settings, long deadline)
             throws IOException {
         try {
-            return Tls.secure(socket, endpoint, settings.tls(), deadline);
+            return Tls.secure(socket, endpoint.host(), endpoint.port(), settings.tls(), deadline);
         } catch (SocketTimeoutException e) {
             throw new TooSlow(String.valueOf(e.getMessage()));
         } catch (IOException e) {

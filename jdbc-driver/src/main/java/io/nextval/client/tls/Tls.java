@@ -1,7 +1,5 @@
 package io.nextval.client.tls;
 
-import io.nextval.client.settings.Endpoint;
-
 import org.jspecify.annotations.Nullable;
 
 import java.io.EOFException;
@@ -45,15 +43,14 @@ public final class Tls {
      *
      * @param connected a connected socket on which nothing was sent yet; only an {@link
      *     OpeningSocket} reliably reports why the server rejected a client certificate
-     * @param endpoint the server as the user specified it; its certificate must be valid for that
-     *     host
+     * @param host as the user specified it; the server's certificate must be valid for it
      * @param deadlineNanos when the handshake must be complete, as {@link System#nanoTime()}
      * @throws TlsException if the server's or the client's TLS configuration does not meet the
      *     settings
      * @throws IOException if the connection is lost or the handshake times out
      */
     public static Socket secure(
-            Socket connected, Endpoint endpoint, TlsSettings settings, long deadlineNanos)
+            Socket connected, String host, int port, TlsSettings settings, long deadlineNanos)
             throws IOException {
         boolean loopback = connected.getInetAddress().isLoopbackAddress();
         TlsSettings.Mode mode = settings.effective(loopback);
@@ -65,7 +62,7 @@ public final class Tls {
         }
         try {
             SSLSocket secured =
-                    socket(connected, endpoint, settings, mode == TlsSettings.Mode.VERIFY_FULL);
+                    socket(connected, host, port, settings, mode == TlsSettings.Mode.VERIFY_FULL);
             secured.setSoTimeout(millisLeft(deadlineNanos));
             secured.startHandshake();
             return secured;
@@ -128,17 +125,14 @@ public final class Tls {
     }
 
     private static SSLSocket socket(
-            Socket connected, Endpoint endpoint, TlsSettings settings, boolean verify)
+            Socket connected, String host, int port, TlsSettings settings, boolean verify)
             throws IOException {
         TlsSettings.Contexts given = settings.contexts();
         try {
-            SSLContext context =
-                    given == null ? context(endpoint, settings, verify) : given.current();
+            SSLContext context = given == null ? context(host, settings, verify) : given.current();
             SSLSocket socket =
                     (SSLSocket)
-                            context.getSocketFactory()
-                                    .createSocket(
-                                            connected, endpoint.host(), endpoint.port(), true);
+                            context.getSocketFactory().createSocket(connected, host, port, true);
             SSLParameters parameters = socket.getSSLParameters();
             parameters.setProtocols(PROTOCOLS);
             if (verify && given == null) {
@@ -152,7 +146,7 @@ public final class Tls {
         }
     }
 
-    private static SSLContext context(Endpoint endpoint, TlsSettings settings, boolean verify)
+    private static SSLContext context(String host, TlsSettings settings, boolean verify)
             throws TlsException, GeneralSecurityException {
         KeyManager[] keys = {};
         Credentials own = credentials(settings);
@@ -160,7 +154,7 @@ public final class Tls {
             keys = new KeyManager[] {own.keyManager()};
         }
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(keys, new TrustManager[] {trust(endpoint, settings, verify)}, null);
+        context.init(keys, new TrustManager[] {trust(host, settings, verify)}, null);
         return context;
     }
 
@@ -187,8 +181,8 @@ public final class Tls {
         }
     }
 
-    private static X509ExtendedTrustManager trust(
-            Endpoint endpoint, TlsSettings settings, boolean verify) throws TlsException {
+    private static X509ExtendedTrustManager trust(String host, TlsSettings settings, boolean verify)
+            throws TlsException {
         String root = settings.rootCert();
         if (root != null) {
             try {
@@ -196,7 +190,7 @@ public final class Tls {
                         Trust.in(
                                 PemFile.certificates(
                                         "tlsRootCert", PemFile.path("tlsRootCert", root))),
-                        endpoint.host(),
+                        host,
                         "a CA in tlsRootCert " + root);
             } catch (TlsException e) {
                 throw unusable(e);
@@ -205,7 +199,7 @@ public final class Tls {
         return verify
                 ? new ServerCheck(
                         Trust.inJvm(),
-                        endpoint.host(),
+                        host,
                         "a CA that the JVM trusts; set tlsRootCert to the PEM file of"
                                 + " the server's CA")
                 : Trust.inAnybody();

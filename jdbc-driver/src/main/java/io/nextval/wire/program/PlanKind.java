@@ -1,10 +1,8 @@
 package io.nextval.wire.program;
 
-import io.nextval.wire.Next;
-
 /** How a client runs a plan. Encoded by position: new kinds are added at the end. */
 public enum PlanKind {
-    /** With {@link Next} frames, one run of values for each sequence. */
+    /** With {@code Next} frames, one run of values for each sequence. */
     SEQUENCE,
     /** As text with a request id, at the leader of the group that owns the plan's slot. */
     COMMAND,

@@ -1,11 +1,8 @@
 package io.nextval.wire.program;
 
-import io.nextval.wire.Next;
-import io.nextval.wire.SetValue;
-
 /** How a client runs a program. Encoded by position: new kinds are added at the end. */
 public enum ProgramKind {
-    /** By itself, row by row; sequences answer {@link Next} and {@link SetValue}. */
+    /** By itself, row by row; sequences answer {@code Next} and {@code SetValue}. */
     ROWS,
     /** As text with a request id, at the leader of the group that owns the program's slot. */
     COMMAND,

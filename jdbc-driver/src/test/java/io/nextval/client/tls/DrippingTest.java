@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.authority.TestAuthority;
 import io.nextval.authority.TestAuthority.Issued;
-import io.nextval.client.settings.Endpoint;
 import io.nextval.client.tls.TestServer.Conversation;
 import io.nextval.client.tls.TlsSettings.Mode;
 
@@ -47,7 +46,8 @@ final class DrippingTest {
                 Socket secured =
                         Tls.secure(
                                 socket,
-                                new Endpoint("localhost", proxy.port()),
+                                "localhost",
+                                proxy.port(),
                                 settings,
                                 System.nanoTime() + 30_000_000_000L)) {
             drops.drainPermits();

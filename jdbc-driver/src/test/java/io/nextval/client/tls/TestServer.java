@@ -1,7 +1,6 @@
 package io.nextval.client.tls;
 
 import io.nextval.authority.TestAuthority;
-import io.nextval.client.settings.Endpoint;
 
 import org.jspecify.annotations.Nullable;
 
@@ -104,11 +103,7 @@ final class TestServer implements Closeable {
     }
 
     Socket secure(Socket connected, String host, TlsSettings settings) throws IOException {
-        return Tls.secure(
-                connected,
-                new Endpoint(host, port()),
-                settings,
-                System.nanoTime() + 20_000_000_000L);
+        return Tls.secure(connected, host, port(), settings, System.nanoTime() + 20_000_000_000L);
     }
 
     private void accept() {

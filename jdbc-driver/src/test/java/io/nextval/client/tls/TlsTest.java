@@ -214,7 +214,8 @@ final class TlsTest {
                             () ->
                                     Tls.secure(
                                             socket,
-                                            new io.nextval.client.settings.Endpoint("localhost", 1),
+                                            "localhost",
+                                            1,
                                             verify(),
                                             System.nanoTime() + 200_000_000L))
                     .isInstanceOf(SocketTimeoutException.class)

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.nextval.authority.TestAuthority;
 import io.nextval.authority.TestAuthority.Issued;
-import io.nextval.client.settings.Endpoint;
 import io.nextval.client.tls.Tls;
 import io.nextval.client.tls.TlsSettings;
 import io.nextval.testkit.Clusters;
@@ -129,7 +128,8 @@ class TlsFaultIT {
                 Socket secured =
                         Tls.secure(
                                 socket,
-                                new Endpoint(host, port),
+                                host,
+                                port,
                                 settings,
                                 System.nanoTime() + 40_000_000_000L)) {
             secured.getOutputStream().write(PREFACE);
