@@ -2,6 +2,12 @@ package io.nextval.hibernate;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nextval.hibernate.generation.NumberMode;
+import io.nextval.hibernate.mapping.Definition;
+import io.nextval.hibernate.mapping.Finality;
+import io.nextval.hibernate.mapping.IdType;
+import io.nextval.hibernate.mapping.MappedAttribute;
+
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.hibernate.generator.AnnotationBasedGenerator;
 import org.hibernate.generator.BeforeExecutionGenerator;

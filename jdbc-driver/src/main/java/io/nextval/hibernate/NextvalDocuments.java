@@ -2,6 +2,11 @@ package io.nextval.hibernate;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nextval.hibernate.aftercommit.CommitListeners;
+import io.nextval.hibernate.aftercommit.MappedTable;
+import io.nextval.hibernate.cluster.ClusterErrors;
+import io.nextval.hibernate.documents.FactoryDocuments;
+import io.nextval.hibernate.mapping.MappedAttribute;
 import io.nextval.numbering.Document;
 
 import jakarta.persistence.EntityManagerFactory;

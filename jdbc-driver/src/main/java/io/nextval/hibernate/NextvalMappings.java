@@ -1,5 +1,21 @@
 package io.nextval.hibernate;
 
+import io.nextval.hibernate.cluster.ExistingRows;
+import io.nextval.hibernate.cluster.NextvalCluster;
+import io.nextval.hibernate.cluster.SequencePlaces;
+import io.nextval.hibernate.documents.ClusterService;
+import io.nextval.hibernate.documents.FactoryDocuments;
+import io.nextval.hibernate.documents.SettlementListeners;
+import io.nextval.hibernate.entities.NumberListeners;
+import io.nextval.hibernate.mapping.AnnotatedMember;
+import io.nextval.hibernate.mapping.ArgumentAttribute;
+import io.nextval.hibernate.mapping.MappedAttribute;
+import io.nextval.hibernate.mapping.MappedKey;
+import io.nextval.hibernate.mapping.MappingRules;
+import io.nextval.hibernate.mapping.RowOptions;
+import io.nextval.hibernate.mapping.WeakIdentityMap;
+import io.nextval.hibernate.optimizers.OptimizerChecks;
+
 import org.hibernate.MappingException;
 import org.hibernate.SessionFactory;
 import org.hibernate.SessionFactoryObserver;

@@ -1,5 +1,6 @@
 package io.nextval.hibernate;
 
+import io.nextval.hibernate.mapping.RowOptions;
 import io.nextval.jdbc.DocumentNumberer;
 
 import org.hibernate.annotations.IdGeneratorType;

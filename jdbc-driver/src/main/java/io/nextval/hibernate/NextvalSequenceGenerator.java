@@ -2,6 +2,11 @@ package io.nextval.hibernate;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nextval.hibernate.generation.NumberMode;
+import io.nextval.hibernate.mapping.Definition;
+import io.nextval.hibernate.mapping.IdType;
+import io.nextval.hibernate.mapping.MappedAttribute;
+
 import org.hibernate.MappingException;
 import org.hibernate.Version;
 import org.hibernate.boot.model.relational.SqlStringGenerationContext;

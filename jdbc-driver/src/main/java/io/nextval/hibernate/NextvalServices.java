@@ -1,5 +1,7 @@
 package io.nextval.hibernate;
 
+import io.nextval.hibernate.documents.ClusterService;
+
 import org.hibernate.boot.registry.StandardServiceInitiator;
 import org.hibernate.boot.registry.StandardServiceRegistryBuilder;
 import org.hibernate.service.spi.ServiceContributor;

@@ -1,5 +1,10 @@
 package io.nextval.hibernate;
 
+import io.nextval.hibernate.cluster.ClusterErrors;
+import io.nextval.hibernate.documents.ClusterService;
+import io.nextval.hibernate.generation.NumberMode;
+import io.nextval.hibernate.mapping.MappedAttribute;
+
 import org.hibernate.integrator.spi.Integrator;
 import org.hibernate.integrator.spi.IntegratorService;
 import org.hibernate.service.ServiceRegistry;

@@ -4,16 +4,16 @@ import static java.util.Objects.requireNonNull;
 
 import io.nextval.numbering.Document;
 import io.nextval.numbering.Log;
-import io.nextval.numbering.Numberer;
 import io.nextval.numbering.SequenceName;
-import io.nextval.numbering.UrlConnector;
-import io.nextval.numbering.Workers;
 import io.nextval.numbering.inferred.InferredKeys;
 import io.nextval.numbering.inferred.TableOrigin;
-import io.nextval.numbering.sql.Connections;
-import io.nextval.numbering.sql.JdbcColumns;
+import io.nextval.numbering.ledger.UrlConnector;
+import io.nextval.numbering.numberer.Numberer;
 import io.nextval.numbering.sql.SqlTable;
-import io.nextval.numbering.sql.TableDescription;
+import io.nextval.numbering.sql.columns.TableDescription;
+import io.nextval.numbering.sql.database.Connections;
+import io.nextval.numbering.sql.database.JdbcColumns;
+import io.nextval.numbering.workers.Workers;
 
 import org.jspecify.annotations.Nullable;
 

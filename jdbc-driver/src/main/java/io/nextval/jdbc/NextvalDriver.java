@@ -6,8 +6,8 @@ import io.nextval.client.DriverVersion;
 import io.nextval.jdbc.connection.NextvalConnection;
 import io.nextval.jdbc.metadata.NextvalDatabaseMetaData;
 import io.nextval.jdbc.values.Errors;
-import io.nextval.routing.ClusterDriver;
 import io.nextval.routing.Routing;
+import io.nextval.routing.url.ClusterDriver;
 
 import org.jspecify.annotations.Nullable;
 

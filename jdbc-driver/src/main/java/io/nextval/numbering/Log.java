@@ -65,7 +65,7 @@ public final class Log {
                         .collect(Collectors.joining());
     }
 
-    static String failure(String action, Throwable cause) {
+    public static String failure(String action, Throwable cause) {
         return "could not "
                 + action
                 + ": "

@@ -20,7 +20,7 @@ public record NumberRef(SequenceName sequence, By by, String text, String series
     }
 
     /** The statement with which an operator voids the number of this key. */
-    String voidStatement(String reason) {
+    public String voidStatement(String reason) {
         return "SELECT void(%s, key => %s%s, reason => %s)"
                 .formatted(
                         literal(sequence.readable()),
@@ -34,7 +34,7 @@ public record NumberRef(SequenceName sequence, By by, String text, String series
     }
 
     /** Numbers with the same result can share a statement. */
-    List<Object> form() {
+    public List<Object> form() {
         return List.of(sequence, by, series.isEmpty(), date.isEmpty());
     }
 }

@@ -4,7 +4,7 @@ import java.sql.SQLException;
 
 /** Tells the errors of one document from those that affect all. Stateless. */
 public final class SqlStates {
-    static final String WRONG_STATE = "55000";
+    public static final String WRONG_STATE = "55000";
 
     private SqlStates() {}
 
@@ -24,7 +24,7 @@ public final class SqlStates {
     }
 
     /** Whether a quota or the memory of the cluster is used up. */
-    static boolean isFull(Throwable error) {
+    public static boolean isFull(Throwable error) {
         return of(error).equals("54000");
     }
 
@@ -34,7 +34,7 @@ public final class SqlStates {
     }
 
     /** Whether a sequence does not exist, or the user may not use it. */
-    static boolean isOfSequence(Throwable error) {
+    public static boolean isOfSequence(Throwable error) {
         return of(error).matches("(42|3F)...");
     }
 

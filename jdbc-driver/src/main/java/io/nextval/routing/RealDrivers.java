@@ -1,5 +1,8 @@
 package io.nextval.routing;
 
+import io.nextval.routing.url.RoutingErrors;
+import io.nextval.routing.url.RoutingUrl;
+
 import org.jspecify.annotations.Nullable;
 
 import java.sql.Connection;

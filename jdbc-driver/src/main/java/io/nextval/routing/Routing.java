@@ -1,10 +1,13 @@
 package io.nextval.routing;
 
 import io.nextval.routing.database.DatabaseLabel;
+import io.nextval.routing.database.ListCheck;
 import io.nextval.routing.handler.ClusterSession;
 import io.nextval.routing.handler.ConnectionHandler;
 import io.nextval.routing.text.Router;
 import io.nextval.routing.text.Vendor;
+import io.nextval.routing.url.ClusterDriver;
+import io.nextval.routing.url.RoutingUrl;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.nextval.spring;
 
-import io.nextval.numbering.Backlog;
+import io.nextval.numbering.numberer.Backlog;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;

@@ -9,7 +9,7 @@ import io.nextval.client.blocks.Restores;
 import io.nextval.client.settings.ClientSettings;
 import io.nextval.numbering.Log;
 import io.nextval.numbering.Scheduler;
-import io.nextval.numbering.Workers;
+import io.nextval.numbering.workers.Workers;
 import io.nextval.wire.Next;
 import io.nextval.wire.NextByName;
 

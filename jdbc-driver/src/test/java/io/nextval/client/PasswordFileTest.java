@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nextval.jdbc.NextvalDataSource;
 import io.nextval.jdbc.NextvalDriver;
-import io.nextval.numbering.UrlConnector;
+import io.nextval.numbering.ledger.UrlConnector;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

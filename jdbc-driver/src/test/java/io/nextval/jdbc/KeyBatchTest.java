@@ -9,7 +9,7 @@ import static java.sql.Statement.SUCCESS_NO_INFO;
 import io.nextval.client.ScriptedNode.Ignore;
 import io.nextval.client.ScriptedNode.Obey;
 import io.nextval.client.ScriptedNode.Say;
-import io.nextval.routing.RoutingErrors;
+import io.nextval.routing.url.RoutingErrors;
 import io.nextval.wire.Failure;
 import io.nextval.wire.NumberFor;
 import io.nextval.wire.Retry;

@@ -3,6 +3,8 @@ package io.nextval.jdbc.connection;
 import io.nextval.client.KeyOutcome;
 import io.nextval.client.KeyedStatement;
 import io.nextval.client.PreparedProgram;
+import io.nextval.jdbc.batch.StatementBatch;
+import io.nextval.jdbc.results.NextvalResultSetMetaData;
 import io.nextval.jdbc.values.Errors;
 import io.nextval.routing.Statements;
 import io.nextval.wire.program.NameArgument;

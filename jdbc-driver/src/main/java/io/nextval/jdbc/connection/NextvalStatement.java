@@ -1,6 +1,7 @@
 package io.nextval.jdbc.connection;
 
 import io.nextval.client.PreparedProgram;
+import io.nextval.jdbc.batch.StatementBatch;
 import io.nextval.jdbc.values.Errors;
 import io.nextval.routing.Statements;
 

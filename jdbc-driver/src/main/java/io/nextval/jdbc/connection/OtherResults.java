@@ -1,5 +1,7 @@
 package io.nextval.jdbc.connection;
 
+import io.nextval.jdbc.results.NextvalResultSet;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;

@@ -5,6 +5,7 @@ import io.nextval.client.DatabaseUse;
 import io.nextval.client.Deadline;
 import io.nextval.client.IncrementProbe;
 import io.nextval.client.PreparedProgram;
+import io.nextval.jdbc.results.NextvalResultSet;
 import io.nextval.jdbc.rows.Evaluation;
 import io.nextval.jdbc.rows.GrantedRows;
 import io.nextval.jdbc.rows.ListedRows;

@@ -5,6 +5,8 @@ import io.nextval.client.Client;
 import io.nextval.client.ClientException;
 import io.nextval.client.Deadline;
 import io.nextval.client.PreparedProgram;
+import io.nextval.jdbc.batch.StatementBatch;
+import io.nextval.jdbc.results.NextvalResultSet;
 import io.nextval.jdbc.rows.KeyRows;
 import io.nextval.jdbc.rows.Rows;
 import io.nextval.jdbc.rows.SteppedRows;
@@ -246,7 +248,7 @@ abstract class StatementBase extends StatementSettings {
 
     /**
      * Executes the batch and empties it. Sends nothing more after a statement has failed, or would
-     * only return rows; see {@link BatchFailures}. The query timeout holds for each request.
+     * only return rows; see {@code BatchFailures}. The query timeout holds for each request.
      */
     @Override
     public long[] executeLargeBatch() throws SQLException {

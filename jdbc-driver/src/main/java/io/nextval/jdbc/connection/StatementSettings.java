@@ -1,5 +1,6 @@
 package io.nextval.jdbc.connection;
 
+import io.nextval.jdbc.results.ResultOwner;
 import io.nextval.jdbc.values.Arguments;
 import io.nextval.jdbc.values.Errors;
 import io.nextval.jdbc.values.Names;

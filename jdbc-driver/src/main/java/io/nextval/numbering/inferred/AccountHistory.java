@@ -1,8 +1,8 @@
 package io.nextval.numbering.inferred;
 
-import io.nextval.numbering.Account;
-import io.nextval.numbering.Range;
 import io.nextval.numbering.SequenceName;
+import io.nextval.numbering.ledger.Account;
+import io.nextval.numbering.ledger.Range;
 
 import org.jspecify.annotations.Nullable;
 

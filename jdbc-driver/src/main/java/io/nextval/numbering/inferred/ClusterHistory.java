@@ -1,10 +1,10 @@
 package io.nextval.numbering.inferred;
 
-import io.nextval.numbering.Account;
-import io.nextval.numbering.AccountCalls;
-import io.nextval.numbering.Range;
-import io.nextval.numbering.RangeCalls;
 import io.nextval.numbering.SequenceName;
+import io.nextval.numbering.ledger.Account;
+import io.nextval.numbering.ledger.AccountCalls;
+import io.nextval.numbering.ledger.Range;
+import io.nextval.numbering.ledger.RangeCalls;
 
 import org.jspecify.annotations.Nullable;
 

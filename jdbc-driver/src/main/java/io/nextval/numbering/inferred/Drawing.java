@@ -1,21 +1,21 @@
 package io.nextval.numbering.inferred;
 
-import io.nextval.numbering.Account;
 import io.nextval.numbering.Document;
 import io.nextval.numbering.DocumentTable;
 import io.nextval.numbering.DocumentTable.Dates;
 import io.nextval.numbering.DocumentTable.Freshness;
-import io.nextval.numbering.Draw;
-import io.nextval.numbering.Draws;
-import io.nextval.numbering.KeyedDraws.Call;
-import io.nextval.numbering.KeyedDraws.Drawn;
-import io.nextval.numbering.Ledger;
-import io.nextval.numbering.Ledger.Sequence;
 import io.nextval.numbering.NumberRef;
 import io.nextval.numbering.RowKey;
 import io.nextval.numbering.inferred.KnownKeys.Known;
 import io.nextval.numbering.inferred.KnownKeys.Verdict;
 import io.nextval.numbering.inferred.TableNames.Names;
+import io.nextval.numbering.ledger.Account;
+import io.nextval.numbering.ledger.KeyedDraws.Call;
+import io.nextval.numbering.ledger.KeyedDraws.Drawn;
+import io.nextval.numbering.ledger.Ledger;
+import io.nextval.numbering.ledger.Ledger.Sequence;
+import io.nextval.numbering.numberer.Draw;
+import io.nextval.numbering.numberer.Draws;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,15 +2,15 @@ package io.nextval.numbering.inferred;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nextval.numbering.Account;
 import io.nextval.numbering.Batches;
 import io.nextval.numbering.Document;
 import io.nextval.numbering.DocumentTable;
 import io.nextval.numbering.DocumentTable.Freshness;
-import io.nextval.numbering.Ledger.Sequence;
-import io.nextval.numbering.Range;
 import io.nextval.numbering.RowKey;
 import io.nextval.numbering.SqlStates;
+import io.nextval.numbering.ledger.Account;
+import io.nextval.numbering.ledger.Ledger.Sequence;
+import io.nextval.numbering.ledger.Range;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,25 +2,25 @@ package io.nextval.numbering.inferred;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nextval.numbering.Account;
-import io.nextval.numbering.AccountCalls;
-import io.nextval.numbering.Backlog;
 import io.nextval.numbering.Batches;
 import io.nextval.numbering.Document;
 import io.nextval.numbering.DocumentTable;
-import io.nextval.numbering.Draw;
-import io.nextval.numbering.Draws;
-import io.nextval.numbering.DueRows;
-import io.nextval.numbering.KeyColumn;
-import io.nextval.numbering.KeySource;
-import io.nextval.numbering.Ledger.Sequence;
-import io.nextval.numbering.Numberer;
-import io.nextval.numbering.OpenNumbers;
 import io.nextval.numbering.RowKey;
 import io.nextval.numbering.SequenceName;
 import io.nextval.numbering.inferred.Evidence.Pair;
 import io.nextval.numbering.inferred.TableNames.Names;
 import io.nextval.numbering.inferred.UnstoredDraws.Unstored;
+import io.nextval.numbering.ledger.Account;
+import io.nextval.numbering.ledger.AccountCalls;
+import io.nextval.numbering.ledger.Ledger.Sequence;
+import io.nextval.numbering.numberer.Backlog;
+import io.nextval.numbering.numberer.Draw;
+import io.nextval.numbering.numberer.Draws;
+import io.nextval.numbering.numberer.DueRows;
+import io.nextval.numbering.numberer.KeyColumn;
+import io.nextval.numbering.numberer.KeySource;
+import io.nextval.numbering.numberer.Numberer;
+import io.nextval.numbering.numberer.OpenNumbers;
 import io.nextval.numbering.sql.SqlTable;
 
 import org.jspecify.annotations.Nullable;

@@ -4,20 +4,20 @@ import static io.nextval.numbering.NumberRef.literal;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nextval.numbering.Account;
 import io.nextval.numbering.Document;
 import io.nextval.numbering.DocumentTable;
 import io.nextval.numbering.DocumentTable.Dates;
-import io.nextval.numbering.Draw;
-import io.nextval.numbering.Draw.Source;
 import io.nextval.numbering.Hold;
-import io.nextval.numbering.Ledger.Sequence;
 import io.nextval.numbering.NumberRef;
 import io.nextval.numbering.RowKey;
 import io.nextval.numbering.Scheduler;
 import io.nextval.numbering.SequenceName;
 import io.nextval.numbering.inferred.TableNames.Names;
 import io.nextval.numbering.inferred.UnstoredDraws.Unstored;
+import io.nextval.numbering.ledger.Account;
+import io.nextval.numbering.ledger.Ledger.Sequence;
+import io.nextval.numbering.numberer.Draw;
+import io.nextval.numbering.numberer.Draw.Source;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,13 +1,13 @@
 package io.nextval.numbering.inferred;
 
-import io.nextval.numbering.Account;
 import io.nextval.numbering.Document;
 import io.nextval.numbering.DocumentTable;
-import io.nextval.numbering.Ledger.Sequence;
-import io.nextval.numbering.Range;
 import io.nextval.numbering.RowKey;
 import io.nextval.numbering.inferred.Evidence.Pair;
 import io.nextval.numbering.inferred.TableHistory.OtherColumn;
+import io.nextval.numbering.ledger.Account;
+import io.nextval.numbering.ledger.Ledger.Sequence;
+import io.nextval.numbering.ledger.Range;
 
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.nextval.numbering.inferred;
 
-import io.nextval.numbering.Account;
 import io.nextval.numbering.Document;
 import io.nextval.numbering.DocumentTable;
 import io.nextval.numbering.inferred.Evidence.Pair;
 import io.nextval.numbering.inferred.TableNames.Names;
+import io.nextval.numbering.ledger.Account;
 
 import org.jspecify.annotations.Nullable;
 

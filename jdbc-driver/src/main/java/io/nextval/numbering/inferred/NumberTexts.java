@@ -1,8 +1,8 @@
 package io.nextval.numbering.inferred;
 
-import io.nextval.numbering.Ledger.Sequence;
-import io.nextval.numbering.Range;
 import io.nextval.numbering.SequenceName;
+import io.nextval.numbering.ledger.Ledger.Sequence;
+import io.nextval.numbering.ledger.Range;
 
 import org.jspecify.annotations.Nullable;
 

@@ -5,9 +5,9 @@ import static java.util.Objects.requireNonNull;
 import io.nextval.numbering.Document;
 import io.nextval.numbering.DocumentTable;
 import io.nextval.numbering.DocumentTable.Freshness;
-import io.nextval.numbering.Range;
 import io.nextval.numbering.RowKey;
 import io.nextval.numbering.inferred.TableNames.Names;
+import io.nextval.numbering.ledger.Range;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,12 +1,12 @@
 package io.nextval.numbering.inferred;
 
-import io.nextval.numbering.Backlog;
 import io.nextval.numbering.Document;
 import io.nextval.numbering.DocumentTable;
-import io.nextval.numbering.Ledger.Sequence;
-import io.nextval.numbering.Range;
 import io.nextval.numbering.Scheduler;
 import io.nextval.numbering.inferred.TableNames.Names;
+import io.nextval.numbering.ledger.Ledger.Sequence;
+import io.nextval.numbering.ledger.Range;
+import io.nextval.numbering.numberer.Backlog;
 
 import org.jspecify.annotations.Nullable;
 

@@ -4,12 +4,12 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import io.nextval.numbering.Document;
-import io.nextval.numbering.sql.Database;
-import io.nextval.numbering.sql.DateColumn;
 import io.nextval.numbering.sql.RowQueries;
 import io.nextval.numbering.sql.SqlTable;
-import io.nextval.numbering.sql.TableDescription;
-import io.nextval.numbering.sql.Triggers;
+import io.nextval.numbering.sql.catalog.Triggers;
+import io.nextval.numbering.sql.columns.DateColumn;
+import io.nextval.numbering.sql.columns.TableDescription;
+import io.nextval.numbering.sql.database.Database;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,15 +2,9 @@ package io.nextval.numbering.inferred;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nextval.numbering.Account;
-import io.nextval.numbering.Backlog;
 import io.nextval.numbering.Document;
 import io.nextval.numbering.DocumentTable;
-import io.nextval.numbering.Draw;
-import io.nextval.numbering.Ledger.Sequence;
-import io.nextval.numbering.Ledger.Summaries;
 import io.nextval.numbering.NumberRef;
-import io.nextval.numbering.Range;
 import io.nextval.numbering.RowKey;
 import io.nextval.numbering.SqlStates;
 import io.nextval.numbering.inferred.KnownKeys.DrawAgain;
@@ -21,7 +15,13 @@ import io.nextval.numbering.inferred.KnownKeys.Verdict;
 import io.nextval.numbering.inferred.KnownKeys.Wait;
 import io.nextval.numbering.inferred.RangeScan.Lost;
 import io.nextval.numbering.inferred.TableNames.Names;
-import io.nextval.numbering.sql.Database;
+import io.nextval.numbering.ledger.Account;
+import io.nextval.numbering.ledger.Ledger.Sequence;
+import io.nextval.numbering.ledger.Ledger.Summaries;
+import io.nextval.numbering.ledger.Range;
+import io.nextval.numbering.numberer.Backlog;
+import io.nextval.numbering.numberer.Draw;
+import io.nextval.numbering.sql.database.Database;
 
 import org.jspecify.annotations.Nullable;
 

@@ -6,8 +6,8 @@ import io.nextval.numbering.Document;
 import io.nextval.numbering.Log;
 import io.nextval.numbering.RowKey;
 import io.nextval.numbering.SequenceName;
-import io.nextval.numbering.Sequences;
 import io.nextval.numbering.inferred.TableNames.Names;
+import io.nextval.numbering.numberer.Sequences;
 
 import org.jspecify.annotations.Nullable;
 

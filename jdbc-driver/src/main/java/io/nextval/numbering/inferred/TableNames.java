@@ -2,17 +2,17 @@ package io.nextval.numbering.inferred;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nextval.numbering.Account;
 import io.nextval.numbering.Document;
 import io.nextval.numbering.DocumentTable;
-import io.nextval.numbering.Ledger;
-import io.nextval.numbering.Ledger.Sequence;
-import io.nextval.numbering.Range;
 import io.nextval.numbering.RowKey;
 import io.nextval.numbering.SequenceName;
-import io.nextval.numbering.Sequences;
 import io.nextval.numbering.inferred.Evidence.Pair;
 import io.nextval.numbering.inferred.TableHistory.Origin;
+import io.nextval.numbering.ledger.Account;
+import io.nextval.numbering.ledger.Ledger;
+import io.nextval.numbering.ledger.Ledger.Sequence;
+import io.nextval.numbering.ledger.Range;
+import io.nextval.numbering.numberer.Sequences;
 
 import org.jspecify.annotations.Nullable;
 

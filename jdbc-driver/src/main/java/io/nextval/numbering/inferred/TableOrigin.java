@@ -1,11 +1,11 @@
 package io.nextval.numbering.inferred;
 
 import io.nextval.numbering.inferred.TableHistory.Origin;
-import io.nextval.numbering.sql.Database;
 import io.nextval.numbering.sql.SqlTable;
-import io.nextval.numbering.sql.TableDescription;
-import io.nextval.numbering.sql.TableDescription.Naming;
-import io.nextval.numbering.sql.TableName;
+import io.nextval.numbering.sql.columns.TableDescription;
+import io.nextval.numbering.sql.columns.TableDescription.Naming;
+import io.nextval.numbering.sql.columns.TableName;
+import io.nextval.numbering.sql.database.Database;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;

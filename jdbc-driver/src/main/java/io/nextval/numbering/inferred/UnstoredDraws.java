@@ -5,10 +5,10 @@ import static java.util.Objects.requireNonNull;
 import io.nextval.numbering.Document;
 import io.nextval.numbering.DocumentTable;
 import io.nextval.numbering.DocumentTable.Freshness;
-import io.nextval.numbering.Draw;
-import io.nextval.numbering.Ledger;
 import io.nextval.numbering.Log;
 import io.nextval.numbering.Scheduler;
+import io.nextval.numbering.ledger.Ledger;
+import io.nextval.numbering.numberer.Draw;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,10 @@
 package io.nextval.numbering.sql;
 
-import io.nextval.numbering.sql.DateType.Form;
+import io.nextval.numbering.sql.columns.DateColumn;
+import io.nextval.numbering.sql.columns.DateType;
+import io.nextval.numbering.sql.columns.DateType.Form;
+import io.nextval.numbering.sql.columns.TableDescription;
+import io.nextval.numbering.sql.database.Database;
 
 import org.jspecify.annotations.Nullable;
 

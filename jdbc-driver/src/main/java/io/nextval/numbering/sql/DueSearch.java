@@ -2,6 +2,8 @@ package io.nextval.numbering.sql;
 
 import io.nextval.numbering.Batches;
 import io.nextval.numbering.Document;
+import io.nextval.numbering.sql.columns.TableDescription;
+import io.nextval.numbering.sql.database.Database;
 
 import org.jspecify.annotations.Nullable;
 

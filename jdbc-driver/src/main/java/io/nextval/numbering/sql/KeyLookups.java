@@ -5,6 +5,11 @@ import static java.util.Objects.requireNonNull;
 import io.nextval.numbering.Batches;
 import io.nextval.numbering.Document;
 import io.nextval.numbering.DocumentTable;
+import io.nextval.numbering.sql.catalog.Guard;
+import io.nextval.numbering.sql.catalog.Triggers;
+import io.nextval.numbering.sql.columns.KeyType;
+import io.nextval.numbering.sql.columns.TableDescription;
+import io.nextval.numbering.sql.database.Database;
 
 import org.jspecify.annotations.Nullable;
 

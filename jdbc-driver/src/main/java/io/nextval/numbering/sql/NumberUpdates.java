@@ -6,6 +6,10 @@ import io.nextval.numbering.Batches;
 import io.nextval.numbering.Document;
 import io.nextval.numbering.DocumentTable;
 import io.nextval.numbering.DocumentTable.Change;
+import io.nextval.numbering.sql.columns.Literals;
+import io.nextval.numbering.sql.columns.TableDescription;
+import io.nextval.numbering.sql.database.Connections;
+import io.nextval.numbering.sql.database.Database;
 
 import org.jspecify.annotations.Nullable;
 

@@ -4,6 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import io.nextval.numbering.Document;
 import io.nextval.numbering.DocumentTable.Freshness;
+import io.nextval.numbering.sql.columns.DateColumn;
+import io.nextval.numbering.sql.columns.Literals;
+import io.nextval.numbering.sql.columns.TableDescription;
 
 import org.jspecify.annotations.Nullable;
 

@@ -5,7 +5,10 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.nextval.numbering.Batches;
 import io.nextval.numbering.Document;
-import io.nextval.numbering.sql.TableDescription.Column;
+import io.nextval.numbering.sql.columns.DateColumn;
+import io.nextval.numbering.sql.columns.KeyType;
+import io.nextval.numbering.sql.columns.TableDescription;
+import io.nextval.numbering.sql.columns.TableDescription.Column;
 
 import org.jspecify.annotations.Nullable;
 

@@ -3,6 +3,10 @@ package io.nextval.numbering.sql;
 import static java.util.Objects.requireNonNull;
 
 import io.nextval.numbering.Document;
+import io.nextval.numbering.sql.columns.TableDescription;
+import io.nextval.numbering.sql.columns.TableName;
+import io.nextval.numbering.sql.columns.ValueType;
+import io.nextval.numbering.sql.database.Database;
 
 import org.jspecify.annotations.Nullable;
 

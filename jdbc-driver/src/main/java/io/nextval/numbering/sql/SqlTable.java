@@ -8,6 +8,13 @@ import io.nextval.numbering.DocumentTable;
 import io.nextval.numbering.RowKey;
 import io.nextval.numbering.SequenceName;
 import io.nextval.numbering.sql.RowQueries.InvalidId;
+import io.nextval.numbering.sql.catalog.Triggers;
+import io.nextval.numbering.sql.catalog.Visibility;
+import io.nextval.numbering.sql.columns.DateColumn;
+import io.nextval.numbering.sql.columns.KeyType;
+import io.nextval.numbering.sql.columns.TableDescription;
+import io.nextval.numbering.sql.database.Connections;
+import io.nextval.numbering.sql.database.Database;
 
 import org.jspecify.annotations.Nullable;
 

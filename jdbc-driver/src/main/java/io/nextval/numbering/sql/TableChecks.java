@@ -1,8 +1,14 @@
 package io.nextval.numbering.sql;
 
-import io.nextval.numbering.sql.TableCatalog.Field;
-import io.nextval.numbering.sql.TableCatalog.Index;
-import io.nextval.numbering.sql.TableCatalog.Relation;
+import io.nextval.numbering.sql.catalog.Guard;
+import io.nextval.numbering.sql.catalog.IndexRules;
+import io.nextval.numbering.sql.catalog.TableCatalog;
+import io.nextval.numbering.sql.catalog.TableCatalog.Field;
+import io.nextval.numbering.sql.catalog.TableCatalog.Index;
+import io.nextval.numbering.sql.catalog.TableCatalog.Relation;
+import io.nextval.numbering.sql.catalog.Triggers;
+import io.nextval.numbering.sql.columns.TableDescription;
+import io.nextval.numbering.sql.database.Database;
 
 import org.jspecify.annotations.Nullable;
 

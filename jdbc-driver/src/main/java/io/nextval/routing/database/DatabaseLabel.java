@@ -1,7 +1,7 @@
 package io.nextval.routing.database;
 
-import io.nextval.routing.RoutingUrl;
 import io.nextval.routing.text.Vendor;
+import io.nextval.routing.url.RoutingUrl;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.nextval.routing.database;
 
-import io.nextval.routing.GlobalName;
 import io.nextval.routing.text.Router;
 import io.nextval.routing.text.Vendor;
+import io.nextval.routing.url.GlobalName;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;

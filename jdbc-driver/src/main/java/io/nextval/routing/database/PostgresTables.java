@@ -1,12 +1,12 @@
 package io.nextval.routing.database;
 
-import io.nextval.routing.GlobalName;
-import io.nextval.routing.ListedNames;
 import io.nextval.routing.text.NameText;
 import io.nextval.routing.text.Names;
 import io.nextval.routing.text.SqlText;
 import io.nextval.routing.text.Tables;
 import io.nextval.routing.text.Vendor;
+import io.nextval.routing.url.GlobalName;
+import io.nextval.routing.url.ListedNames;
 
 import org.jspecify.annotations.Nullable;
 

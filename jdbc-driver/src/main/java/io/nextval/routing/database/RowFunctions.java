@@ -1,8 +1,8 @@
 package io.nextval.routing.database;
 
-import io.nextval.routing.RoutingErrors;
 import io.nextval.routing.text.NumberedText;
 import io.nextval.routing.text.Vendor;
+import io.nextval.routing.url.RoutingErrors;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;

@@ -1,9 +1,9 @@
 package io.nextval.routing.handler;
 
-import io.nextval.routing.ClusterDriver;
-import io.nextval.routing.GlobalName;
-import io.nextval.routing.RoutingErrors;
-import io.nextval.routing.RoutingUrl;
+import io.nextval.routing.url.ClusterDriver;
+import io.nextval.routing.url.GlobalName;
+import io.nextval.routing.url.RoutingErrors;
+import io.nextval.routing.url.RoutingUrl;
 
 import org.jspecify.annotations.Nullable;
 

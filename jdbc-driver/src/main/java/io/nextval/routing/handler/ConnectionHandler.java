@@ -1,10 +1,6 @@
 package io.nextval.routing.handler;
 
-import io.nextval.routing.GlobalName;
-import io.nextval.routing.GlobalSequences;
-import io.nextval.routing.ListCheck;
-import io.nextval.routing.ListedNames;
-import io.nextval.routing.RoutingErrors;
+import io.nextval.routing.database.ListCheck;
 import io.nextval.routing.database.PostgresTables;
 import io.nextval.routing.database.RowFunctions;
 import io.nextval.routing.text.Hints;
@@ -13,6 +9,10 @@ import io.nextval.routing.text.Route;
 import io.nextval.routing.text.Router;
 import io.nextval.routing.text.Tables;
 import io.nextval.routing.text.Vendor;
+import io.nextval.routing.url.GlobalName;
+import io.nextval.routing.url.GlobalSequences;
+import io.nextval.routing.url.ListedNames;
+import io.nextval.routing.url.RoutingErrors;
 
 import org.jspecify.annotations.Nullable;
 

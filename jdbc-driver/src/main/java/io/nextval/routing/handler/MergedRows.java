@@ -1,9 +1,9 @@
 package io.nextval.routing.handler;
 
-import io.nextval.routing.GlobalName;
-import io.nextval.routing.RoutingErrors;
 import io.nextval.routing.text.Router;
 import io.nextval.routing.text.Vendor;
+import io.nextval.routing.url.GlobalName;
+import io.nextval.routing.url.RoutingErrors;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.nextval.routing.handler;
 
-import io.nextval.routing.RoutingErrors;
 import io.nextval.routing.text.Vendor;
+import io.nextval.routing.url.RoutingErrors;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.nextval.routing.handler;
 
-import io.nextval.routing.GlobalName;
 import io.nextval.routing.text.NumberedText;
 import io.nextval.routing.text.SequenceCall;
+import io.nextval.routing.url.GlobalName;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package io.nextval.routing.handler;
 
-import io.nextval.routing.RoutingErrors;
 import io.nextval.routing.text.Named;
 import io.nextval.routing.text.Names;
 import io.nextval.routing.text.Route;
+import io.nextval.routing.url.RoutingErrors;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.nextval.routing.text;
 
-import io.nextval.routing.GlobalName;
+import io.nextval.routing.url.GlobalName;
 
 import org.jspecify.annotations.Nullable;
 

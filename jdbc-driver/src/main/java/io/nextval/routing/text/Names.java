@@ -1,6 +1,6 @@
 package io.nextval.routing.text;
 
-import io.nextval.routing.ListedNames;
+import io.nextval.routing.url.ListedNames;
 
 import org.jspecify.annotations.Nullable;
 

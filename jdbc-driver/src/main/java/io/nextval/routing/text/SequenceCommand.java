@@ -1,7 +1,7 @@
 package io.nextval.routing.text;
 
-import io.nextval.routing.GlobalName;
-import io.nextval.routing.ListedNames;
+import io.nextval.routing.url.GlobalName;
+import io.nextval.routing.url.ListedNames;
 
 import org.jspecify.annotations.Nullable;
 

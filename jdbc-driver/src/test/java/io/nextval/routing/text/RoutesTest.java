@@ -2,7 +2,7 @@ package io.nextval.routing.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.routing.ListedNames;
+import io.nextval.routing.url.ListedNames;
 
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,6 +1,6 @@
 package io.nextval.server.cli;
 
-import io.nextval.numbering.UrlConnector;
+import io.nextval.numbering.ledger.UrlConnector;
 import io.nextval.server.cli.connect.Target;
 import io.nextval.server.cli.number.Jobs;
 import io.nextval.server.cli.number.NumberService;

@@ -7,7 +7,7 @@ import static java.util.Objects.requireNonNull;
 import com.zaxxer.hikari.HikariDataSource;
 
 import io.nextval.hibernate.NextvalDocuments;
-import io.nextval.numbering.Backlog;
+import io.nextval.numbering.numberer.Backlog;
 import io.nextval.testkit.Size;
 import io.nextval.testkit.Sql;
 

@@ -12,7 +12,7 @@ import com.zaxxer.hikari.HikariDataSource;
 
 import io.nextval.jdbc.DocumentNumberer;
 import io.nextval.jdbc.DocumentNumberer.Numbered;
-import io.nextval.numbering.Backlog;
+import io.nextval.numbering.numberer.Backlog;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -3,7 +3,7 @@ package io.nextval.server.cli.attach;
 import io.nextval.numbering.RowKey;
 import io.nextval.numbering.SequenceName;
 import io.nextval.numbering.sql.SqlTable;
-import io.nextval.numbering.sql.Triggers;
+import io.nextval.numbering.sql.catalog.Triggers;
 import io.nextval.server.cli.attach.Counters.Position;
 import io.nextval.server.cli.attach.TableNumbers.Item;
 import io.nextval.server.cli.documents.Takeover;

@@ -1,7 +1,7 @@
 package io.nextval.server.cli.attach;
 
-import io.nextval.numbering.sql.TableCatalog.Field;
-import io.nextval.numbering.sql.TableCatalog.Relation;
+import io.nextval.numbering.sql.catalog.TableCatalog.Field;
+import io.nextval.numbering.sql.catalog.TableCatalog.Relation;
 import io.nextval.sql.model.Numbering;
 
 import org.jspecify.annotations.Nullable;

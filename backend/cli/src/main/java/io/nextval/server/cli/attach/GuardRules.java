@@ -1,8 +1,8 @@
 package io.nextval.server.cli.attach;
 
-import io.nextval.numbering.sql.JdbcColumns;
-import io.nextval.numbering.sql.TableCatalog.Field;
-import io.nextval.numbering.sql.TableDescription;
+import io.nextval.numbering.sql.catalog.TableCatalog.Field;
+import io.nextval.numbering.sql.columns.TableDescription;
+import io.nextval.numbering.sql.database.JdbcColumns;
 
 import org.jspecify.annotations.Nullable;
 

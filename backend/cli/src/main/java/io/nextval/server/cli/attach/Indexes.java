@@ -1,11 +1,11 @@
 package io.nextval.server.cli.attach;
 
-import io.nextval.numbering.sql.IndexRules;
-import io.nextval.numbering.sql.TableCatalog;
-import io.nextval.numbering.sql.TableCatalog.Field;
-import io.nextval.numbering.sql.TableCatalog.Index;
-import io.nextval.numbering.sql.TableCatalog.Relation;
-import io.nextval.numbering.sql.TableDescription;
+import io.nextval.numbering.sql.catalog.IndexRules;
+import io.nextval.numbering.sql.catalog.TableCatalog;
+import io.nextval.numbering.sql.catalog.TableCatalog.Field;
+import io.nextval.numbering.sql.catalog.TableCatalog.Index;
+import io.nextval.numbering.sql.catalog.TableCatalog.Relation;
+import io.nextval.numbering.sql.columns.TableDescription;
 import io.nextval.sql.model.Numbering;
 
 import java.sql.SQLException;

@@ -1,6 +1,6 @@
 package io.nextval.server.cli.attach;
 
-import io.nextval.numbering.sql.Guard;
+import io.nextval.numbering.sql.catalog.Guard;
 import io.nextval.server.cli.attach.Dialect.Creation;
 import io.nextval.server.cli.attach.Dialect.Trigger;
 import io.nextval.sql.model.Numbering;

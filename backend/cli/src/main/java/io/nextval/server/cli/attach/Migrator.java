@@ -1,8 +1,8 @@
 package io.nextval.server.cli.attach;
 
-import io.nextval.numbering.sql.ColumnType;
-import io.nextval.numbering.sql.Database;
-import io.nextval.numbering.sql.QuestionMarks;
+import io.nextval.numbering.sql.columns.ColumnType;
+import io.nextval.numbering.sql.database.Database;
+import io.nextval.numbering.sql.database.QuestionMarks;
 import io.nextval.server.config.StartupException;
 
 import org.jspecify.annotations.Nullable;

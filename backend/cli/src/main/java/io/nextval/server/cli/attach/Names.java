@@ -1,6 +1,6 @@
 package io.nextval.server.cli.attach;
 
-import io.nextval.numbering.sql.TableCatalog.Relation;
+import io.nextval.numbering.sql.catalog.TableCatalog.Relation;
 
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;

@@ -2,7 +2,7 @@ package io.nextval.server.cli.attach;
 
 import io.nextval.numbering.Document;
 import io.nextval.numbering.sql.SqlTable;
-import io.nextval.numbering.sql.TableDescription;
+import io.nextval.numbering.sql.columns.TableDescription;
 
 import org.jspecify.annotations.Nullable;
 

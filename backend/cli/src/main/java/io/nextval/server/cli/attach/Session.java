@@ -2,7 +2,7 @@ package io.nextval.server.cli.attach;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.nextval.numbering.sql.Connections;
+import io.nextval.numbering.sql.database.Connections;
 import io.nextval.server.cli.connect.SourceDatabase;
 import io.nextval.server.config.StartupException;
 

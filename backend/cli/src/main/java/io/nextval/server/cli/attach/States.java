@@ -1,6 +1,6 @@
 package io.nextval.server.cli.attach;
 
-import io.nextval.numbering.sql.TableCatalog.Field;
+import io.nextval.numbering.sql.catalog.TableCatalog.Field;
 
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.nextval.server.cli.attach;
 
-import io.nextval.numbering.sql.JdbcColumns;
-import io.nextval.numbering.sql.TableCatalog.Field;
-import io.nextval.numbering.sql.TableCatalog.Index;
-import io.nextval.numbering.sql.TableDescription;
+import io.nextval.numbering.sql.catalog.TableCatalog.Field;
+import io.nextval.numbering.sql.catalog.TableCatalog.Index;
+import io.nextval.numbering.sql.columns.TableDescription;
+import io.nextval.numbering.sql.database.JdbcColumns;
 import io.nextval.sql.model.Numbering;
 
 import org.jspecify.annotations.Nullable;

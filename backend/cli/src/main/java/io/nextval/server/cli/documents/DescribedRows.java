@@ -1,10 +1,10 @@
 package io.nextval.server.cli.documents;
 
 import io.nextval.numbering.Document;
-import io.nextval.numbering.sql.QuestionMarks;
 import io.nextval.numbering.sql.RowQueries;
 import io.nextval.numbering.sql.SqlTable;
-import io.nextval.numbering.sql.TableDescription;
+import io.nextval.numbering.sql.columns.TableDescription;
+import io.nextval.numbering.sql.database.QuestionMarks;
 import io.nextval.server.cli.spill.Codec;
 import io.nextval.server.cli.spill.SpillFile;
 import io.nextval.server.instruments.LogText;

@@ -2,11 +2,11 @@ package io.nextval.server.cli.documents;
 
 import io.nextval.numbering.inferred.SqlHistory;
 import io.nextval.numbering.inferred.TableHistory.Origin;
-import io.nextval.numbering.sql.Connections;
-import io.nextval.numbering.sql.Connections.Work;
-import io.nextval.numbering.sql.QuestionMarks;
 import io.nextval.numbering.sql.SqlTable;
-import io.nextval.numbering.sql.TableDescription;
+import io.nextval.numbering.sql.columns.TableDescription;
+import io.nextval.numbering.sql.database.Connections;
+import io.nextval.numbering.sql.database.Connections.Work;
+import io.nextval.numbering.sql.database.QuestionMarks;
 import io.nextval.server.cli.tables.InvoiceTable;
 
 import org.jspecify.annotations.Nullable;

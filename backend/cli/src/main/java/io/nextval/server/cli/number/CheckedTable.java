@@ -3,7 +3,7 @@ package io.nextval.server.cli.number;
 import io.nextval.numbering.Document;
 import io.nextval.numbering.SqlStates;
 import io.nextval.numbering.sql.SqlTable;
-import io.nextval.numbering.sql.TableDescription;
+import io.nextval.numbering.sql.columns.TableDescription;
 import io.nextval.server.cli.tables.InvoiceTable;
 import io.nextval.server.config.StartupException;
 

@@ -2,7 +2,7 @@ package io.nextval.server.cli.number;
 
 import io.nextval.numbering.DocumentTable;
 import io.nextval.numbering.Log;
-import io.nextval.numbering.Numberer;
+import io.nextval.numbering.numberer.Numberer;
 
 import org.postgresql.Driver;
 import org.postgresql.PGConnection;

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 
-import io.nextval.numbering.sql.Connections;
+import io.nextval.numbering.sql.database.Connections;
 import io.nextval.server.cli.connect.SourceDatabase;
 
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.nextval.server.cli.number;
 
-import io.nextval.numbering.Account;
-import io.nextval.numbering.Connector;
-import io.nextval.numbering.KeyedDraws.Call;
 import io.nextval.numbering.SequenceName;
+import io.nextval.numbering.ledger.Account;
+import io.nextval.numbering.ledger.Connector;
+import io.nextval.numbering.ledger.KeyedDraws.Call;
 import io.nextval.server.cli.backup.Definitions;
 import io.nextval.server.monitoring.report.Periods;
 import io.nextval.sql.model.CodeFormat;

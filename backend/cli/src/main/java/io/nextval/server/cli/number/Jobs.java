@@ -2,12 +2,12 @@ package io.nextval.server.cli.number;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nextval.numbering.Backlog.Summary;
-import io.nextval.numbering.Ledger;
-import io.nextval.numbering.Numberer;
-import io.nextval.numbering.sql.JdbcColumns;
+import io.nextval.numbering.ledger.Ledger;
+import io.nextval.numbering.numberer.Backlog.Summary;
+import io.nextval.numbering.numberer.Numberer;
 import io.nextval.numbering.sql.SqlTable;
-import io.nextval.numbering.sql.TableDescription;
+import io.nextval.numbering.sql.columns.TableDescription;
+import io.nextval.numbering.sql.database.JdbcColumns;
 import io.nextval.server.cli.attach.CounterComparison;
 import io.nextval.server.cli.backup.Definitions;
 import io.nextval.server.cli.tables.InvoiceTable;

@@ -3,8 +3,8 @@ package io.nextval.server.cli.number;
 import static java.util.Objects.requireNonNull;
 
 import io.nextval.numbering.Document;
-import io.nextval.numbering.sql.KeyType;
-import io.nextval.numbering.sql.TableDescription;
+import io.nextval.numbering.sql.columns.KeyType;
+import io.nextval.numbering.sql.columns.TableDescription;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package io.nextval.server.cli.number;
 
-import io.nextval.numbering.Backlog.Summary;
-import io.nextval.numbering.Numberer;
-import io.nextval.numbering.Workers;
 import io.nextval.numbering.inferred.InferredKeys;
+import io.nextval.numbering.numberer.Backlog.Summary;
+import io.nextval.numbering.numberer.Numberer;
+import io.nextval.numbering.workers.Workers;
 import io.nextval.server.cli.tables.InvoiceTable;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.threads.DaemonThreads;

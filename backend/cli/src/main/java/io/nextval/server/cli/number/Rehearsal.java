@@ -1,9 +1,9 @@
 package io.nextval.server.cli.number;
 
-import io.nextval.numbering.Backlog.Summary;
-import io.nextval.numbering.Connector;
 import io.nextval.numbering.Log;
-import io.nextval.numbering.Numberer;
+import io.nextval.numbering.ledger.Connector;
+import io.nextval.numbering.numberer.Backlog.Summary;
+import io.nextval.numbering.numberer.Numberer;
 import io.nextval.numbering.sql.SqlTable;
 import io.nextval.server.cli.number.RehearsedTable.HeldRow;
 import io.nextval.server.cli.tables.InvoiceTable;

@@ -2,9 +2,9 @@ package io.nextval.server.cli.number;
 
 import io.nextval.numbering.Document;
 import io.nextval.numbering.DocumentTable;
-import io.nextval.numbering.KeyedDraws.Call;
-import io.nextval.numbering.KeyedDraws.Drawn;
 import io.nextval.numbering.RowKey;
+import io.nextval.numbering.ledger.KeyedDraws.Call;
+import io.nextval.numbering.ledger.KeyedDraws.Drawn;
 import io.nextval.numbering.sql.SqlTable;
 import io.nextval.server.cli.number.RehearsedTable.HeldRow;
 import io.nextval.server.cli.tables.InvoiceTable;

@@ -1,11 +1,11 @@
 package io.nextval.server.cli.number;
 
-import io.nextval.numbering.Backlog.Summary;
 import io.nextval.numbering.DocumentTable;
-import io.nextval.numbering.KeySource;
-import io.nextval.numbering.Ledger;
 import io.nextval.numbering.Log;
-import io.nextval.numbering.Numberer;
+import io.nextval.numbering.ledger.Ledger;
+import io.nextval.numbering.numberer.Backlog.Summary;
+import io.nextval.numbering.numberer.KeySource;
+import io.nextval.numbering.numberer.Numberer;
 import io.nextval.server.config.StartupException;
 
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.nextval.server.cli.number;
 
-import io.nextval.numbering.Backlog.Summary;
+import io.nextval.numbering.numberer.Backlog.Summary;
 import io.nextval.server.cli.tables.InvoiceTable;
 
 /**

@@ -1,9 +1,9 @@
 package io.nextval.server.cli.tables;
 
 import io.nextval.numbering.SequenceName;
-import io.nextval.numbering.sql.Connections;
-import io.nextval.numbering.sql.JdbcColumns;
-import io.nextval.numbering.sql.TableDescription;
+import io.nextval.numbering.sql.columns.TableDescription;
+import io.nextval.numbering.sql.database.Connections;
+import io.nextval.numbering.sql.database.JdbcColumns;
 import io.nextval.server.cli.connect.SourceDatabase;
 import io.nextval.sql.model.QualifiedName;
 

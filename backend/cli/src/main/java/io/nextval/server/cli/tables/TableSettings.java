@@ -3,8 +3,8 @@ package io.nextval.server.cli.tables;
 import static java.util.Objects.requireNonNullElse;
 
 import io.nextval.numbering.inferred.TableOrigin;
-import io.nextval.numbering.sql.JdbcColumns;
-import io.nextval.numbering.sql.TableDescription;
+import io.nextval.numbering.sql.columns.TableDescription;
+import io.nextval.numbering.sql.database.JdbcColumns;
 import io.nextval.server.cli.connect.SourceDatabase;
 import io.nextval.server.config.StartupException;
 import io.nextval.sql.Parser;

@@ -3,7 +3,7 @@ package io.nextval.server.cli.tables;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.nextval.numbering.sql.JdbcColumns;
+import io.nextval.numbering.sql.database.JdbcColumns;
 import io.nextval.server.cli.connect.SourceDatabase;
 import io.nextval.server.config.StartupException;
 import io.nextval.sql.model.QualifiedName;

@@ -1,7 +1,7 @@
 package io.nextval.server.endpoint.postgres;
 
 import io.nextval.jdbc.connection.NextvalPreparedStatement;
-import io.nextval.jdbc.connection.NextvalResultSet;
+import io.nextval.jdbc.results.NextvalResultSet;
 import io.nextval.sql.error.SqlState;
 import io.nextval.wire.program.NameArgument;
 

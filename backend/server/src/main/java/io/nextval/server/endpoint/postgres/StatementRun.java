@@ -8,7 +8,7 @@ import io.nextval.jdbc.SqlErrorDetail;
 import io.nextval.jdbc.connection.ConnectionOwner;
 import io.nextval.jdbc.connection.NextvalConnection;
 import io.nextval.jdbc.connection.NextvalPreparedStatement;
-import io.nextval.jdbc.connection.NextvalResultSet;
+import io.nextval.jdbc.results.NextvalResultSet;
 import io.nextval.jdbc.values.Errors;
 import io.nextval.server.endpoint.binary.ClientInfo;
 import io.nextval.server.instruments.AuditLog;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.util.Objects.requireNonNull;
 
 import io.nextval.numbering.Batches;
-import io.nextval.numbering.KeyColumn;
 import io.nextval.numbering.Log;
-import io.nextval.numbering.Numberer;
+import io.nextval.numbering.numberer.KeyColumn;
+import io.nextval.numbering.numberer.Numberer;
 import io.nextval.numbering.simulation.KeyedDatabase.Row;
 
 import org.junit.jupiter.api.AfterEach;

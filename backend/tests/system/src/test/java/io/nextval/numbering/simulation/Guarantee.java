@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nextval.numbering.Account;
 import io.nextval.numbering.RowKey;
+import io.nextval.numbering.ledger.Account;
 import io.nextval.numbering.simulation.ModelDatabase.Row;
 
 import org.jspecify.annotations.Nullable;

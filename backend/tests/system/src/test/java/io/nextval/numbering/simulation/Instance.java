@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.nextval.numbering.Document;
 import io.nextval.numbering.Log;
-import io.nextval.numbering.Numberer;
 import io.nextval.numbering.inferred.InferredKeys;
+import io.nextval.numbering.numberer.Numberer;
 import io.nextval.numbering.simulation.ModelDatabase.Row;
 
 import java.sql.SQLException;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nextval.numbering.Account;
 import io.nextval.numbering.Document;
 import io.nextval.numbering.RowKey;
+import io.nextval.numbering.ledger.Account;
 import io.nextval.numbering.simulation.KeyedDatabase.Place;
 import io.nextval.numbering.simulation.KeyedDatabase.Row;
 

@@ -1,12 +1,12 @@
 package io.nextval.numbering.simulation;
 
-import io.nextval.numbering.Account;
-import io.nextval.numbering.AccountCalls;
-import io.nextval.numbering.KeyedDraws.Call;
-import io.nextval.numbering.KeyedDraws.Drawn;
-import io.nextval.numbering.Ledger;
 import io.nextval.numbering.NumberRef;
 import io.nextval.numbering.SequenceName;
+import io.nextval.numbering.ledger.Account;
+import io.nextval.numbering.ledger.AccountCalls;
+import io.nextval.numbering.ledger.KeyedDraws.Call;
+import io.nextval.numbering.ledger.KeyedDraws.Drawn;
+import io.nextval.numbering.ledger.Ledger;
 
 import org.jspecify.annotations.Nullable;
 

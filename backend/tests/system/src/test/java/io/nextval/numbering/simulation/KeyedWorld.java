@@ -1,12 +1,12 @@
 package io.nextval.numbering.simulation;
 
-import io.nextval.numbering.Account;
 import io.nextval.numbering.Document;
 import io.nextval.numbering.DocumentTable;
-import io.nextval.numbering.KeyColumn;
 import io.nextval.numbering.Log;
 import io.nextval.numbering.NumberRef;
-import io.nextval.numbering.Numberer;
+import io.nextval.numbering.ledger.Account;
+import io.nextval.numbering.numberer.KeyColumn;
+import io.nextval.numbering.numberer.Numberer;
 import io.nextval.numbering.simulation.KeyedDatabase.Place;
 import io.nextval.numbering.simulation.KeyedDatabase.Row;
 

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nextval.numbering.Account;
-import io.nextval.numbering.KeyedDraws.Call;
 import io.nextval.numbering.NumberRef;
+import io.nextval.numbering.ledger.Account;
+import io.nextval.numbering.ledger.KeyedDraws.Call;
 import io.nextval.numbering.simulation.ModelDatabase.Row;
 
 import org.jspecify.annotations.Nullable;

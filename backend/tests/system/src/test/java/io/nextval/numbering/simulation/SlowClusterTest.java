@@ -2,7 +2,7 @@ package io.nextval.numbering.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.numbering.KeyedDraws.Call;
+import io.nextval.numbering.ledger.KeyedDraws.Call;
 import io.nextval.numbering.simulation.ModelDatabase.Row;
 
 import org.junit.jupiter.api.AfterEach;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nextval.numbering.Account;
-import io.nextval.numbering.KeyedDraws.Call;
-import io.nextval.numbering.KeyedDraws.Drawn;
 import io.nextval.numbering.NumberRef;
-import io.nextval.numbering.Range;
+import io.nextval.numbering.ledger.Account;
+import io.nextval.numbering.ledger.KeyedDraws.Call;
+import io.nextval.numbering.ledger.KeyedDraws.Drawn;
+import io.nextval.numbering.ledger.Range;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CounterChoice;

@@ -1,8 +1,8 @@
 package io.nextval.numbering.simulation;
 
-import io.nextval.numbering.Account;
-import io.nextval.numbering.KeyedDraws.Call;
-import io.nextval.numbering.KeyedDraws.Drawn;
+import io.nextval.numbering.ledger.Account;
+import io.nextval.numbering.ledger.KeyedDraws.Call;
+import io.nextval.numbering.ledger.KeyedDraws.Drawn;
 import io.nextval.numbering.simulation.ModelDatabase.Row;
 
 import org.jspecify.annotations.Nullable;

@@ -23,9 +23,9 @@ import io.nextval.numbering.DocumentTable;
 import io.nextval.numbering.SequenceName;
 import io.nextval.numbering.inferred.SqlHistory;
 import io.nextval.numbering.inferred.TableHistory;
-import io.nextval.numbering.sql.Connections;
-import io.nextval.numbering.sql.JdbcColumns;
 import io.nextval.numbering.sql.SqlTable;
+import io.nextval.numbering.sql.database.Connections;
+import io.nextval.numbering.sql.database.JdbcColumns;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

@@ -22,7 +22,7 @@ import io.nextval.integrations.Postgres;
 import io.nextval.integrations.numbering.Engines.Engine;
 import io.nextval.jdbc.DocumentNumberer;
 import io.nextval.mariadb.MariaDb;
-import io.nextval.numbering.Backlog;
+import io.nextval.numbering.numberer.Backlog;
 
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;

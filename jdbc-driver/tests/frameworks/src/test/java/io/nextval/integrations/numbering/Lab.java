@@ -8,7 +8,7 @@ import static java.util.Objects.requireNonNull;
 import com.zaxxer.hikari.HikariDataSource;
 
 import io.nextval.jdbc.DocumentNumberer;
-import io.nextval.numbering.Backlog;
+import io.nextval.numbering.numberer.Backlog;
 import io.nextval.testkit.Sql;
 
 import org.junit.jupiter.api.extension.AfterEachCallback;

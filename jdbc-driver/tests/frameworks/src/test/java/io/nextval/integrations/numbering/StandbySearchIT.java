@@ -7,10 +7,10 @@ import static io.nextval.testkit.Sql.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.numbering.SequenceName;
-import io.nextval.numbering.sql.Connections;
-import io.nextval.numbering.sql.Connections.Work;
-import io.nextval.numbering.sql.JdbcColumns;
 import io.nextval.numbering.sql.SqlTable;
+import io.nextval.numbering.sql.database.Connections;
+import io.nextval.numbering.sql.database.Connections.Work;
+import io.nextval.numbering.sql.database.JdbcColumns;
 import io.nextval.postgres.PostgresServer;
 
 import org.junit.jupiter.api.Tag;

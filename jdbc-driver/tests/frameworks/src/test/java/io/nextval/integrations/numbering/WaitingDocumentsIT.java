@@ -17,7 +17,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.nextval.integrations.Postgres;
 import io.nextval.jdbc.DocumentNumberer;
-import io.nextval.numbering.Backlog;
+import io.nextval.numbering.numberer.Backlog;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

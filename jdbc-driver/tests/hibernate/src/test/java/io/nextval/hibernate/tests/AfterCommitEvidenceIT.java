@@ -13,7 +13,7 @@ import io.nextval.hibernate.NextvalDocuments;
 import io.nextval.hibernate.NextvalSequence;
 import io.nextval.hibernate.NextvalSequence.Period;
 import io.nextval.jdbc.DocumentNumberer;
-import io.nextval.numbering.Backlog;
+import io.nextval.numbering.numberer.Backlog;
 import io.nextval.testkit.Sql;
 
 import jakarta.persistence.Convert;

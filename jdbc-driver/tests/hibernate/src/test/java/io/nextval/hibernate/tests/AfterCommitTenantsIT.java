@@ -10,7 +10,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.nextval.hibernate.NextvalDocuments;
 import io.nextval.hibernate.NextvalSequence;
-import io.nextval.numbering.Backlog;
+import io.nextval.numbering.numberer.Backlog;
 
 import jakarta.persistence.Cacheable;
 import jakarta.persistence.Entity;

@@ -87,7 +87,8 @@ final class StartupIT {
     @Test
     void theServiceNeedsNoSettingsUntilItIsUsedAndWorksAfterAStop() throws Exception {
         Class<? extends Service> service =
-                Class.forName("io.nextval.hibernate.ClusterService").asSubclass(Service.class);
+                Class.forName("io.nextval.hibernate.documents.ClusterService")
+                        .asSubclass(Service.class);
         try (StandardServiceRegistry unused = new StandardServiceRegistryBuilder().build()) {
             assertThat(unused.getService(service)).isNotNull();
         }

@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.nextval.numbering.sql.SqlTable;
-import io.nextval.numbering.sql.Triggers;
+import io.nextval.numbering.sql.catalog.Triggers;
 import io.nextval.server.cli.connect.SourceDatabase;
 import io.nextval.server.cli.tables.InvoiceTable;
 import io.nextval.server.cli.tables.TableFile;

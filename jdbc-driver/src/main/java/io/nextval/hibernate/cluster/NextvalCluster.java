@@ -1,0 +1,312 @@
+package io.nextval.hibernate.cluster;
+
+import static java.util.Objects.requireNonNull;
+
+import io.nextval.hibernate.mapping.Advice;
+import io.nextval.hibernate.mapping.ArgumentAttribute.Role;
+import io.nextval.hibernate.mapping.Definition;
+import io.nextval.hibernate.mapping.MappedAttribute;
+import io.nextval.hibernate.mapping.SeriesOptions;
+import io.nextval.jdbc.NextvalDriver;
+import io.nextval.numbering.Log;
+import io.nextval.numbering.SequenceName;
+import io.nextval.numbering.ledger.AccountCalls;
+import io.nextval.numbering.ledger.KeyedDraws;
+import io.nextval.numbering.ledger.UrlConnector;
+import io.nextval.wire.optimizers.IdOptimizer;
+
+import org.hibernate.boot.model.relational.Database;
+import org.jspecify.annotations.Nullable;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.concurrent.locks.ReentrantLock;
+
+import javax.sql.DataSource;
+
+/**
+ * The cluster that a SessionFactory's ids come from. Thread-safe.
+ *
+ * <p>It reads its settings only when a factory with the annotation is built, and can be started
+ * again after a stop.
+ */
+public final class NextvalCluster {
+    private static final String NO_PERMISSION = "42501";
+
+    private final Log log = new Log("io.nextval.hibernate");
+    private final Advice advice = new Advice();
+    private final AccountCalls accounts = new AccountCalls(this::open, log);
+    private final KeyedDraws draws = new KeyedDraws(this::open, log);
+    private final ReentrantLock lock = new ReentrantLock();
+
+    /** The attributes of factories that are being built. Guarded by the lock. */
+    private final List<MappedAttribute> attributes = new ArrayList<>();
+
+    private volatile @Nullable ClusterSettings settings;
+    private volatile @Nullable OptimizerClaim claim;
+    private volatile @Nullable UrlConnector byUrl;
+
+    /** Reads the settings, unless another factory of the registry is using them. */
+    public void start(Map<String, Object> properties) {
+        lock.lock();
+        try {
+            if (byUrl == null) {
+                ClusterSettings read = ClusterSettings.of(properties);
+                Properties login = new Properties();
+                read.putLogin(login);
+                settings = read;
+                claim = new OptimizerClaim(IdOptimizer.NONE, OptimizerClaim.stopped(properties));
+                byUrl = new UrlConnector(new NextvalDriver(), read.url(), login);
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    public void add(MappedAttribute attribute) {
+        lock.lock();
+        try {
+            attributes.add(attribute);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** What was added for the factory of this database's model; it is forgotten. */
+    public List<MappedAttribute> take(Database database) {
+        lock.lock();
+        try {
+            List<MappedAttribute> taken =
+                    attributes.stream()
+                            .filter(each -> each.database() == database)
+                            .distinct()
+                            .toList();
+            attributes.removeAll(taken);
+            return taken;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    public Advice advice() {
+        return advice;
+    }
+
+    public AccountCalls accounts() {
+        return accounts;
+    }
+
+    public KeyedDraws draws() {
+        return draws;
+    }
+
+    public Log log() {
+        return log;
+    }
+
+    public ClusterSettings settings() {
+        return requireNonNull(settings);
+    }
+
+    public SchemaAction schemaAction() {
+        return settings().schemaAction();
+    }
+
+    /** Tells the cluster that this application uses each value of the sequence as one id. */
+    public void claim(SequenceName sequence) throws SQLException {
+        try (Connection connection = open()) {
+            requireNonNull(claim).send(connection, sequence, 0);
+        }
+    }
+
+    /** The next {@code count} values, all or none, in one request. */
+    public long[] draw(Definition definition, SequenceName sequence, int count)
+            throws SQLException {
+        String one = "SELECT nextval(" + sequence.literal() + ')';
+        String many = one + " FROM generate_series(1, ?)";
+        try (Connection connection = open();
+                PreparedStatement draw = connection.prepareStatement(count == 1 ? one : many)) {
+            if (count > 1) {
+                draw.setInt(1, count);
+            }
+            long[] values = new long[count];
+            try (ResultSet rows = draw.executeQuery()) {
+                Advice.warnings(definition, draw.getWarnings());
+                for (int i = 0; i < count; i++) {
+                    if (!rows.next()) {
+                        throw new SQLException(
+                                i + " values instead of " + count + " of " + sequence, "58000");
+                    }
+                    values[i] = rows.getLong(1);
+                }
+            }
+            return values;
+        }
+    }
+
+    /** Draws one number, or returns the number that the key among the arguments already has. */
+    public long number(Definition definition, SequenceName sequence, Map<Role, String> arguments)
+            throws SQLException {
+        String function = arguments.containsKey(Role.KEY) ? "number_for" : "nextval";
+        return Long.parseLong(call(function, definition, sequence, arguments));
+    }
+
+    /** Like {@link #number}, but returns the formatted text. */
+    public String code(Definition definition, SequenceName sequence, Map<Role, String> arguments)
+            throws SQLException {
+        return call("nextcode", definition, sequence, arguments);
+    }
+
+    /** The arguments must be in the order of their roles: number_for takes the key by position. */
+    private String call(
+            String function,
+            Definition definition,
+            SequenceName sequence,
+            Map<Role, String> arguments)
+            throws SQLException {
+        StringBuilder sql = new StringBuilder("SELECT " + function + '(' + sequence.literal());
+        for (Role role : arguments.keySet()) {
+            boolean positional = role == Role.KEY && function.equals("number_for");
+            sql.append(positional ? ", ?" : ", " + role.argument() + " => ?");
+        }
+        try (Connection connection = open();
+                PreparedStatement ask = connection.prepareStatement(sql + ")")) {
+            int index = 1;
+            for (String value : arguments.values()) {
+                ask.setString(index++, value);
+            }
+            try (ResultSet row = ask.executeQuery()) {
+
+                Advice.warnings(definition, ask.getWarnings());
+                row.next();
+                return row.getString(1);
+            }
+        }
+    }
+
+    /** Returns the sequence's series, period and format; null if the catalog does not show it. */
+    public @Nullable SeriesOptions options(SequenceName sequence) throws SQLException {
+        try (Connection connection = open()) {
+            return SeriesCatalog.read(connection, sequence);
+        }
+    }
+
+    /** Whether a sequence with series or periods has no counter yet. */
+    boolean hasNoCounter(SequenceName sequence) throws SQLException {
+        try (Connection connection = open();
+                PreparedStatement search =
+                        connection.prepareStatement(
+                                "SELECT is_called FROM nextval.series"
+                                        + " WHERE sequence_schema = ? AND sequence_name = ? LIMIT 1")) {
+            search.setString(
+                    1, sequence.schema().isEmpty() ? connection.getSchema() : sequence.schema());
+            search.setString(2, sequence.name());
+            try (ResultSet rows = search.executeQuery()) {
+                return !rows.next();
+            }
+        }
+    }
+
+    /** Creates the sequence, and the schema that it is said to be in, if they are not there. */
+    public void create(SequenceName sequence, long startWith, Definition wanted)
+            throws SQLException {
+        try (Connection connection = open();
+                Statement statement = connection.createStatement()) {
+            if (!sequence.schema().isEmpty() && !schemaExists(connection, sequence.schema())) {
+                statement.execute("CREATE SCHEMA IF NOT EXISTS " + sequence.schemaSql());
+            }
+            if (step(connection, sequence) == null) {
+                wanted.checkCreatable();
+                try {
+                    statement.execute(wanted.createSql(sequence, startWith));
+                } catch (SQLException e) {
+                    throw wanted.summarizeAfter() != null && "42601".equals(e.getSQLState())
+                            ? new SQLException(
+                                    e.getMessage()
+                                            + ". summarizeAfter requires release 0.5.0 on all nodes; upgrade them, or remove it from "
+                                            + wanted.where(),
+                                    e.getSQLState(),
+                                    e)
+                            : e;
+                }
+            }
+        }
+    }
+
+    /** The sequence's INCREMENT; null if there is none. */
+    @Nullable Long step(SequenceName sequence) throws SQLException {
+        try (Connection connection = open()) {
+            return step(connection, sequence);
+        }
+    }
+
+    /** Returns the next value without drawing it; null if the user lacks the privilege. */
+    @Nullable Long next(SequenceName sequence, long step) throws SQLException {
+        try (Connection connection = open();
+                Statement statement = connection.createStatement();
+                ResultSet row =
+                        statement.executeQuery(
+                                "SELECT last_value, is_called FROM " + sequence.sql())) {
+            row.next();
+            return row.getLong(1) + (row.getBoolean(2) ? step : 0);
+        } catch (SQLException e) {
+            if (NO_PERMISSION.equals(e.getSQLState())) {
+                return null;
+            }
+            throw e;
+        }
+    }
+
+    public void stop() {
+        UrlConnector open = byUrl;
+        byUrl = null;
+        if (open != null) {
+            open.close();
+        }
+    }
+
+    private static @Nullable Long step(Connection connection, SequenceName sequence)
+            throws SQLException {
+        try (PreparedStatement search =
+                connection.prepareStatement(
+                        "SELECT increment FROM information_schema.sequences"
+                                + " WHERE sequence_schema = ? AND sequence_name = ?")) {
+            search.setString(
+                    1, sequence.schema().isEmpty() ? connection.getSchema() : sequence.schema());
+            search.setString(2, sequence.name());
+            try (ResultSet rows = search.executeQuery()) {
+                return rows.next() ? rows.getLong(1) : null;
+            }
+        }
+    }
+
+    private static boolean schemaExists(Connection connection, String schema) throws SQLException {
+        try (PreparedStatement search =
+                connection.prepareStatement(
+                        "SELECT schema_name FROM information_schema.schemata"
+                                + " WHERE schema_name = ?")) {
+            search.setString(1, schema);
+            try (ResultSet rows = search.executeQuery()) {
+                return rows.next();
+            }
+        }
+    }
+
+    public Connection open() throws SQLException {
+        DataSource source = settings().dataSource();
+        UrlConnector connector = byUrl;
+        if (source != null) {
+            return source.getConnection();
+        } else if (connector == null) {
+            throw new SQLException("the SessionFactory is closed", "08003");
+        }
+        return connector.open();
+    }
+}

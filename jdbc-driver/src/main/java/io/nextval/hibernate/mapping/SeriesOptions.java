@@ -1,0 +1,198 @@
+package io.nextval.hibernate.mapping;
+
+import io.nextval.hibernate.NextvalSequence;
+import io.nextval.hibernate.NextvalSequence.Period;
+
+import org.hibernate.MappingException;
+
+import java.time.DayOfWeek;
+import java.time.LocalDate;
+import java.time.Month;
+import java.time.temporal.IsoFields;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/**
+ * The series, period, time zone and format of a sequence, as an annotation or the cluster's catalog
+ * gives them. An empty text is an option that is not set.
+ *
+ * @param formatChanges the clauses FORMAT … FROM, which only the catalog has
+ */
+public record SeriesOptions(
+        boolean withSeries,
+        Period per,
+        int startingMonth,
+        int startingDay,
+        String timeZone,
+        String format,
+        String formatChanges,
+        boolean datesInOrder) {
+    public static final SeriesOptions NONE =
+            new SeriesOptions(false, Period.NONE, 1, 1, "", "", "", false);
+
+    private static final Pattern DATE_FIELD =
+            Pattern.compile(
+                    "\\{(YY|YYYY|EE|EEEE|CY|CYYY|IY|IYYY|IW|MM|DD)}", Pattern.CASE_INSENSITIVE);
+
+    static SeriesOptions of(NextvalSequence annotation, String where) {
+        int month = annotation.startingMonth();
+        if (month < 1 || month > 12) {
+            throw new MappingException(
+                    where + ": startingMonth is " + month + ", but must be 1 to 12");
+        }
+        if (month != 1 && annotation.per() != Period.YEAR) {
+            throw new MappingException(where + ": startingMonth requires per = YEAR");
+        }
+        int day = annotation.startingDay();
+        int lastDay = Month.of(month).minLength();
+        if (day < 1 || day > lastDay || (day != 1 && annotation.per() != Period.YEAR)) {
+            throw new MappingException(
+                    where
+                            + ": startingDay is "
+                            + day
+                            + ", but must be 1 to "
+                            + lastDay
+                            + ", and requires per = YEAR");
+        }
+        return new SeriesOptions(
+                !annotation.series().isEmpty(),
+                annotation.per(),
+                month,
+                day,
+                annotation.timeZone(),
+                annotation.format(),
+                "",
+                annotation.datesInOrder());
+    }
+
+    /** Whether each draw needs a date. */
+    public boolean isDated() {
+        return per != Period.NONE || datesInOrder || DATE_FIELD.matcher(format).find();
+    }
+
+    /** Whether the values come from counters, so that the sequence's own last value is unused. */
+    public boolean hasCounters() {
+        return withSeries || isDated();
+    }
+
+    /** The first day of a date's period. Requires a period. */
+    public LocalDate periodStart(LocalDate date) {
+        return switch (per) {
+            case YEAR -> {
+                LocalDate start = LocalDate.of(date.getYear(), startingMonth, startingDay);
+                yield date.isBefore(start) ? start.minusYears(1) : start;
+            }
+            case WEEK -> date.with(DayOfWeek.MONDAY);
+            case MONTH -> date.withDayOfMonth(1);
+            default -> date;
+        };
+    }
+
+    public boolean inOnePeriod(LocalDate one, LocalDate other) {
+        return per == Period.NONE || periodStart(one).equals(periodStart(other));
+    }
+
+    /**
+     * Whether the order of dates, or the text, of a number that was drawn for one date is wrong for
+     * another.
+     */
+    public boolean contradicts(LocalDate drawn, LocalDate stored, boolean asText) {
+        return !drawn.equals(stored)
+                && (datesInOrder
+                        || (asText
+                                && DATE_FIELD
+                                        .matcher(format + formatChanges)
+                                        .results()
+                                        .anyMatch(
+                                                field ->
+                                                        shown(field.group(1), drawn)
+                                                                != shown(field.group(1), stored))));
+    }
+
+    private int shown(String field, LocalDate date) {
+        return switch (field.toUpperCase(Locale.ROOT)) {
+            case "DD" -> date.getDayOfMonth();
+            case "MM" -> date.getMonthValue();
+            case "IW" -> date.get(IsoFields.WEEK_OF_WEEK_BASED_YEAR);
+            case "IY", "IYYY" -> date.get(IsoFields.WEEK_BASED_YEAR);
+            case "CY", "CYYY" -> date.getYear();
+            default -> (per == Period.YEAR ? periodStart(date) : date).getYear();
+        };
+    }
+
+    /** Returns the clauses for CREATE SEQUENCE, each with a leading space. */
+    String sql() {
+        return (withSeries ? " WITH SERIES" : "")
+                + (per == Period.NONE ? "" : " " + perClause())
+                + (timeZone.isEmpty() ? "" : " " + timeZoneClause())
+                + (format.isEmpty() ? "" : " " + formatClause())
+                + (datesInOrder ? " " + orderClause() : "");
+    }
+
+    /** Returns these options, with the other's in place of those that are not set. */
+    SeriesOptions orElse(SeriesOptions other) {
+        SeriesOptions period = per == Period.NONE ? other : this;
+        return new SeriesOptions(
+                withSeries,
+                period.per,
+                period.startingMonth,
+                period.startingDay,
+                timeZone.isEmpty() ? other.timeZone : timeZone,
+                format.isEmpty() ? other.format : format,
+                other.formatChanges,
+                datesInOrder || other.datesInOrder);
+    }
+
+    /** Describes each option that is set here and is different in {@code actual}. */
+    public List<String> differences(SeriesOptions actual) {
+        SeriesOptions expected = orElse(actual);
+        List<String> found = new ArrayList<>();
+        compare(expected.seriesClause(), actual.seriesClause(), found);
+        compare(expected.perClause(), actual.perClause(), found);
+        compare(expected.timeZoneClause(), actual.timeZoneClause(), found);
+        if (!actual.formatChanges.contains(expected.formatClause() + " FROM '")) {
+            compare(expected.formatClause(), actual.formatClause(), found);
+        }
+        compare(expected.orderClause(), actual.orderClause(), found);
+        return found;
+    }
+
+    private static void compare(String expected, String actual, List<String> differences) {
+        if (!expected.equals(actual)) {
+            differences.add("the annotation has " + expected + ", but the sequence has " + actual);
+        }
+    }
+
+    private String seriesClause() {
+        return withSeries ? "WITH SERIES" : "no series";
+    }
+
+    private String perClause() {
+        return per == Period.NONE
+                ? "no period"
+                : "PER "
+                        + per
+                        + (startingMonth == 1 && startingDay == 1
+                                ? ""
+                                : " STARTING MONTH " + startingMonth)
+                        + (startingDay == 1 ? "" : " DAY " + startingDay);
+    }
+
+    private String orderClause() {
+        return datesInOrder ? "WITH DATES IN ORDER" : "dates in any order";
+    }
+
+    private String timeZoneClause() {
+        return timeZone.isEmpty() ? "no time zone" : "TIME ZONE " + literal(timeZone);
+    }
+
+    private String formatClause() {
+        return format.isEmpty() ? "no format" : "FORMAT " + literal(format);
+    }
+
+    private static String literal(String text) {
+        return '\'' + text.replace("'", "''") + '\'';
+    }
+}

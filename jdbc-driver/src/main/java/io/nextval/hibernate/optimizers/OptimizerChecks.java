@@ -1,0 +1,138 @@
+package io.nextval.hibernate.optimizers;
+
+import io.nextval.hibernate.cluster.OptimizerClaim;
+import io.nextval.wire.optimizers.IdOptimizer;
+
+import org.hibernate.MappingException;
+import org.hibernate.SessionFactory;
+import org.hibernate.SessionFactoryObserver;
+import org.hibernate.engine.config.spi.ConfigurationService;
+import org.hibernate.engine.jdbc.connections.spi.JdbcConnectionAccess;
+import org.hibernate.engine.spi.SessionFactoryImplementor;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import java.util.stream.Stream;
+
+/**
+ * Gives each sequence generator of a new factory a {@link GeneratorGuard}, after schema generation.
+ * A factory whose connections do not reach a cluster stays as it is.
+ *
+ * <p>A guard claims its optimizer before the first id, so an application that never inserts claims
+ * nothing. The startup only {@linkplain OptimizerClaim#preview previews} the claims. It makes them
+ * if the guards cannot be installed, because nothing else would.
+ */
+public final class OptimizerChecks implements SessionFactoryObserver {
+    private static final long serialVersionUID = 1L;
+    private static final int TIMEOUT_SECONDS = 10;
+    private static final Logger LOGGER = Logger.getLogger("io.nextval.hibernate");
+
+    @Override
+    public void sessionFactoryCreated(SessionFactory created) {
+        try {
+            guard((SessionFactoryImplementor) created);
+        } catch (LinkageError e) { // the wrapping driver also serves versions before 6.6
+            LOGGER.warning(
+                    "Nextval cannot check the optimizers of this Hibernate version, so make sure that all applications of a global sequence use the same one: "
+                            + e);
+        }
+    }
+
+    private static void guard(SessionFactoryImplementor factory) {
+        Map<String, Object> settings =
+                factory.getServiceRegistry()
+                        .requireService(ConfigurationService.class)
+                        .getSettings();
+        List<IdOptimizer> stopped = OptimizerClaim.stopped(settings);
+        List<GeneratorGuard> guards =
+                SequenceGenerators.of(factory).stream()
+                        .map(
+                                each ->
+                                        new GeneratorGuard(
+                                                each,
+                                                factory.getSqlStringGenerationContext(),
+                                                stopped))
+                        .toList();
+        if (guards.isEmpty()) {
+            return;
+        }
+        if (!mayConnect(settings) || !checkNow(factory, guards, settings)) {
+            boolean unused = install(guards);
+        }
+    }
+
+    private static boolean mayConnect(Map<String, Object> settings) {
+        return Stream.of(
+                        "hibernate.boot.allow_jdbc_metadata_access",
+                        "hibernate.temp.use_jdbc_metadata_defaults")
+                .noneMatch(each -> "false".equalsIgnoreCase(String.valueOf(settings.get(each))));
+    }
+
+    /** Returns false if it has done nothing, although later connections may reach a cluster. */
+    private static boolean checkNow(
+            SessionFactoryImplementor factory,
+            List<GeneratorGuard> guards,
+            Map<String, Object> settings) {
+        JdbcConnectionAccess access;
+        Connection connection;
+        try {
+            access = factory.getJdbcServices().getBootstrapJdbcConnectionAccess();
+            connection = access.obtainConnection();
+        } catch (SQLException | RuntimeException e) {
+            LOGGER.log(Level.FINE, "no connection to check the optimizers at startup", e);
+            return false;
+        }
+        try {
+            boolean reaches = GeneratorGuard.reachesCluster(connection);
+            if (reaches) {
+                check(connection, guards, install(guards));
+            }
+            return reaches || !settings.containsKey("hibernate.multi_tenant_connection_provider");
+        } finally {
+            try {
+                access.releaseConnection(connection);
+            } catch (SQLException e) {
+                LOGGER.log(Level.FINE, "cannot release the connection", e);
+            }
+        }
+    }
+
+    private static void check(
+            Connection connection, List<GeneratorGuard> guards, boolean installed) {
+        for (GeneratorGuard guard : guards) {
+            try {
+                if (installed) {
+                    guard.preview(connection, TIMEOUT_SECONDS);
+                } else {
+                    guard.check(connection, TIMEOUT_SECONDS);
+                }
+            } catch (SQLException e) {
+                if (OptimizerClaim.isRefusal(e)) {
+                    throw new MappingException(guard.failure(e), e);
+                }
+                LOGGER.log(Level.FINE, "the optimizer will be checked before its first id", e);
+                if (!String.valueOf(e.getSQLState()).startsWith("42")) {
+                    return; // not about this sequence, so the others would wait in vain too
+                }
+            }
+        }
+    }
+
+    private static boolean install(List<GeneratorGuard> guards) {
+        try {
+            for (GeneratorGuard guard : guards) {
+                guard.install();
+            }
+            return true;
+        } catch (ReflectiveOperationException e) {
+            LOGGER.warning(
+                    "Nextval checks the optimizers of sequence generators only at startup, so make sure that all applications of a sequence use the same one: "
+                            + e);
+            return false;
+        }
+    }
+}

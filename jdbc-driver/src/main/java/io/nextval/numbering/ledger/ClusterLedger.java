@@ -1,0 +1,133 @@
+package io.nextval.numbering.ledger;
+
+import io.nextval.numbering.Batches;
+import io.nextval.numbering.NumberRef;
+import io.nextval.numbering.SequenceName;
+import io.nextval.numbering.ledger.KeyedDraws.Call;
+import io.nextval.numbering.ledger.KeyedDraws.Drawn;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** The {@link Ledger} of a cluster, through SQL. Thread-safe. */
+public final class ClusterLedger implements Ledger {
+    private static final int DRAW_SECONDS = 10;
+
+    private static final Pattern LATER_FORMAT = Pattern.compile("FORMAT '((?:[^']|'')*+)' FROM");
+
+    private final AccountCalls accounts;
+
+    private final KeyedDraws draws;
+
+    public ClusterLedger(AccountCalls accounts, KeyedDraws draws) {
+        this.accounts = accounts;
+
+        this.draws = draws;
+    }
+
+    @Override
+    public @Nullable Sequence describe(SequenceName name) throws SQLException {
+        SequenceName found = accounts.withAccounts(name);
+        if (found == null) {
+            return null;
+        }
+        Map<String, String> options = accounts.options(found);
+        return new Sequence(
+                found,
+                options.getOrDefault("dates_in_order", "").startsWith("t"),
+                options.containsKey("protected"), // both came with release 0.4.0
+                formats(options),
+                summaries(options.get(SummaryAge.COLUMN)),
+                options.getOrDefault("time_zone", "").isEmpty()
+                        ? null
+                        : ZoneId.of(options.get("time_zone")),
+                Long.parseLong(options.getOrDefault("min_value", "1")) <= 0
+                        && Long.parseLong(options.getOrDefault("max_value", "1")) >= 0);
+    }
+
+    private static List<String> formats(Map<String, String> options) {
+        List<String> formats = new ArrayList<>(List.of(options.getOrDefault("format", "")));
+        LATER_FORMAT
+                .matcher(options.getOrDefault("format_changes", ""))
+                .results()
+                .forEach(change -> formats.add(change.group(1).replace("''", "'")));
+        formats.removeIf(String::isEmpty);
+        return formats;
+    }
+
+    /** The age may have been shorter before. One day is for the time zones. */
+    private static @Nullable Summaries summaries(@Nullable String summarizeAfter) {
+        if (summarizeAfter == null) {
+            return null;
+        }
+        SummaryAge age = SummaryAge.parse(summarizeAfter);
+        long seconds =
+                Math.min(
+                        age == null ? Long.MAX_VALUE : age.seconds(),
+                        SummaryAge.KEEP_KEYS.toSeconds());
+        Instant recent = Instant.now().minusSeconds(seconds).plus(Duration.ofDays(1));
+        return new Summaries(LocalDate.ofInstant(recent, ZoneOffset.UTC));
+    }
+
+    @Override
+    public Collection<SequenceName> ofTenants(SequenceName pattern) throws SQLException {
+        return accounts.ofTenants(pattern).values();
+    }
+
+    @Override
+    public List<Drawn> draw(
+            SequenceName sequence, boolean asText, List<Call> calls, boolean inOrder)
+            throws SQLException {
+        return draws.draw(sequence, asText, calls, inOrder, DRAW_SECONDS);
+    }
+
+    @Override
+    public long end(List<NumberRef> numbers, @Nullable String reason) throws SQLException {
+        return accounts.end(numbers, reason);
+    }
+
+    @Override
+    public void open(SequenceName sequence, AccountCalls.Pages pages) throws SQLException {
+        accounts.open(sequence, pages);
+    }
+
+    @Override
+    public List<Account> find(SequenceName sequence, String series, Object codeOrNumber)
+            throws SQLException {
+        return accounts.find(sequence, series, codeOrNumber);
+    }
+
+    @Override
+    public List<Account> ofKeys(
+            SequenceName sequence, Set<String> series, List<String> keys, boolean openOnly)
+            throws SQLException {
+        List<Account> found = new ArrayList<>();
+        for (List<String> batch : Batches.of(keys)) {
+            List<String> padded = Batches.padded(batch);
+            found.addAll(
+                    accounts.select(
+                            sequence,
+                            series.size() == 1 ? series.iterator().next() : "",
+                            "",
+                            (openOnly ? AccountCalls.OPEN : "")
+                                    + " AND key IN ("
+                                    + Batches.marks(padded.size())
+                                    + ")",
+                            padded.toArray()));
+        }
+        found.removeIf(account -> !series.contains(account.series()));
+        return found;
+    }
+}

@@ -1,0 +1,71 @@
+package io.nextval.numbering.ledger;
+
+import io.nextval.numbering.NumberRef;
+import io.nextval.numbering.SequenceName;
+import io.nextval.numbering.ledger.KeyedDraws.Call;
+import io.nextval.numbering.ledger.KeyedDraws.Drawn;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The cluster's numbers and their accounts, as numbering after the commit needs them. Thread-safe.
+ * Except for the first two methods, a sequence's name must have its schema.
+ */
+public interface Ledger {
+    /**
+     * A sequence with accounts.
+     *
+     * @param reportsNewKeys false for nodes before 0.4.0, whose draws never say that a key is new
+     * @param formats its first FORMAT and the later ones
+     * @param summaries null for nodes before 0.5.0, which have none
+     * @param zone null if it has no TIME ZONE
+     * @param reachesZero whether 0 is among its numbers
+     */
+    record Sequence(
+            SequenceName name,
+            boolean datesInOrder,
+            boolean reportsNewKeys,
+            List<String> formats,
+            @Nullable Summaries summaries,
+            @Nullable ZoneId zone,
+            boolean reachesZero) {}
+
+    /**
+     * Says that a sequence may have summaries, which outlast its SUMMARIZE AFTER.
+     *
+     * @param recentAfter a document of a later date is too young to be summarized
+     */
+    record Summaries(LocalDate recentAfter) {}
+
+    /** Null if the sequence does not exist, keeps no accounts, or is not readable. */
+    @Nullable Sequence describe(SequenceName name) throws SQLException;
+
+    /** The sequences with accounts that a name with {tenant} stands for. */
+    Collection<SequenceName> ofTenants(SequenceName pattern) throws SQLException;
+
+    /** See {@link KeyedDraws#draw}. */
+    List<Drawn> draw(SequenceName sequence, boolean asText, List<Call> calls, boolean inOrder)
+            throws SQLException;
+
+    /** See {@link AccountCalls#end}. */
+    long end(List<NumberRef> numbers, @Nullable String reason) throws SQLException;
+
+    /** Reads all open numbers. */
+    void open(SequenceName sequence, AccountCalls.Pages pages) throws SQLException;
+
+    /** The accounts of a text or a bare number, in all periods of a series. */
+    List<Account> find(SequenceName sequence, String series, Object codeOrNumber)
+            throws SQLException;
+
+    /** The accounts of some keys in some series. Unless only open ones are wanted, this scans. */
+    List<Account> ofKeys(
+            SequenceName sequence, Set<String> series, List<String> keys, boolean openOnly)
+            throws SQLException;
+}

@@ -1,0 +1,138 @@
+package io.nextval.numbering.numberer;
+
+import io.nextval.numbering.Document;
+import io.nextval.numbering.DocumentTable;
+import io.nextval.numbering.NumberRef;
+import io.nextval.numbering.SequenceName;
+import io.nextval.numbering.ledger.Account;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.logging.Level;
+
+/**
+ * Compares the open numbers of a table's sequences with its rows. It finds the stored numbers that
+ * no instance has announced, and reports those whose documents are missing. It voids nothing: a row
+ * that a query does not return may still exist. {@link #search} is for one thread at a time.
+ */
+public final class OpenNumbers {
+    private final Numberer.Parts parts;
+    private final DocumentTable table;
+    private final KeySource keys;
+    private volatile Map<NumberRef, String> missing = Map.of();
+
+    OpenNumbers(Numberer.Parts parts, KeySource keys) {
+        this.parts = parts;
+        this.table = parts.table();
+        this.keys = keys;
+    }
+
+    /** A message for each open number of the table that no row has or waits for. Thread-safe. */
+    Collection<String> missing() {
+        return missing.values();
+    }
+
+    /** Whether a number was drawn longer ago than a numbering takes. */
+    public static boolean isOld(Account account) {
+        return account.ageMillis() >= TimeUnit.NANOSECONDS.toMillis(Draw.YOUNG_NANOS);
+    }
+
+    /** Passes on each wanted open number that its row has. The others are reported once old. */
+    void search(Predicate<Account> wanted, BiConsumer<Account, Document> stored)
+            throws SQLException {
+        Findings findings = new Findings(stored);
+        SQLException failure = null;
+        for (SequenceName sequence : parts.sequences().all()) {
+            try {
+                parts.ledger()
+                        .open(
+                                sequence,
+                                page ->
+                                        keys.compare(
+                                                sequence,
+                                                page.stream().filter(wanted).toList(),
+                                                findings));
+            } catch (SQLException e) {
+                failure = e; // the other tenants' sequences may work
+            }
+        }
+        findings.messages.forEach(
+                (number, message) -> {
+                    if (!missing.containsKey(number)) {
+                        parts.log().write(Level.WARNING, message);
+                    }
+                });
+        missing = findings.messages;
+        if (failure != null) {
+            throw failure;
+        }
+    }
+
+    /** Takes what one search has found out about each open number. */
+    public final class Findings {
+        private final BiConsumer<Account, Document> stored;
+        private final Map<NumberRef, String> messages = new LinkedHashMap<>();
+
+        private Findings(BiConsumer<Account, Document> stored) {
+            this.stored = stored;
+        }
+
+        boolean isOn(Account account, Document row) {
+            return account.isOn(row, table);
+        }
+
+        /** The row has the number. */
+        public void stored(Account account, Document row) {
+            stored.accept(account, row);
+        }
+
+        /**
+         * The number was drawn for the row with this id, which lacks it.
+         *
+         * @param row null if no read returns it
+         */
+        public void unstored(Account account, String id, @Nullable Document row) {
+            String cause =
+                    row == null
+                            ? "cannot be found. It was deleted or lost, or a filter hides it"
+                            : row.number() != null
+                                    ? "has the number " + row.number()
+                                    : !row.isFinal()
+                                            ? "is no longer final"
+                                            : account.isOfCounterOf(row, table)
+                                                    ? null // a pass takes care of it
+                                                    : "has another series now";
+            if (cause != null) {
+                report(account, table.name() + ' ' + id + ' ' + cause);
+            }
+        }
+
+        /** No row of the table has the number's key. */
+        void nowhere(Account account, UUID key) {
+            report(
+                    account,
+                    "no row of %s has its key %s. The row was deleted or lost, a filter hides it, or it is in another table that shares the sequence"
+                            .formatted(table.name(), key));
+        }
+
+        private void report(Account account, String cause) {
+            if (isOld(account) && messages.size() < Backlog.SIZE_MAX) {
+                messages.put(
+                        account.keyRef(),
+                        "the number %s stays open, because %s. If no document was issued with it, run in Nextval: %s; See docs/incidents/held-documents.md"
+                                .formatted(
+                                        account.value(table.shape().storesText()),
+                                        cause,
+                                        account.keyRef().voidStatement("no document has it")));
+            }
+        }
+    }
+}

@@ -1,0 +1,133 @@
+package io.nextval.numbering.sql.catalog;
+
+import io.nextval.numbering.sql.columns.TableDescription;
+import io.nextval.numbering.sql.columns.TableName;
+import io.nextval.numbering.sql.database.Database;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Reads the enabled triggers of one table from the catalog of PostgreSQL, MySQL, MariaDB or SQLite,
+ * and finds the other tables whose guards name the same sequence. Thread-safe.
+ */
+public final class Triggers {
+    // Each lists the table as SQL, whether it is the given one, and the trigger's source.
+    private static final String POSTGRES =
+            """
+            SELECT CAST(CAST(c.oid AS regclass) AS text), CASE WHEN c.oid = own.oid THEN 1 ELSE 0 END, p.prosrc \
+            FROM pg_class own JOIN pg_class c ON c.relnamespace = own.relnamespace \
+            JOIN pg_trigger t ON t.tgrelid = c.oid JOIN pg_proc p ON p.oid = t.tgfoid \
+            WHERE own.oid = to_regclass(?) AND t.tgenabled IN ('O', 'A') AND NOT t.tgisinternal \
+            AND (c.oid = own.oid OR (strpos(p.prosrc, '%s') > 0 \
+            AND NOT EXISTS (SELECT 1 FROM pg_inherits WHERE inhrelid = c.oid OR (inhrelid = own.oid AND inhparent = c.oid))))"""
+                    .formatted(Guard.PREFIX);
+    private static final String MYSQL =
+            """
+            SELECT CONCAT('`', REPLACE(event_object_schema, '`', '``'), '`.`', REPLACE(event_object_table, '`', '``'), '`'), \
+            event_object_table = ?, action_statement FROM information_schema.triggers \
+            WHERE event_object_schema = COALESCE(?, DATABASE())""";
+    private static final String SQLITE =
+            """
+            SELECT '"' || replace(tbl_name, '"', '""') || '"', lower(tbl_name) = lower(?), sql \
+            FROM sqlite_master WHERE type = 'trigger'""";
+
+    private final Database database;
+    private final TableDescription table;
+
+    /**
+     * The triggers of a schema that matter to one table.
+     *
+     * @param guard that of the number's column; null if there is none, or the user may not see it
+     * @param hasOthers whether the table has a trigger of the application
+     * @param siblings the guards of other tables, by the table as SQL
+     */
+    public record Found(@Nullable Guard guard, boolean hasOthers, Map<String, Guard> siblings) {}
+
+    private record Trigger(String table, boolean isOwn, @Nullable Guard guard) {}
+
+    public Triggers(Database database, TableDescription table) {
+        this.database = database;
+        this.table = table;
+    }
+
+    /** Finds nothing in another database, or if the table is an expression. */
+    public Found read() throws SQLException {
+        Guard own = null;
+        boolean hasOthers = false;
+        List<Trigger> all = triggers();
+        for (Trigger each : all) {
+            hasOthers |= each.isOwn && each.guard == null;
+            // If a condition shares the table out, another sequence's guard protects other rows.
+            if (each.isOwn
+                    && each.guard != null
+                    && each.guard.protects(table.number().sql())
+                    && (namesSequence(each.guard)
+                            || (own == null && table.scope().equals(TableDescription.ALL)))) {
+                own = each.guard;
+            }
+        }
+        Map<String, Guard> siblings = new TreeMap<>();
+        for (Trigger each : all) {
+            // After a rename of the sequence, both guards still have its earlier name.
+            if (!each.isOwn
+                    && each.guard != null
+                    && (namesSequence(each.guard)
+                            || (own != null && own.sequence().equals(each.guard.sequence())))) {
+                siblings.put(each.table, each.guard);
+            }
+        }
+        return new Found(own, hasOthers, siblings);
+    }
+
+    private boolean namesSequence(Guard guard) {
+        String name = table.sequence().readable();
+        return guard.sequence().equals(name) || guard.sequence().endsWith('.' + name);
+    }
+
+    private List<Trigger> triggers() throws SQLException {
+        TableName name = TableName.parse(table.table());
+        if (name == null) {
+            return List.of();
+        }
+        return switch (database.product()) {
+            case "PostgreSQL" -> query(POSTGRES, name.sql());
+            case "MySQL", "MariaDB" -> query(MYSQL, name.name(), name.schema());
+            case "SQLite" -> query(SQLITE, name.name());
+            default -> List.of();
+        };
+    }
+
+    private List<Trigger> query(String sql, @Nullable String... values) throws SQLException {
+        return database.statement(
+                false,
+                connection -> {
+                    try (PreparedStatement query = connection.prepareStatement(sql)) {
+                        for (int i = 0; i < values.length; i++) {
+                            query.setString(i + 1, values[i]);
+                        }
+                        List<Trigger> triggers = new ArrayList<>();
+                        try (ResultSet row = query.executeQuery()) {
+                            while (row.next()) {
+                                String source = String.valueOf(row.getString(3));
+                                if (!source.contains(Guard.NOTIFIER)) {
+                                    triggers.add(
+                                            new Trigger(
+                                                    row.getString(1),
+                                                    row.getInt(2) == 1,
+                                                    Guard.in(source)));
+                                }
+                            }
+                        }
+                        return triggers;
+                    }
+                });
+    }
+}

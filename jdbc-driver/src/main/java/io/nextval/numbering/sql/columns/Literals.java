@@ -1,0 +1,40 @@
+package io.nextval.numbering.sql.columns;
+
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+
+/** Writes values as SQL. Stateless. */
+public final class Literals {
+    private Literals() {}
+
+    /**
+     * A backslash is an escape or not, depending on a setting of the session. This form means the
+     * same with either.
+     *
+     * @param product as the JDBC driver names it
+     */
+    public static String text(String value, String product) {
+        String quoted = '\'' + value.replace("'", "''") + '\'';
+        if (!value.contains("\\")) {
+            return quoted;
+        }
+        return switch (product) {
+            case "PostgreSQL" -> 'E' + quoted.replace("\\", "\\\\");
+            case "MySQL", "MariaDB" ->
+                    "_utf8mb4 X'"
+                            + HexFormat.of().formatHex(value.getBytes(StandardCharsets.UTF_8))
+                            + '\'';
+            default -> quoted;
+        };
+    }
+
+    public static String id(Object id, ColumnType type, String product) {
+        if (type == ValueType.BINARY_UUID) {
+            String digits = id.toString().replace("-", "");
+            return product.equals("PostgreSQL")
+                    ? "decode('" + digits + "', 'hex')"
+                    : "X'" + digits + '\'';
+        }
+        return id instanceof Number ? id.toString() : text(id.toString(), product);
+    }
+}

@@ -1,0 +1,25 @@
+package io.nextval.routing.url;
+
+import java.sql.Connection;
+import java.sql.DriverPropertyInfo;
+import java.sql.SQLException;
+import java.util.Properties;
+
+/** The Nextval driver, as the wrapping driver uses it. Thread-safe. */
+public interface ClusterDriver {
+    /**
+     * Opens a cluster connection on behalf of a database connection.
+     *
+     * @param database the label by which the cluster identifies the database
+     * @param owner whether the application may drop and restart sequences that other databases use
+     */
+    Connection connect(String url, Properties info, String database, boolean owner)
+            throws SQLException;
+
+    /**
+     * Returns all connection properties.
+     *
+     * @throws SQLException the error that connecting would raise for an invalid URL or property
+     */
+    DriverPropertyInfo[] properties(String url, Properties info) throws SQLException;
+}

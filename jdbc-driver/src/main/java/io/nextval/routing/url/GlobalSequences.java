@@ -1,0 +1,15 @@
+package io.nextval.routing.url;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+
+/** The cluster's side of a wrapping connection, which integrations reach with {@code unwrap}. */
+public interface GlobalSequences {
+    /** Resolves a name in the database's syntax; returns null for a local sequence. */
+    @Nullable GlobalName find(String name) throws SQLException;
+
+    /** Returns this connection's session with the cluster. The caller must not close it. */
+    Connection clusterConnection() throws SQLException;
+}
