@@ -9,13 +9,11 @@
  * <p>Hibernate requests each id from {@link NextvalSequenceGenerator}. The generator keeps a block
  * of values for each tenant, and refills an empty block over a separate connection to the cluster.
  *
- * <p>An attribute gets its numbers in one of the {@code NumberMode}s. With {@code settle}, {@code
- * Settlements} has a number follow its transaction. With {@code afterCommit}, the package {@code
- * numbering} does the work in plain SQL: {@code MappedTable} gives it the mapping, {@code
- * CommitListeners} the commits, and {@code EntityOwner} keeps the caches right.
- *
- * <p>Hibernate's own generators reach a cluster through the wrapping driver or a direct connection.
- * {@code OptimizerChecks} has the cluster refuse one whose optimizer would repeat ids.
+ * <p>The packages below this one are internal. {@code mapping} reads the annotation, {@code
+ * cluster} sends the statements, and {@code generation} gives an attribute its value. {@code
+ * documents} serves {@code settle}, {@code aftercommit} serves {@code afterCommit}, and {@code
+ * entities} protects the numbers that entities have. {@code optimizers} checks Hibernate's own
+ * generators, which reach a cluster through the wrapping driver or a direct connection.
  *
  * <p>The implementation observes three constraints:
  *

@@ -15,7 +15,7 @@
  *   <li>A statement that cannot be analyzed and may name a global sequence is rejected, never
  *       passed on. A missed call would draw from a local sequence, and two rows could get the same
  *       number.
- *   <li>Every error of the cluster goes through {@link RoutingErrors}. If it looked like a failure
+ *   <li>Every error of the cluster goes through {@code RoutingErrors}. If it looked like a failure
  *       of the database connection, a pool would discard that connection.
  *   <li>No message or log line contains the URL, because the URL may contain a password.
  * </ul>

@@ -3,8 +3,8 @@
  * docs/internals/inferred-keys.md} has the argument.
  *
  * <p>{@link InferredKeys} is the only entrance. It joins the table's name, which {@link TableNames}
- * derives from the numbers, with the row's id. Neither {@code io.nextval.numbering} nor its package
- * {@code sql} depends on this one.
+ * derives from the numbers, with the row's id. No other package below {@code io.nextval.numbering}
+ * depends on this one.
  */
 @NullMarked
 package io.nextval.numbering.inferred;

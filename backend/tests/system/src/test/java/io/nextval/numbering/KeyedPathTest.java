@@ -17,7 +17,17 @@ import java.util.stream.Stream;
 @Timeout(60)
 final class KeyedPathTest {
     @ParameterizedTest
-    @ValueSource(strings = {"", "sql"})
+    @ValueSource(
+            strings = {
+                "",
+                "ledger",
+                "numberer",
+                "workers",
+                "sql",
+                "sql/catalog",
+                "sql/columns",
+                "sql/database"
+            })
     void doesNotDependOnTheInference(String subpackage) throws IOException {
         Path sources =
                 Path.of(

@@ -79,7 +79,7 @@ final class PackagedJarIT {
     void needsNoOtherClassesThanThoseOfTheJdk() throws IOException {
         assertThat(usedBy(type -> !isIntegration(type)))
                 .allMatch(name -> name.startsWith("java.") || name.startsWith("javax."))
-                .noneMatch(INTEGRATIONS::contains);
+                .noneMatch(PackagedJarIT::isOfIntegration);
     }
 
     @Test
@@ -250,6 +250,8 @@ final class PackagedJarIT {
         assertThat(DriverJar.files(DriverJar.beside("javadoc")))
                 .contains("index.html", "io/nextval/jdbc/NextvalDriver.html")
                 .contains("io/nextval/hibernate/NextvalSequence.html")
+                .noneMatch(name -> name.matches("io/nextval/(hibernate|jdbc)/[a-z]+/.*"))
+                .noneMatch(name -> name.startsWith("io/nextval/numbering/"))
                 .noneMatch(name -> name.startsWith("io/nextval/routing/"))
                 .noneMatch(name -> name.startsWith("io/nextval/spring/"))
                 .noneMatch(name -> name.startsWith("io/nextval/client/"))
@@ -257,7 +259,11 @@ final class PackagedJarIT {
     }
 
     private static boolean isIntegration(JavaClass type) {
-        return INTEGRATIONS.contains(type.getPackageName());
+        return isOfIntegration(type.getPackageName());
+    }
+
+    private static boolean isOfIntegration(String name) {
+        return INTEGRATIONS.stream().anyMatch(each -> (name + ".").startsWith(each + "."));
     }
 
     private static Set<String> withoutJava(Set<String> packages) {
@@ -285,8 +291,7 @@ final class PackagedJarIT {
                     .filter(
                             name ->
                                     !name.startsWith("io.nextval")
-                                            || (INTEGRATIONS.contains(name)
-                                                    && !isIntegration(type)))
+                                            || (isOfIntegration(name) && !isIntegration(type)))
                     .filter(name -> !ANNOTATIONS.contains(name))
                     .forEach(found::add);
         }
