@@ -56,7 +56,7 @@ final class Ff1Test {
                 Long.parseLong(numerals.substring(half), radix));
     }
 
-    /** Computes the texts as docs/develop/scrambled.md describes them. */
+    /** Computes the texts as docs/reference/formats.md describes them. */
     @Test
     void everyWidthMatchesAnIndependentImplementation() {
         SplittableRandom random = new SplittableRandom(20270101);

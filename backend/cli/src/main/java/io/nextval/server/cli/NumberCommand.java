@@ -37,7 +37,7 @@ import java.util.stream.Stream;
             "Give the committed rows of a table gap-free numbers.",
             "It runs beside an application in any language until it is stopped, and any number of"
                     + " copies can run at once. Describe each table with --table-file, or one with"
-                    + " --table. See docs/develop/number.md."
+                    + " --table. See docs/develop/gap-free.md."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
@@ -177,7 +177,7 @@ final class NumberCommand implements Callable<Integer> {
                 columns.tables(tables, schema, login.login(streams, environment));
         if (described.isEmpty()) {
             throw DatabaseOptions.usage(
-                    "describe a table, with --table-file FILE or --table SEQUENCE=TABLE; see docs/develop/number.md");
+                    "describe a table, with --table-file FILE or --table SEQUENCE=TABLE; see docs/develop/gap-free.md");
         } else if (!released.isEmpty() && described.size() > 1) {
             throw DatabaseOptions.usage("--release applies to one table; describe only that one");
         }

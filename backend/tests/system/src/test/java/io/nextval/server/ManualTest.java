@@ -56,6 +56,7 @@ final class ManualTest {
             Stream.of(
                             "backup",
                             "dates",
+                            "develop/number",
                             "jdbc",
                             "operating",
                             "recovery",

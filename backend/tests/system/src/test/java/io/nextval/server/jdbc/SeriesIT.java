@@ -94,13 +94,7 @@ class SeriesIT {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "concepts/keys, 2",
-        "concepts/accounts, 9",
-        "develop/formats, 3",
-        "develop/scrambled, 4",
-        "develop/countries, 19"
-    })
+    @CsvSource({"concepts/keys, 2", "concepts/accounts, 9", "reference/formats, 8"})
     void theExamplesOfTheManualGiveTheirResults(String name, int fewer)
             throws IOException, SQLException {
         assertThat(checkResults(sqlBlocks(name))).isGreaterThan(fewer);
@@ -108,7 +102,7 @@ class SeriesIT {
 
     @Test
     void theManualMovesTheCountersOfItsExampleSeries() throws IOException, SQLException {
-        assertThat(checkResults(sqlBlocks("develop/series"))).isGreaterThan(9);
+        assertThat(checkResults(sqlBlocks("develop/series"))).isGreaterThan(29);
         List<String> moves =
                 sqlBlocks("operate/move-forward").stream()
                         .filter(block -> block.contains("ADVANCE COUNTERS"))

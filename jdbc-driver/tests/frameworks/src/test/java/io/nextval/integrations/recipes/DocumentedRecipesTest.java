@@ -28,10 +28,15 @@ final class DocumentedRecipesTest {
 
     @Test
     void thePageShowsTheCodeThatTheTestsRun() throws IOException {
-        String pages =
-                read(PAGES.resolve("frameworks.md")) + read(PAGES.resolve("gap-free-jdbc.md"));
+        String pages = read(PAGES.resolve("frameworks.md")) + jdbcSection();
         List<String> shown = found(BLOCK, pages);
         assertThat(shown).containsExactlyInAnyOrderElementsOf(recipes());
+    }
+
+    private static String jdbcSection() throws IOException {
+        String page = read(PAGES.resolve("gap-free.md"));
+        int start = page.indexOf("## With JDBC, jOOQ or MyBatis");
+        return page.substring(start, page.indexOf("\n## ", start));
     }
 
     private static List<String> recipes() throws IOException {
