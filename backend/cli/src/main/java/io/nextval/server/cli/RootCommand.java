@@ -30,8 +30,19 @@ final class RootCommand implements Runnable {
     static final String VERBOSE = "--verbose";
     static final List<String> VERSION = List.of("-V", "--version");
 
-    /** The most common commands, in the order in which a new user needs them. */
-    private static final List<String> COMMON = List.of("demo", "server", "sql", "status", "dump");
+    /** A heading of the help, and the names of the commands under it. */
+    private record Task(String heading, List<String> commands) {}
+
+    /** The tasks, in the order in which a new user meets them. */
+    private static final List<Task> TASKS =
+            List.of(
+                    new Task("Try Nextval and run SQL", List.of("demo", "sql")),
+                    new Task("Number invoices", List.of("attach", "number", "audit")),
+                    new Task("Take over existing sequences", List.of("import")),
+                    new Task("Run a cluster", List.of("server", "status", "bench", "prepare")),
+                    new Task(
+                            "Back up and restore",
+                            List.of("dump", "restore", "recover", "reconcile")));
 
     @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -80,14 +91,17 @@ final class RootCommand implements Runnable {
 
     private static String commandList(CommandLine.Help help) {
         Map<String, CommandLine.Help> others = new LinkedHashMap<>(help.subcommands());
-        Map<String, CommandLine.Help> common = new LinkedHashMap<>();
-        for (String name : COMMON) {
-            if (others.containsKey(name)) {
-                common.put(name, others.remove(name));
+        StringBuilder list = new StringBuilder();
+        for (Task task : TASKS) {
+            Map<String, CommandLine.Help> commands = new LinkedHashMap<>();
+            for (String name : task.commands()) {
+                if (others.containsKey(name)) {
+                    commands.put(name, others.remove(name));
+                }
             }
+            list.append("%n%s:%n%s".formatted(task.heading(), help.commandList(commands)));
         }
-        return "%nCommon commands:%n%s%nOther commands:%n%s"
-                .formatted(help.commandList(common), help.commandList(others));
+        return list + "%nOther commands:%n%s".formatted(help.commandList(others));
     }
 
     /** The environment variables and their help texts, in the order in which they are shown. */

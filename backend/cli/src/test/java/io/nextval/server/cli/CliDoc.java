@@ -36,10 +36,32 @@ final class CliDoc {
 
     private final StringBuilder page = new StringBuilder(HEAD);
 
-    private CliDoc() {}
+    /** An option that this many commands describe alike is listed only once. */
+    private static final int SHARED_BY = 3;
+
+    private record Row(String usage, String description) {
+        Row(OptionSpec option) {
+            this(code(CliDoc.usage(option)), CliDoc.description(option));
+        }
+    }
+
+    /** The commands that take each shared option. */
+    private final Map<Row, List<String>> shared = new LinkedHashMap<>();
+
+    private CliDoc(CommandSpec root) {
+        root.subcommands()
+                .forEach(
+                        (name, command) -> {
+                            for (OptionSpec option : ownOptions(command.getCommandSpec())) {
+                                shared.computeIfAbsent(new Row(option), row -> new ArrayList<>())
+                                        .add(code(name));
+                            }
+                        });
+        shared.values().removeIf(commands -> commands.size() < SHARED_BY);
+    }
 
     static String page(CommandSpec root) {
-        CliDoc doc = new CliDoc();
+        CliDoc doc = new CliDoc(root);
         Map<String, String> commands = new LinkedHashMap<>();
         root.subcommands()
                 .forEach(
@@ -63,6 +85,7 @@ final class CliDoc {
         for (CommandLine command : root.subcommands().values()) {
             doc.command(command.getCommandSpec());
         }
+        doc.sharedOptions();
         return doc.page.toString();
     }
 
@@ -99,12 +122,38 @@ final class CliDoc {
                 .forEach(
                         parameter ->
                                 rows.put(code(parameter.paramLabel()), description(parameter)));
-        for (OptionSpec option : command.options()) {
-            if (!option.hidden() && !option.inherited()) {
-                rows.put(code(usage(option)), description(option));
+        List<String> elsewhere = new ArrayList<>();
+        for (OptionSpec option : ownOptions(command)) {
+            Row row = new Row(option);
+            if (shared.containsKey(row)) {
+                elsewhere.add(code(option.longestName()));
+            } else {
+                rows.put(row.usage(), row.description());
             }
         }
         table("Argument", rows);
+        if (!elsewhere.isEmpty()) {
+            paragraph("[Shared options](#shared-options): " + String.join(", ", elsewhere) + ".");
+        }
+    }
+
+    private static List<OptionSpec> ownOptions(CommandSpec command) {
+        return command.options().stream().filter(o -> !o.hidden() && !o.inherited()).toList();
+    }
+
+    /** Writes one table for each set of commands that share options. */
+    private void sharedOptions() {
+        Map<List<String>, Map<String, String>> tables = new LinkedHashMap<>();
+        shared.forEach(
+                (row, commands) ->
+                        tables.computeIfAbsent(commands, each -> new LinkedHashMap<>())
+                                .put(row.usage(), row.description()));
+        paragraph("## Shared options");
+        tables.forEach(
+                (commands, rows) -> {
+                    paragraph("For " + String.join(", ", commands) + ":");
+                    table("Option", rows);
+                });
     }
 
     private static String usage(OptionSpec option) {

@@ -16,6 +16,9 @@ import java.io.PrintWriter;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 @Timeout(60)
 final class LauncherTest {
@@ -104,20 +107,24 @@ final class LauncherTest {
     }
 
     @Test
-    void helpLeadsWithTheCommonCommands() {
-        assertThat(run("help")).isZero();
-        assertThat(out.toString())
-                .containsSubsequence(
-                        "Common commands:",
-                        "  demo ",
-                        "  server ",
-                        "  sql ",
-                        "  status ",
-                        "  dump ",
-                        "Other commands:",
-                        "  recover ",
-                        "Options:",
-                        "Exit codes:");
+    void helpGroupsTheCommandsByTask() {
+        assertThat(run("--help")).isZero();
+        String help = out.toString();
+        String commands = help.substring(0, help.indexOf("Options:"));
+        assertThat(
+                        Pattern.compile("(?m)^[A-Z].*:$|(?<=^  )[a-z]+")
+                                .matcher(commands)
+                                .results()
+                                .map(MatchResult::group)
+                                .collect(Collectors.joining(" ")))
+                .isEqualTo(
+                        "Try Nextval and run SQL: demo sql"
+                                + " Number invoices: attach number audit"
+                                + " Take over existing sequences: import"
+                                + " Run a cluster: server status bench prepare"
+                                + " Back up and restore: dump restore recover reconcile"
+                                + " Other commands: version help");
+        assertThat(help).containsSubsequence("Options:", "Exit codes:");
     }
 
     @Test
