@@ -6,6 +6,7 @@ import io.nextval.server.cli.backup.DumpSource;
 import io.nextval.server.cli.backup.KeptSequences;
 import io.nextval.server.cli.backup.MarginRule;
 import io.nextval.server.cli.backup.PositionRule;
+import io.nextval.server.cli.backup.Rate;
 import io.nextval.server.cli.connect.Passwords;
 import io.nextval.server.cli.connect.SourceDatabase;
 import io.nextval.server.cli.connect.Target;
@@ -375,7 +376,7 @@ final class ImportCommand implements Callable<Integer> {
                             MarginRule.Estimate estimate = MarginRule.estimate(rate, age, 0);
                             if (estimate.values() > skipped
                                     && !kept.contains(name)
-                                    && !rate.equals(DumpPositions.Rate.NONE)
+                                    && !rate.equals(Rate.NONE)
                                     && reading().wanted().test(name.name())
                                     && (schemas.isEmpty() || schemas.contains(name.schema()))) {
                                 warnings.add(

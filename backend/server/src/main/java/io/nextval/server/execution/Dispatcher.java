@@ -23,6 +23,7 @@ import io.nextval.server.execution.errors.FailureFrames;
 import io.nextval.server.execution.errors.NearestNames;
 import io.nextval.server.execution.statements.AnswerMessages;
 import io.nextval.server.execution.statements.CommandPlanner;
+import io.nextval.server.execution.statements.Outcome;
 import io.nextval.server.execution.statements.StatementRouter;
 import io.nextval.server.instruments.Events;
 import io.nextval.server.security.auth.SessionUser;
@@ -158,7 +159,7 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
     }
 
     private void execute(Execute r, int requestId, Replies replies) {
-        StatementRouter.Outcome number = statements.numberFor(r, replies.client());
+        Outcome number = statements.numberFor(r, replies.client());
         if (number == null) {
             parse(requestId, replies, () -> statements.execute(r, replies.client()));
         } else {
@@ -257,19 +258,19 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
         propose(group, named, AnswerMessages.NONE, requestId, replies);
     }
 
-    private void settle(StatementRouter.Outcome outcome, int requestId, Replies replies) {
-        if (outcome instanceof StatementRouter.Answered answered) {
+    private void settle(Outcome outcome, int requestId, Replies replies) {
+        if (outcome instanceof Outcome.Answered answered) {
             replies.reply(requestId, unlessBootstrapping(answered.frame()));
-        } else if (outcome instanceof StatementRouter.Proposed proposed) {
+        } else if (outcome instanceof Outcome.Proposed proposed) {
             if (draws(proposed.command())) {
                 replies.countAsDraw();
             }
             propose(proposed.group(), proposed.command(), proposed.messages(), requestId, replies);
-        } else if (outcome instanceof StatementRouter.Noted noted) {
+        } else if (outcome instanceof Outcome.Noted noted) {
             settle(noted.outcome(), requestId, noted.note().on(replies, events));
-        } else if (outcome instanceof StatementRouter.Shown shown) {
+        } else if (outcome instanceof Outcome.Shown shown) {
             settle(shown.outcome(), requestId, shown.way().apply(replies));
-        } else if (outcome instanceof StatementRouter.Later later) {
+        } else if (outcome instanceof Outcome.Later later) {
             var unused =
                     later.outcome()
                             .whenComplete(
@@ -370,7 +371,7 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
         }
     }
 
-    private void parse(int requestId, Replies replies, Supplier<StatementRouter.Outcome> work) {
+    private void parse(int requestId, Replies replies, Supplier<Outcome> work) {
         try {
             parsers.execute(
                     () -> answer(requestId, replies, () -> settle(work.get(), requestId, replies)));

@@ -249,7 +249,7 @@ public final class ClusterDump {
                         .continued(sequence.lastValue(), sequence.called());
         boolean derivable = !definition.cycle() && !position.ended();
         if (!derivable
-                || !sequence.rate().equals(DumpPositions.Rate.NONE)
+                || !sequence.rate().equals(Rate.NONE)
                 || DumpPositions.mustRecord(sequence.id())) {
             exactPositions.append(DumpPositions.line(sequence));
         }

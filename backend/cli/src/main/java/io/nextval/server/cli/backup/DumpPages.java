@@ -63,7 +63,7 @@ public final class DumpPages {
             boolean called,
             boolean mayHaveKeys,
             boolean damaged,
-            DumpPositions.Rate rate,
+            Rate rate,
             long id) {
         public QualifiedName name() {
             return new QualifiedName(schema, item.name());
@@ -176,9 +176,8 @@ public final class DumpPages {
                 old || row.getBoolean("has_keys"),
                 !old && row.getBoolean("damaged"),
                 old
-                        ? DumpPositions.Rate.NONE
-                        : new DumpPositions.Rate(
-                                row.getLong("drawn_last_hour"), row.getLong("drawn_last_day")),
+                        ? Rate.NONE
+                        : new Rate(row.getLong("drawn_last_hour"), row.getLong("drawn_last_day")),
                 row.getMetaData().getColumnCount() <= COLUMNS_UP_TO_0_4 ? 0 : row.getLong("id"));
     }
 

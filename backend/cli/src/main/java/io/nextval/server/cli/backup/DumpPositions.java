@@ -46,11 +46,6 @@ public final class DumpPositions {
             Pattern.compile(
                     Pattern.quote(DumpMarks.FIRST) + "taken (\\S+); sequences begin (\\d+) steps");
 
-    /** How many numbers a sequence issued in the hour and in the day before the dump. */
-    public record Rate(long lastHour, long lastDay) {
-        public static final Rate NONE = new Rate(0, 0);
-    }
-
     private record CounterId(QualifiedName sequence, String series, int day) {}
 
     private final Instant taken;

@@ -46,7 +46,7 @@ public record MarginRule(
             SequenceDefinition definition,
             long position,
             boolean hasKeys,
-            DumpPositions.Rate rate,
+            Rate rate,
             Duration age,
             long least) {}
 
@@ -66,7 +66,7 @@ public record MarginRule(
         Long given = given(name);
         if (given != null) {
             Margin estimate = byRate(known);
-            boolean isInUse = hasEvidence || !known.rate().equals(DumpPositions.Rate.NONE);
+            boolean isInUse = hasEvidence || !known.rate().equals(Rate.NONE);
             return new Margin(
                     given,
                     Margin.Basis.CHOICE,
@@ -120,7 +120,7 @@ public record MarginRule(
     public record Estimate(long values, String calculation) {}
 
     /** Returns the part of the default that follows from the rate; see {@link Known}. */
-    public static Estimate estimate(DumpPositions.Rate rate, Duration age, long leastOfDump) {
+    public static Estimate estimate(Rate rate, Duration age, long leastOfDump) {
         double perHour = Math.max((double) rate.lastHour(), rate.lastDay() / 24.0);
         double hours = Math.max(0, age.toSeconds()) / 3_600.0;
         long projected = (long) Math.ceil(FACTOR * perHour * hours);

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  *
  * @param text the rest of the comment; null if there is none
  */
-public record RateNote(DumpPositions.Rate rate, Instant restored, @Nullable String text) {
+public record RateNote(Rate rate, Instant restored, @Nullable String text) {
     static final String START = "[rate before the restore of ";
 
     private static final Pattern NOTE =
@@ -35,13 +35,12 @@ public record RateNote(DumpPositions.Rate rate, Instant restored, @Nullable Stri
 
     /** Reads a comment. One without a note has no rate. */
     public static RateNote of(@Nullable String comment) {
-        RateNote none = new RateNote(DumpPositions.Rate.NONE, Instant.EPOCH, comment);
+        RateNote none = new RateNote(Rate.NONE, Instant.EPOCH, comment);
         Matcher note = NOTE.matcher(comment == null ? "" : comment);
         try {
             return note.matches()
                     ? new RateNote(
-                            new DumpPositions.Rate(
-                                    Long.parseLong(note.group(2)), Long.parseLong(note.group(3))),
+                            new Rate(Long.parseLong(note.group(2)), Long.parseLong(note.group(3))),
                             Instant.parse(note.group(1)),
                             note.group(4))
                     : none;
@@ -54,7 +53,7 @@ public record RateNote(DumpPositions.Rate rate, Instant restored, @Nullable Stri
     public static @Nullable String comment(
             MarginRule.Known known, @Nullable String dumped, Instant now) {
         String text = of(dumped).text();
-        DumpPositions.Rate rate = known.rate();
+        Rate rate = known.rate();
         String noted =
                 START
                         + now.truncatedTo(ChronoUnit.SECONDS)
@@ -64,14 +63,14 @@ public record RateNote(DumpPositions.Rate rate, Instant restored, @Nullable Stri
                         + rate.lastDay()
                         + " a day]"
                         + (text == null ? "" : " " + text);
-        return laterMargin(known, rate) > laterMargin(known, DumpPositions.Rate.NONE)
+        return laterMargin(known, rate) > laterMargin(known, Rate.NONE)
                         && noted.getBytes(StandardCharsets.UTF_8).length
                                 <= CommandLimits.COMMENT_BYTES_MAX
                 ? noted
                 : text;
     }
 
-    private static long laterMargin(MarginRule.Known known, DumpPositions.Rate rate) {
+    private static long laterMargin(MarginRule.Known known, Rate rate) {
         return MarginRule.byDefault(
                         new MarginRule.Known(
                                 known.definition(),
@@ -84,10 +83,10 @@ public record RateNote(DumpPositions.Rate rate, Instant restored, @Nullable Stri
     }
 
     /** Returns the rate that the cluster has counted, or the noted one while that is higher. */
-    public DumpPositions.Rate or(DumpPositions.Rate counted, Instant now) {
+    public Rate or(Rate counted, Instant now) {
         return now.isAfter(restored.plus(VALID))
                 ? counted
-                : new DumpPositions.Rate(
+                : new Rate(
                         Math.max(counted.lastHour(), rate.lastHour()),
                         Math.max(counted.lastDay(), rate.lastDay()));
     }

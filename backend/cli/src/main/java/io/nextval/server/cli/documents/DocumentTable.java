@@ -201,7 +201,7 @@ public final class DocumentTable implements Closeable {
                                 Header.cell(cells, at.reason),
                                 Long.toString(line),
                                 rowKey));
-        row.addAll(RowMarks.cells(at, cells, label));
+        row.addAll(at.marksOf(cells, label));
         rows.add(row);
         progress.run();
     }

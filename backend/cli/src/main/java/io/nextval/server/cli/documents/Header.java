@@ -276,4 +276,16 @@ final class Header {
     static String cell(List<String> cells, int at) {
         return at >= 0 && at < cells.size() ? cells.get(at) : "";
     }
+
+    /** The texts of a row, in the form in which {@link RowMarks#of} takes them back. */
+    List<String> marksOf(List<String> row, String label) {
+        boolean hasKey = !cell(row, key).isBlank();
+        return List.of(
+                label,
+                idOf(row),
+                // Beside a key, a column that is only called Name may well name the item.
+                hasKey && customer < 0 ? "" : cell(row, customer < 0 ? name : customer),
+                cell(row, date).strip(),
+                itemOf(row));
+    }
 }

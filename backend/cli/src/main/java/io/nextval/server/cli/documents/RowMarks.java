@@ -24,22 +24,8 @@ record RowMarks(
         int source,
         boolean declared) {
 
-    /** The number of texts that {@link #cells} returns. */
+    /** The number of texts that {@link #of} takes. */
     static final int CELLS = 5;
-
-    /** The texts of a row, in the form in which {@link #of} takes them back. */
-    static List<String> cells(Header header, List<String> row, String label) {
-        boolean hasKey = !Header.cell(row, header.key).isBlank();
-        return List.of(
-                label,
-                header.idOf(row),
-                // Beside a key, a column that is only called Name may well name the item.
-                hasKey && header.customer < 0
-                        ? ""
-                        : Header.cell(row, header.customer < 0 ? header.name : header.customer),
-                Header.cell(row, header.date).strip(),
-                header.itemOf(row));
-    }
 
     static RowMarks of(List<String> cells, int source, boolean declared) {
         return new RowMarks(

@@ -4,11 +4,11 @@ import io.nextval.server.cli.backup.AccountPages;
 import io.nextval.server.cli.backup.CounterDump;
 import io.nextval.server.cli.backup.Definitions;
 import io.nextval.server.cli.backup.DumpPages;
-import io.nextval.server.cli.backup.DumpPositions;
 import io.nextval.server.cli.backup.KeyPages;
 import io.nextval.server.cli.backup.MarginRule;
 import io.nextval.server.cli.backup.Position;
 import io.nextval.server.cli.backup.PositionRule;
+import io.nextval.server.cli.backup.Rate;
 import io.nextval.server.cli.backup.RecordSink;
 import io.nextval.server.cli.backup.RecordSpool;
 import io.nextval.server.cli.backup.RenamedException;
@@ -139,7 +139,7 @@ final class ClusterRecords implements Records, AutoCloseable {
                                 pair.definition(),
                                 position,
                                 usage != null && usage.mayHaveKeys(),
-                                usage == null ? DumpPositions.Rate.NONE : usage.rate(),
+                                usage == null ? Rate.NONE : usage.rate(),
                                 Duration.ZERO,
                                 0))
                 .values();

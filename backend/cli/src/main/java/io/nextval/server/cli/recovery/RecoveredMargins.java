@@ -1,10 +1,10 @@
 package io.nextval.server.cli.recovery;
 
-import io.nextval.server.cli.backup.DumpPositions;
 import io.nextval.server.cli.backup.Margin;
 import io.nextval.server.cli.backup.MarginRule;
 import io.nextval.server.cli.backup.Position;
 import io.nextval.server.cli.backup.PositionRule;
+import io.nextval.server.cli.backup.Rate;
 import io.nextval.server.cli.backup.RateNote;
 import io.nextval.server.cli.documents.PositionSources;
 import io.nextval.server.cli.ids.IdColumns;
@@ -46,8 +46,7 @@ record RecoveredMargins(PositionSources sources, Map<Integer, Instant> ends, Ins
         long last = ids == null ? furthest.lastValue() : ids.lastValue();
         boolean called = ids == null ? furthest.isCalled() : ids.called();
         Instant end = ends.getOrDefault(group, now);
-        DumpPositions.Rate counted =
-                new DumpPositions.Rate(sequence.drawnLastHour(), sequence.drawnLastDay());
+        Rate counted = new Rate(sequence.drawnLastHour(), sequence.drawnLastDay());
         MarginRule.Known known =
                 new MarginRule.Known(
                         sequence.definition(),

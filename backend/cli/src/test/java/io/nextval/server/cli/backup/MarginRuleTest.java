@@ -3,7 +3,6 @@ package io.nextval.server.cli.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.nextval.server.cli.backup.DumpPositions.Rate;
 import io.nextval.server.cli.backup.MarginRule.Known;
 import io.nextval.sql.Parser;
 import io.nextval.sql.error.SqlException;

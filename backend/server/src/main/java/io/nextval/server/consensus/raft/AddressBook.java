@@ -48,7 +48,7 @@ final class AddressBook {
             found.add(
                     address == null
                             ? RaftPeer.newBuilder().setId(id).build()
-                            : RaftNode.peer(id, address));
+                            : PeerIds.peer(id, address));
         }
         return found;
     }

@@ -7,6 +7,7 @@ import io.nextval.server.consensus.transport.PeerClientRpc;
 import io.nextval.server.consensus.transport.PeerList;
 import io.nextval.server.security.tls.ServerTls;
 
+import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.client.RaftClient;
 import org.apache.ratis.client.RaftClientConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
@@ -49,7 +50,7 @@ public final class PeerClient implements AutoCloseable {
     private final AtomicLong calls = new AtomicLong();
 
     PeerClient(RaftGroupId group, List<RaftPeer> peers, ServerTls tls) {
-        this(group, peers, tls, RaftSettings.client());
+        this(group, peers, tls, properties());
     }
 
     /**
@@ -59,15 +60,24 @@ public final class PeerClient implements AutoCloseable {
      */
     public static PeerClient asking(Map<String, HostPort> nodes, ServerTls tls) {
         List<RaftPeer> peers = new ArrayList<>();
-        nodes.forEach((name, address) -> peers.add(RaftNode.peer(name, address)));
+        nodes.forEach((name, address) -> peers.add(PeerIds.peer(name, address)));
         return new PeerClient(RaftGroupId.randomId(), peers, tls);
     }
 
     /** A client with a short timeout, for {@link #submission}. */
     static PeerClient ordering(RaftGroupId group, Collection<RaftPeer> peers, ServerTls tls) {
-        RaftProperties properties = RaftSettings.client();
+        RaftProperties properties = properties();
         RaftClientConfigKeys.Rpc.setRequestTimeout(properties, REQUEST_TIMEOUT);
         return new PeerClient(group, peers, tls, properties);
+    }
+
+    /** Properties of a short-lived client to the Raft port of a peer. */
+    private static RaftProperties properties() {
+        RaftProperties p = new RaftProperties();
+        RaftConfigKeys.Rpc.setType(p, new PeerRpcType());
+        RaftClientConfigKeys.Rpc.setRequestTimeout(
+                p, TimeDuration.valueOf(5_000, TimeUnit.MILLISECONDS));
+        return p;
     }
 
     private PeerClient(

@@ -1,6 +1,9 @@
 package io.nextval.server.consensus.raft;
 
+import io.nextval.server.config.HostPort;
 import io.nextval.server.state.view.KnownNode;
+
+import org.apache.ratis.protocol.RaftPeer;
 
 import java.util.UUID;
 
@@ -36,5 +39,10 @@ public final class PeerIds {
     public static String node(String peerId) {
         int end = peerId.indexOf(INCARNATION);
         return end < 0 ? peerId : peerId.substring(0, end);
+    }
+
+    /** Ratis' description of the peer with this id. */
+    static RaftPeer peer(String id, HostPort address) {
+        return RaftPeer.newBuilder().setId(id).setAddress(address.toString()).build();
     }
 }

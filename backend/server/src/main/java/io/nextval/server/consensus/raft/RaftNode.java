@@ -154,7 +154,7 @@ public final class RaftNode implements AutoCloseable {
         moved.forEach(
                 (id, address) -> {
                     if (addresses.put(id, address)) {
-                        PeerRpcType.find(server, peer(id, address));
+                        PeerRpcType.find(server, PeerIds.peer(id, address));
                     }
                 });
         if (addresses.size() > 1) {
@@ -215,10 +215,6 @@ public final class RaftNode implements AutoCloseable {
     static RaftGroupId groupId(UUID clusterId, int group) {
         String name = "nextval/" + clusterId + "/" + group;
         return RaftGroupId.valueOf(UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)));
-    }
-
-    static RaftPeer peer(String id, HostPort address) {
-        return RaftPeer.newBuilder().setId(id).setAddress(address.toString()).build();
     }
 
     /** This node's replica of a group; null if it has no group with this number. */

@@ -20,7 +20,6 @@ import java.util.Objects;
  * setting that differs from Ratis' default.
  */
 final class RaftSettings {
-    static final int SNAPSHOTS_KEPT = 2;
 
     private RaftSettings() {}
 
@@ -50,14 +49,6 @@ final class RaftSettings {
                         : super.getFiles(name, defaultValue);
             }
         };
-    }
-
-    /** Properties of a short-lived client to the Raft port of a peer. */
-    static RaftProperties client() {
-        RaftProperties p = new RaftProperties();
-        RaftConfigKeys.Rpc.setType(p, new PeerRpcType());
-        org.apache.ratis.client.RaftClientConfigKeys.Rpc.setRequestTimeout(p, millis(5_000));
-        return p;
     }
 
     /**
@@ -110,7 +101,7 @@ final class RaftSettings {
                 p, Objects.requireNonNullElse(snapshotThreshold(), Long.MAX_VALUE));
         RaftServerConfigKeys.Snapshot.setCreationGap(p, 1);
         RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(p, false);
-        RaftServerConfigKeys.Snapshot.setRetentionFileNum(p, SNAPSHOTS_KEPT);
+        RaftServerConfigKeys.Snapshot.setRetentionFileNum(p, SnapshotPolicy.SNAPSHOTS_KEPT);
         RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(p, true);
         RaftServerConfigKeys.Log.setPurgePreservationLogNum(
                 p, Long.getLong("nextval.raft.logPreserve", 10_000));

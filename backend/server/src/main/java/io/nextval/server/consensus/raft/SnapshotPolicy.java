@@ -13,6 +13,9 @@ package io.nextval.server.consensus.raft;
  * taken only a moment to apply may grow to a quarter of the snapshot.
  */
 public final class SnapshotPolicy {
+    /** How many snapshots a group keeps. */
+    static final int SNAPSHOTS_KEPT = 2;
+
     /** The least weight of an entry: replaying and indexing it have a fixed cost. */
     static final int ENTRY_BYTES = 200;
 

@@ -159,7 +159,7 @@ final class SnapshotSaver {
             remember(new Saved(point, bytes));
             written = true;
             meters.saved(bytes, pause, clock.getAsLong() - from);
-            files.keepNewest(RaftSettings.SNAPSHOTS_KEPT);
+            files.keepNewest(SnapshotPolicy.SNAPSHOTS_KEPT);
             LOG.info("group {}: saved snapshot at log index {}", meters.group(), at.getIndex());
         } catch (IOException e) {
             meters.snapshotFailed();

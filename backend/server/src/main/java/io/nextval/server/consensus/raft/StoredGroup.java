@@ -150,6 +150,6 @@ public final class StoredGroup {
             created.getMetadataFile()
                     .persist(RaftStorageMetadata.valueOf(BEGIN.getTerm(), RaftPeerId.valueOf("")));
         }
-        InitialPeers.write(storage, List.of(RaftNode.peer(node, address)), false);
+        InitialPeers.write(storage, List.of(PeerIds.peer(node, address)), false);
     }
 }

@@ -133,7 +133,7 @@ final class AccountStatements {
      * @throws SqlException 3F000 unknown schema, 42602 a bad name, 22004 a null, 22P02 no number,
      *     54000 a reason that is too long
      */
-    StatementRouter.Outcome outcome(AccountCall call, Execute request, PlanningContext context)
+    Outcome outcome(AccountCall call, Execute request, PlanningContext context)
             throws SqlException {
         List<@Nullable Object> parameters = request.parameters();
         SequenceName sequence =
@@ -144,13 +144,12 @@ final class AccountStatements {
                         context.schemas());
         CounterChoice choice = CounterStatements.choice(call.named(), parameters);
         if (call.function() == Function.SETTLED) {
-            return new StatementRouter.Later(
-                    settled(call, sequence, choice, context)
-                            .thenApply(StatementRouter.Answered::new));
+            return new Outcome.Later(
+                    settled(call, sequence, choice, context).thenApply(Outcome.Answered::new));
         }
         Ticket ticket = request.ticket();
         if (ticket == null) {
-            return new StatementRouter.Answered(
+            return new Outcome.Answered(
                     FailureFrames.of(
                             SqlState.PROTOCOL_VIOLATION, "a command requires a request id"));
         }
@@ -164,8 +163,8 @@ final class AccountStatements {
             throw CommandPlanner.tooLarge(e);
         }
         int asked = call.size();
-        return new StatementRouter.Shown(
-                new StatementRouter.Proposed(
+        return new Outcome.Shown(
+                new Outcome.Proposed(
                         request.group(),
                         CommandPlanner.by(context.actor(), command),
                         AnswerMessages.NONE),

@@ -5,6 +5,7 @@ import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.statement.AlterSequence;
 import io.nextval.sql.statement.CommentOnSequence;
 import io.nextval.sql.statement.DropSequence;
+import io.nextval.sql.statement.ForDatabase;
 import io.nextval.sql.statement.RenameSequence;
 import io.nextval.sql.statement.Statement;
 import io.nextval.wire.Notice;
@@ -40,7 +41,7 @@ public final class AnswerMessages {
      * @param sessionSchema the schema of unqualified names
      */
     static AnswerMessages of(Statement asked, String sessionSchema, Schemas schemas) {
-        Statement statement = CommandPlanner.bare(asked);
+        Statement statement = asked instanceof ForDatabase of ? of.statement() : asked;
         Map<String, String> words = new LinkedHashMap<>();
         if (statement instanceof AlterSequence alter) {
             String shown = alter.ifExists() ? alter.name().name() : shown(alter.name());

@@ -59,8 +59,7 @@ final class BacktickNames {
     }
 
     /** Continues with the resolved statement, immediately if no name is ambiguous. */
-    StatementRouter.Outcome meant(
-            Reading reading, String schema, Function<Statement, StatementRouter.Outcome> next) {
+    Outcome meant(Reading reading, String schema, Function<Statement, Outcome> next) {
         Statement folded = reading.folded();
         if (folded == null) {
             return next.apply(reading.statement());
@@ -73,8 +72,7 @@ final class BacktickNames {
                 CompletableFuture<Boolean> exact = exists(written.get(i), schema);
                 CompletableFuture<Boolean> other = exists(lower.get(i), schema);
                 if (exact == null || other == null) {
-                    return new StatementRouter.Answered(
-                            new Redirect(RedirectReason.NOT_READY, 0, ""));
+                    return new Outcome.Answered(new Redirect(RedirectReason.NOT_READY, 0, ""));
                 }
                 choices.add(new Choice(written.get(i), lower.get(i), exact, other));
             }
@@ -86,7 +84,7 @@ final class BacktickNames {
                 choices.stream()
                         .flatMap(choice -> Stream.of(choice.isWritten(), choice.isLower()))
                         .toArray(CompletableFuture[]::new);
-        return new StatementRouter.Later(
+        return new Outcome.Later(
                 CompletableFuture.allOf(all)
                         .thenApplyAsync(done -> chosen(reading, folded, choices, next), parsers));
     }
@@ -97,17 +95,17 @@ final class BacktickNames {
             CompletableFuture<Boolean> isWritten,
             CompletableFuture<Boolean> isLower) {}
 
-    private static StatementRouter.Outcome chosen(
+    private static Outcome chosen(
             Reading reading,
             Statement folded,
             List<Choice> choices,
-            Function<Statement, StatementRouter.Outcome> next) {
+            Function<Statement, Outcome> next) {
         boolean exact = false;
         for (Choice choice : choices) {
             exact |= choice.isWritten().join();
             if (choice.isWritten().join() && choice.isLower().join()) {
                 String names = choice.written().toSql() + " and " + choice.lower().toSql();
-                return new StatementRouter.Answered(
+                return new Outcome.Answered(
                         FailureFrames.of(
                                 new SqlException(
                                         SqlState.AMBIGUOUS_ALIAS,

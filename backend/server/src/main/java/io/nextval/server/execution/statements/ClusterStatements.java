@@ -79,8 +79,7 @@ final class ClusterStatements {
      * @param group the group that the statement was sent to, which is the catalog
      * @throws SqlException 42501 not a superuser
      */
-    StatementRouter.Outcome outcome(
-            Statement statement, Ticket ticket, int group, PlanningContext context)
+    Outcome outcome(Statement statement, Ticket ticket, int group, PlanningContext context)
             throws SqlException {
         if (!context.actor().unlimited()) {
             throw PermissionErrors.cluster();
@@ -91,7 +90,7 @@ final class ClusterStatements {
         } else if (statement instanceof SetLeaderZone set) {
             return groupStatements.outcome(set, ticket, planned);
         } else if (statement instanceof RemoveNode remove) {
-            return new StatementRouter.Later(
+            return new Outcome.Later(
                     settled(System.nanoTime() + SETTLING_NANOS_MAX)
                             .thenApply(now -> removal(remove.node(), now, ticket, planned)));
         }
@@ -109,7 +108,7 @@ final class ClusterStatements {
                 : planned.proposed(command, AnswerMessages.NONE.and(tooFew(nodes)));
     }
 
-    private StatementRouter.Outcome removal(
+    private Outcome removal(
             String node,
             Optional<NodeRemovalPlan.Cluster> cluster,
             Ticket ticket,
@@ -118,7 +117,7 @@ final class ClusterStatements {
                         && staying(node)
                         && NodeRemovalPlan.of(node, cluster.get())
                                 instanceof NodeRemovalPlan.Blocked blocked
-                ? new StatementRouter.Answered(refused(node, blocked))
+                ? new Outcome.Answered(refused(node, blocked))
                 : planned.proposed(new RemoveNodeCommand(ticket, node));
     }
 
@@ -188,7 +187,7 @@ final class ClusterStatements {
 
     /** The program of a statement for which {@link #isExplained} holds. */
     static Program program(Statement explain) {
-        return ProgramPlanner.query(explain, LINES, List.of());
+        return QueryProgram.of(explain, LINES, List.of());
     }
 
     /**
@@ -196,17 +195,17 @@ final class ClusterStatements {
      *
      * @throws SqlException 42501 not a superuser
      */
-    StatementRouter.Outcome explain(Explain explain, PlanningContext context) throws SqlException {
+    Outcome explain(Explain explain, PlanningContext context) throws SqlException {
         if (!context.actor().unlimited()) {
             throw PermissionErrors.cluster();
         }
         if (explain.statement() instanceof SetGroups set) {
-            return new StatementRouter.Answered(result(groupStatements.explain(set)));
+            return new Outcome.Answered(result(groupStatements.explain(set)));
         }
         String node = ((RemoveNode) explain.statement()).node();
-        return new StatementRouter.Later(
+        return new Outcome.Later(
                 settled(System.nanoTime() + SETTLING_NANOS_MAX)
-                        .thenApply(now -> new StatementRouter.Answered(explained(node, now))));
+                        .thenApply(now -> new Outcome.Answered(explained(node, now))));
     }
 
     private Frame explained(String node, Optional<NodeRemovalPlan.Cluster> cluster) {

@@ -28,6 +28,7 @@ import io.nextval.server.execution.context.PlanningContext;
 import io.nextval.server.execution.context.Schemas;
 import io.nextval.server.execution.errors.PermissionErrors;
 import io.nextval.server.query.run.Actor;
+import io.nextval.server.query.run.SessionInfo;
 import io.nextval.server.state.view.SchemaInfo;
 import io.nextval.sql.error.SqlException;
 import io.nextval.sql.error.SqlState;
@@ -89,12 +90,12 @@ public final class CommandPlanner {
      * @param group the number of the group
      */
     record Planned(int group, Actor actor) {
-        StatementRouter.Proposed proposed(Command.Ticketed command) {
+        Outcome.Proposed proposed(Command.Ticketed command) {
             return proposed(command, AnswerMessages.NONE);
         }
 
-        StatementRouter.Proposed proposed(Command.Ticketed command, AnswerMessages messages) {
-            return new StatementRouter.Proposed(group, by(actor, command), messages);
+        Outcome.Proposed proposed(Command.Ticketed command, AnswerMessages messages) {
+            return new Outcome.Proposed(group, by(actor, command), messages);
         }
     }
 
@@ -124,7 +125,7 @@ public final class CommandPlanner {
      */
     static Actor actor(Statement asked, String sessionSchema, PlanningContext context) {
         Actor actor = context.actor();
-        Statement statement = bare(asked);
+        Statement statement = asked instanceof ForDatabase of ? of.statement() : asked;
         return !actor.unlimited()
                         && statement instanceof DropSequence drop
                         && drop.names().size() == 1
@@ -132,11 +133,6 @@ public final class CommandPlanner {
                                 .owns(actor, Schemas.nameOf(drop.names().get(0), sessionSchema))
                 ? new Actor(actor.userId(), true)
                 : actor;
-    }
-
-    /** The statement without its FOR DATABASE clause. */
-    static Statement bare(Statement statement) {
-        return statement instanceof ForDatabase of ? of.statement() : statement;
     }
 
     /** An error for a command that the log cannot carry. */
@@ -237,7 +233,7 @@ public final class CommandPlanner {
                             new SetValueCommand(ticket, schema, name, value, use.called()));
         } else if (statement instanceof CreateSchema create) {
             if (!context.actor().unlimited()) {
-                throw PermissionErrors.database(StatementRouter.DATABASE);
+                throw PermissionErrors.database(SessionInfo.DATABASE);
             }
             Schemas.checkNew(create.name());
             return new CreateSchemaCommand(ticket, create.name(), create.ifNotExists());

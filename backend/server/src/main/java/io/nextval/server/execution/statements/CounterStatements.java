@@ -156,7 +156,7 @@ final class CounterStatements {
                 CounterArguments.day(named, parameters));
     }
 
-    StatementRouter.Outcome execute(CounterCall call, Execute request, ClientInfo client) {
+    Outcome execute(CounterCall call, Execute request, ClientInfo client) {
         try {
             QualifiedName written =
                     SelectPlanner.name(call.sequence(), ReferenceCheck.texts(request.parameters()));
@@ -179,30 +179,28 @@ final class CounterStatements {
                             : Slots.owner(view.slots(), Slots.of(name.schema(), name.name()));
             boolean peeks = call.function().onlyReads();
             if (peeks ? group < 0 : view.replica(group) == null) {
-                return new StatementRouter.Answered(
+                return new Outcome.Answered(
                         new Redirect(RedirectReason.NOT_READY, Math.max(group, 0), ""));
             } else if (peeks) {
-                return new StatementRouter.Later(
+                return new Outcome.Later(
                         read(name, reader(call, choice, request, actor))
                                 .thenApply(
-                                        frame ->
-                                                new StatementRouter.Answered(
-                                                        shown(call, around, frame))));
+                                        frame -> new Outcome.Answered(shown(call, around, frame))));
             }
             AnswerMessages messages = AnswerMessages.of(written, request.schema());
             if (call.key() != null && call.label().equals(Execute.NEW_KEY_LABEL)) {
                 messages = messages.and(Execute.NEW_KEY);
             }
-            return new StatementRouter.Shown(
-                    new StatementRouter.Proposed(
+            return new Outcome.Shown(
+                    new Outcome.Proposed(
                             group, command(call, name, choice, request, actor), messages),
                     replies -> new ObservedReplies(replies, frame -> shown(call, around, frame)));
         } catch (CommandFormatException e) {
-            return new StatementRouter.Answered(
+            return new Outcome.Answered(
                     FailureFrames.of(
                             SqlState.INVALID_PARAMETER_VALUE, String.valueOf(e.getMessage())));
         } catch (SqlException e) {
-            return new StatementRouter.Answered(FailureFrames.of(e));
+            return new Outcome.Answered(FailureFrames.of(e));
         }
     }
 

@@ -64,8 +64,7 @@ record CreateSequenceBatch(List<CreateSequence> statements) {
         }
     }
 
-    StatementRouter.Outcome outcome(
-            Execute request, Ticket ticket, PlanningContext context, ClientInfo client) {
+    Outcome outcome(Execute request, Ticket ticket, PlanningContext context, ClientInfo client) {
         List<NewSequence> sequences = new ArrayList<>();
         int bytes = 0;
         for (CreateSequence statement : statements) {
@@ -80,10 +79,10 @@ record CreateSequenceBatch(List<CreateSequence> statements) {
             sequences.add(sequence);
         }
         if (sequences.isEmpty()) {
-            return new StatementRouter.Answered(new Result(List.of(), List.of(), 0, List.of()));
+            return new Outcome.Answered(new Result(List.of(), List.of(), 0, List.of()));
         }
         Task task = new Task.CreateSequences(context.actor().userId(), sequences);
-        return new StatementRouter.Noted(
+        return new Outcome.Noted(
                 new CommandPlanner.Planned(request.group(), context.actor())
                         .proposed(new BeginTaskCommand(ticket, task)),
                 new Note(statements, request.schema(), client));

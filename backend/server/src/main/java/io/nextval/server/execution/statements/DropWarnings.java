@@ -50,7 +50,7 @@ final class DropWarnings {
     }
 
     /** The same command, with the warning among what its client is told of a success. */
-    StatementRouter.Outcome warned(StatementRouter.Proposed drop) {
+    Outcome warned(Outcome.Proposed drop) {
         Command command = drop.command().withoutUser();
         if (!(command instanceof BeginTaskCommand begin)) {
             return drop;
@@ -63,8 +63,7 @@ final class DropWarnings {
         } else {
             return drop;
         }
-        return new StatementRouter.Later(
-                dropped.thenApplyAsync(infos -> warned(drop, infos), counters));
+        return new Outcome.Later(dropped.thenApplyAsync(infos -> warned(drop, infos), counters));
     }
 
     private CompletableFuture<List<SequenceInfo>> named(List<Target> targets) {
@@ -114,8 +113,7 @@ final class DropWarnings {
                 : CompletableFuture.supplyAsync(lastKnown, counters);
     }
 
-    private static StatementRouter.Outcome warned(
-            StatementRouter.Proposed drop, List<SequenceInfo> dropped) {
+    private static Outcome warned(Outcome.Proposed drop, List<SequenceInfo> dropped) {
         NoticeText loss =
                 SequenceUsage.loss(
                         "the dropped sequences",
@@ -123,7 +121,7 @@ final class DropWarnings {
                         dropped.stream().mapToLong(info -> info.sequenceUsage().accounts()).sum());
         return loss == null
                 ? drop
-                : new StatementRouter.Proposed(
+                : new Outcome.Proposed(
                         drop.group(),
                         drop.command(),
                         drop.messages().and(new Notice(loss.sqlState(), loss.message())));

@@ -45,8 +45,8 @@ final class FormatChecks implements AutoCloseable {
     }
 
     /** The same outcome; later, if its command gives a sequence several formats. */
-    StatementRouter.Outcome checked(StatementRouter.Outcome outcome) {
-        if (!(outcome instanceof StatementRouter.Proposed proposed)) {
+    Outcome checked(Outcome outcome) {
+        if (!(outcome instanceof Outcome.Proposed proposed)) {
             return outcome;
         }
         List<Numbering> costly =
@@ -61,12 +61,12 @@ final class FormatChecks implements AutoCloseable {
         }
         try {
             // The state machine reports a format that is not valid, in the order of its checks.
-            return new StatementRouter.Later(
+            return new Outcome.Later(
                     CompletableFuture.runAsync(
                                     () -> costly.forEach(Numbering::compareFormats), thread)
                             .handle((done, invalid) -> outcome));
         } catch (RejectedExecutionException e) {
-            return new StatementRouter.Answered(
+            return new Outcome.Answered(
                     FailureFrames.overloaded(
                             "too many statements are waiting for the check of their formats"));
         }

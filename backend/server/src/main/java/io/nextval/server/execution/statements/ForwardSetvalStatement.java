@@ -85,7 +85,7 @@ final class ForwardSetvalStatement {
                 List.of());
     }
 
-    StatementRouter.Outcome outcome(
+    Outcome outcome(
             ForwardSetval set,
             Execute request,
             ArgumentEvaluator arguments,
@@ -104,13 +104,12 @@ final class ForwardSetvalStatement {
         String schema =
                 context.schemas().of(set.sequence(), request.schema(), Schemas.Use.FUNCTION).name();
         if (view.slots().isEmpty()) {
-            return new StatementRouter.Answered(new Redirect(RedirectReason.NOT_READY, 0, ""));
+            return new Outcome.Answered(new Redirect(RedirectReason.NOT_READY, 0, ""));
         }
         // The read follows a moved slot. The command does not: a retry needs its recorded answer.
         Call call = new Call(set, value, ticket, request.group(), context.actor());
         SequenceName name = new SequenceName(schema, set.sequence().name());
-        return new StatementRouter.Later(
-                reads.named(name, NameLookup.INFO).thenApply(call::outcome));
+        return new Outcome.Later(reads.named(name, NameLookup.INFO).thenApply(call::outcome));
     }
 
     private static SqlException refused(String what) {
@@ -121,7 +120,7 @@ final class ForwardSetvalStatement {
     /** One execution, with its evaluated argument. */
     private record Call(
             ForwardSetval set, @Nullable Long value, Ticket ticket, int group, Actor actor) {
-        StatementRouter.Outcome outcome(Optional<SequenceInfo> found) {
+        Outcome outcome(Optional<SequenceInfo> found) {
             try {
                 return advance(
                         found.orElseThrow(
@@ -134,11 +133,11 @@ final class ForwardSetvalStatement {
                                                 "",
                                                 0)));
             } catch (SqlException e) {
-                return new StatementRouter.Answered(FailureFrames.of(e));
+                return new Outcome.Answered(FailureFrames.of(e));
             }
         }
 
-        private StatementRouter.Outcome advance(SequenceInfo info) throws SqlException {
+        private Outcome advance(SequenceInfo info) throws SqlException {
             if (!actor.may(Privileges.SELECT, info)) {
                 throw PermissionErrors.sequence(info.name());
             } else if (info.counters() != null) {
@@ -149,13 +148,13 @@ final class ForwardSetvalStatement {
             }
             boolean ahead = value != null && value > info.lastValue();
             if (!ahead && set.bound() != null) {
-                return new StatementRouter.Answered(noRow());
+                return new Outcome.Answered(noRow());
             }
             long target = value != null && ahead ? value : info.lastValue();
             AdvanceCommand command =
                     new AdvanceCommand(ticket, info.schema(), info.name(), target, "setval");
-            return new StatementRouter.Shown(
-                    new StatementRouter.Proposed(
+            return new Outcome.Shown(
+                    new Outcome.Proposed(
                             group, CommandPlanner.by(actor, command), AnswerMessages.NONE),
                     replies -> new ObservedReplies(replies, frame -> shown(frame, target)));
         }

@@ -48,7 +48,7 @@ final class GrantStatements {
      * @throws SqlException 42704 unknown user, 3F000 or 42P01 unknown schema, 42501 a schema of the
      *     system
      */
-    static StatementRouter.Outcome outcome(
+    static Outcome outcome(
             Grant grant,
             Ticket ticket,
             String sessionSchema,
@@ -76,7 +76,7 @@ final class GrantStatements {
         }
         int ofSchemas = privileges & Privileges.ON_SCHEMA;
         if (ofSchemas == 0) {
-            return new StatementRouter.Answered(NOTHING_TO_GRANT);
+            return new Outcome.Answered(NOTHING_TO_GRANT);
         }
         return planned.proposed(
                 schemas.size() == 1
@@ -88,7 +88,7 @@ final class GrantStatements {
                                 new GrantChange(grant.revoke(), ofSchemas, users)));
     }
 
-    private static StatementRouter.Outcome one(
+    private static Outcome one(
             QualifiedName name,
             GrantChange change,
             Ticket ticket,
@@ -107,7 +107,7 @@ final class GrantStatements {
                 AnswerMessages.of(name, sessionSchema));
     }
 
-    private static StatementRouter.Outcome several(
+    private static Outcome several(
             List<QualifiedName> names,
             GrantChange change,
             Ticket ticket,

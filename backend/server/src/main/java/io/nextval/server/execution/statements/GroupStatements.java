@@ -39,7 +39,7 @@ final class GroupStatements {
     /**
      * @throws SqlException 22023 out of range, 53200 the data would exceed the memory budget
      */
-    StatementRouter.Outcome outcome(SetGroups set, Ticket ticket, CommandPlanner.Planned planned)
+    Outcome outcome(SetGroups set, Ticket ticket, CommandPlanner.Planned planned)
             throws SqlException {
         AnswerMessages messages = AnswerMessages.NONE.and(PROGRESS);
         Long number = set.groups();
@@ -56,8 +56,8 @@ final class GroupStatements {
     /**
      * @throws SqlException 22023 no node is in the zone
      */
-    StatementRouter.Outcome outcome(
-            SetLeaderZone set, Ticket ticket, CommandPlanner.Planned planned) throws SqlException {
+    Outcome outcome(SetLeaderZone set, Ticket ticket, CommandPlanner.Planned planned)
+            throws SqlException {
         String zone = set.zone();
         if (zone != null && (zone.isEmpty() || !zone.equals(placement().leaderZone()))) {
             checkZone(zone);

@@ -35,19 +35,19 @@ final class IdentifyStatement {
         this.reads = new GroupReads(view);
     }
 
-    StatementRouter.Outcome execute(Execute request) {
+    Outcome execute(Execute request) {
         if (request.parameters().size() != 1
                 || !(request.parameters().get(0) instanceof String name)) {
-            return new StatementRouter.Answered(
+            return new Outcome.Answered(
                     FailureFrames.of(
                             SqlState.PROTOCOL_VIOLATION,
                             Execute.IDENTIFY + " requires one parameter, the name as a string"));
         } else if (view.slots().isEmpty()) {
-            return new StatementRouter.Answered(NOT_READY);
+            return new Outcome.Answered(NOT_READY);
         }
-        return new StatementRouter.Later(
+        return new Outcome.Later(
                 reads.named(new SequenceName(request.schema(), name), IdentifyStatement::row)
-                        .thenApply(row -> new StatementRouter.Answered(row.orElse(NOT_READY))));
+                        .thenApply(row -> new Outcome.Answered(row.orElse(NOT_READY))));
     }
 
     private static Frame row(GroupState state, SequenceName name) {

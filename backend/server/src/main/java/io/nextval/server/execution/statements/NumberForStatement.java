@@ -161,7 +161,7 @@ final class NumberForStatement {
                 List.of());
     }
 
-    StatementRouter.Outcome execute(
+    Outcome execute(
             Select select, Expression.NumberFor number, Execute request, ClientInfo client) {
         try {
             ArgumentEvaluator arguments =
@@ -175,7 +175,7 @@ final class NumberForStatement {
             int slot = Slots.of(schema, name.name());
             int group = Slots.owner(view.slots(), slot);
             if (view.replica(group) == null) {
-                return new StatementRouter.Answered(
+                return new Outcome.Answered(
                         new Redirect(RedirectReason.NOT_READY, Math.max(group, 0), ""));
             }
             Actor actor = actors.of(client.sessionUser());
@@ -187,21 +187,20 @@ final class NumberForStatement {
                             name.name(),
                             IdempotencyKeys.text(number.key(), request.parameters(), arguments),
                             isFull());
-            return new StatementRouter.Shown(
-                    new StatementRouter.Proposed(
-                            group, command, AnswerMessages.of(name, request.schema())),
+            return new Outcome.Shown(
+                    new Outcome.Proposed(group, command, AnswerMessages.of(name, request.schema())),
                     KeyColumn.of(select, arguments)::on);
         } catch (CommandFormatException e) {
-            return new StatementRouter.Answered(
+            return new Outcome.Answered(
                     FailureFrames.of(
                             SqlState.INVALID_PARAMETER_VALUE, String.valueOf(e.getMessage())));
         } catch (SqlException e) {
-            return new StatementRouter.Answered(FailureFrames.of(e));
+            return new Outcome.Answered(FailureFrames.of(e));
         }
     }
 
     /** Executes a frame. The driver has chosen the group, and follows MOVED itself. */
-    StatementRouter.Outcome execute(NumberFor request, ClientInfo client) {
+    Outcome execute(NumberFor request, ClientInfo client) {
         try {
             Actor actor = actors.of(client.sessionUser());
             Command command =
@@ -212,8 +211,8 @@ final class NumberForStatement {
                             request.name(),
                             request.key(),
                             isFull());
-            return new StatementRouter.Shown(
-                    new StatementRouter.Proposed(request.group(), command, AnswerMessages.NONE),
+            return new Outcome.Shown(
+                    new Outcome.Proposed(request.group(), command, AnswerMessages.NONE),
                     replies ->
                             new ObservedReplies(
                                     replies,
@@ -222,11 +221,11 @@ final class NumberForStatement {
                                                     ? frame
                                                     : KeyColumn.retriable(frame)));
         } catch (CommandFormatException e) {
-            return new StatementRouter.Answered(
+            return new Outcome.Answered(
                     FailureFrames.of(
                             SqlState.INVALID_PARAMETER_VALUE, String.valueOf(e.getMessage())));
         } catch (SqlException e) {
-            return new StatementRouter.Answered(FailureFrames.of(e));
+            return new Outcome.Answered(FailureFrames.of(e));
         }
     }
 

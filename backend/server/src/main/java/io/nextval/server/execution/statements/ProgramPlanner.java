@@ -45,7 +45,6 @@ import io.nextval.wire.SequenceRef;
 import io.nextval.wire.program.ColumnSource;
 import io.nextval.wire.program.ProgramColumn;
 import io.nextval.wire.program.ProgramKind;
-import io.nextval.wire.program.ResultColumn;
 import io.nextval.wire.program.RowSource;
 import io.nextval.wire.program.SessionVariable;
 
@@ -124,9 +123,9 @@ final class ProgramPlanner {
         } else if (statement instanceof AlterSequenceQuota quota) {
             return alter("ALTER SEQUENCE", quota.name(), false, sessionSchema, schemas);
         } else if (statement instanceof ShowCounters show) {
-            return query(show, CounterParts.COLUMNS, List.of());
+            return QueryProgram.of(show, CounterParts.COLUMNS, List.of());
         } else if (statement instanceof ShowKeys show) {
-            return query(show, KeyParts.COLUMNS, List.of());
+            return QueryProgram.of(show, KeyParts.COLUMNS, List.of());
         } else if (statement instanceof DropSequence drop) {
             return drop(drop, sessionSchema, schemas);
         } else if (statement instanceof ForDatabase of) {
@@ -153,34 +152,6 @@ final class ProgramPlanner {
             return show(show.name());
         }
         throw new IllegalStateException("no program for " + statement.getClass().getSimpleName());
-    }
-
-    /** The program of a query, built from the engine's description. */
-    static Program query(
-            Statement statement, List<ResultColumn> columns, List<String> parameterTypes) {
-        List<ProgramColumn> shown = new ArrayList<>(columns.size());
-        for (ResultColumn column : columns) {
-            shown.add(
-                    new ProgramColumn(
-                            column.label(), column.typeName(), new ColumnSource.Opaque()));
-        }
-        String tag =
-                statement instanceof Show
-                                || statement instanceof ShowKeys
-                                || statement instanceof ShowCounters
-                        ? "SHOW"
-                        : statement instanceof Explain ? "EXPLAIN" : "SELECT";
-        return new Program(
-                ProgramKind.QUERY,
-                tag,
-                0,
-                parameterTypes,
-                List.of(),
-                shown,
-                List.of(),
-                RowSource.SINGLE,
-                List.of(),
-                List.of());
     }
 
     private static Program alter(

@@ -103,7 +103,7 @@ final class QueryLimiter implements AutoCloseable {
     private Frame describe(Statement statement, SessionInfo session) {
         try {
             Description described = engine.describe(statement, session);
-            return ProgramPlanner.query(statement, described.columns(), described.parameterTypes());
+            return QueryProgram.of(statement, described.columns(), described.parameterTypes());
         } catch (SqlException | RuntimeException | Error e) {
             return FailureFrames.of(e);
         }

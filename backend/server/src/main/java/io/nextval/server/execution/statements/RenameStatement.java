@@ -65,7 +65,7 @@ final class RenameStatement {
     /**
      * @param context has the catalog's current schemas and privileges
      */
-    StatementRouter.Outcome outcome(Ticket ticket, int group, PlanningContext context) {
+    Outcome outcome(Ticket ticket, int group, PlanningContext context) {
         CommandPlanner.Planned planned = new CommandPlanner.Planned(group, context.actor());
         try {
             context.schemas().of(rename.name(), sessionSchema, Schemas.Use.ALTER);
@@ -86,17 +86,15 @@ final class RenameStatement {
     }
 
     /** As in PostgreSQL, a problem with the sequence is reported before one with the schema. */
-    private StatementRouter.Outcome refused(
-            SqlException ofSchema, Ticket ticket, CommandPlanner.Planned planned) {
+    private Outcome refused(SqlException ofSchema, Ticket ticket, CommandPlanner.Planned planned) {
         int slot = Slots.of(from.schema(), from.name());
         GroupReplica source = view.replica(Slots.owner(view.slots(), slot));
-        StatementRouter.Outcome again =
-                new StatementRouter.Answered(
-                        new Redirect(RedirectReason.NOT_READY, planned.group(), ""));
+        Outcome again =
+                new Outcome.Answered(new Redirect(RedirectReason.NOT_READY, planned.group(), ""));
         if (source == null) {
             return again;
         }
-        return new StatementRouter.Later(
+        return new Outcome.Later(
                 source.read(
                         state ->
                                 Slots.owner(state.ownedSlots(), slot) == state.group()
@@ -127,8 +125,7 @@ final class RenameStatement {
     }
 
     /** Replies with {@code reply}, unless an earlier attempt of the request has an answer. */
-    private StatementRouter.Outcome unlessAnswered(
-            Frame reply, Ticket ticket, CommandPlanner.Planned planned) {
+    private Outcome unlessAnswered(Frame reply, Ticket ticket, CommandPlanner.Planned planned) {
         UnaryOperator<Frame> explained =
                 frame ->
                         frame instanceof Failure failure
@@ -138,9 +135,8 @@ final class RenameStatement {
         return shown(proposed(NO_SCHEMA, ticket, planned), explained);
     }
 
-    private static StatementRouter.Outcome shown(
-            StatementRouter.Outcome outcome, UnaryOperator<Frame> explained) {
-        return new StatementRouter.Shown(
+    private static Outcome shown(Outcome outcome, UnaryOperator<Frame> explained) {
+        return new Outcome.Shown(
                 outcome,
                 replies -> new ObservedReplies(replies, frame -> explained.apply(late(frame))));
     }
@@ -160,8 +156,7 @@ final class RenameStatement {
                 : frame;
     }
 
-    private StatementRouter.Outcome proposed(
-            long schemaId, Ticket ticket, CommandPlanner.Planned planned) {
+    private Outcome proposed(long schemaId, Ticket ticket, CommandPlanner.Planned planned) {
         Task task =
                 new Task.RenameSequence(from, to, schemaId, rename.ifExists(), rename.setsSchema());
         return planned.proposed(

@@ -2,11 +2,9 @@ package io.nextval.server.execution.statements;
 
 import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.clusterstatus.ClusterStatusCollector;
-import io.nextval.server.command.Command;
 import io.nextval.server.command.CommandFormatException;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.endpoint.binary.ClientInfo;
-import io.nextval.server.endpoint.binary.Replies;
 import io.nextval.server.execution.context.Actors;
 import io.nextval.server.execution.context.PlanningContext;
 import io.nextval.server.execution.context.Schemas;
@@ -15,6 +13,10 @@ import io.nextval.server.execution.errors.FailureFrames;
 import io.nextval.server.execution.errors.NearestNames;
 import io.nextval.server.execution.expressions.ArgumentEvaluator;
 import io.nextval.server.execution.expressions.ComputedArguments;
+import io.nextval.server.execution.statements.Outcome.Answered;
+import io.nextval.server.execution.statements.Outcome.Later;
+import io.nextval.server.execution.statements.Outcome.Noted;
+import io.nextval.server.execution.statements.Outcome.Proposed;
 import io.nextval.server.query.run.Actor;
 import io.nextval.server.query.run.SessionInfo;
 import io.nextval.server.security.auth.SessionUser;
@@ -56,16 +58,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.UnaryOperator;
 
 /**
  * Parses SQL text, then compiles it for the driver or routes it to the class that executes it.
  * Called on the parser threads; never blocks.
  */
 public final class StatementRouter implements AutoCloseable {
-    /** The name of the only database, and the default user name. */
-    static final String DATABASE = "nextval";
-
     private static final int EXPRESSIONS_VERSION = 5;
 
     /** The first version of the wire protocol in which the program of a rename has the new name. */
@@ -123,26 +121,6 @@ public final class StatementRouter implements AutoCloseable {
         this.cluster = new ClusterStatements(view);
         this.accounts = new AccountStatements(view);
     }
-
-    /** A final reply, a command to propose to a group, or the future of either. */
-    public sealed interface Outcome permits Answered, Proposed, Later, Noted, Shown {}
-
-    public record Answered(Frame frame) implements Outcome {}
-
-    public record Proposed(int group, Command command, AnswerMessages messages)
-            implements Outcome {}
-
-    /** An outcome whose answer passes through a listener. */
-    public record Noted(Outcome outcome, OutcomeListener note) implements Outcome {}
-
-    /**
-     * An outcome whose number is returned as a row.
-     *
-     * @param way wraps the replies to convert the number
-     */
-    public record Shown(Outcome outcome, UnaryOperator<Replies> way) implements Outcome {}
-
-    public record Later(CompletableFuture<Outcome> outcome) implements Outcome {}
 
     private interface Attempt {
         Outcome with(PlanningContext context) throws SqlException;
@@ -464,8 +442,8 @@ public final class StatementRouter implements AutoCloseable {
     }
 
     private SessionInfo session(String schema, ClientInfo client) throws SqlException {
-        String user = client.user().isEmpty() ? DATABASE : client.user();
-        return new SessionInfo(schema, user, DATABASE, actors.of(client.sessionUser()));
+        String user = client.user().isEmpty() ? SessionInfo.DATABASE : client.user();
+        return new SessionInfo(schema, user, SessionInfo.DATABASE, actors.of(client.sessionUser()));
     }
 
     @Override

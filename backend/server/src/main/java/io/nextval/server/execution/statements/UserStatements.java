@@ -75,7 +75,7 @@ final class UserStatements {
      * @throws SqlException 42501 not allowed, 42704 unknown user, 3F000 or 42P01 unknown schema,
      *     22023 an invalid password, 55006 the current user cannot be dropped
      */
-    StatementRouter.Outcome outcome(
+    Outcome outcome(
             Statement statement,
             Ticket ticket,
             int group,
@@ -86,7 +86,7 @@ final class UserStatements {
         if (statement instanceof CreateUser create) {
             requireSuperuser(context.actor(), "create", "create");
             if (create.ifNotExists() && context.users().missing(named(create)) == null) {
-                return new StatementRouter.Answered(alreadyThere(create));
+                return new Outcome.Answered(alreadyThere(create));
             }
             Password password = create.options().password();
             return planned.proposed(
@@ -176,8 +176,7 @@ final class UserStatements {
                 verifier(password));
     }
 
-    private StatementRouter.Outcome drop(
-            DropUser drop, Ticket ticket, CommandPlanner.Planned planned, Users users)
+    private Outcome drop(DropUser drop, Ticket ticket, CommandPlanner.Planned planned, Users users)
             throws SqlException {
         List<UserInfo> existing = users.existing(drop.names());
         for (UserInfo user : existing) {
@@ -186,23 +185,21 @@ final class UserStatements {
                         SqlState.OBJECT_IN_USE, "current user cannot be dropped", "", "", 0);
             }
         }
-        StatementRouter.Outcome outcome =
+        Outcome outcome =
                 planned.proposed(new DropUserCommand(ticket, drop.names(), drop.ifExists()));
         boolean missing = existing.size() < Set.copyOf(drop.names()).size();
         if (existing.isEmpty() || (missing && !drop.ifExists())) {
             return outcome;
         }
-        return new StatementRouter.Later(
+        return new Outcome.Later(
                 userDependencies
                         .of(existing)
                         .thenApply(
                                 failure ->
-                                        failure == null
-                                                ? outcome
-                                                : new StatementRouter.Answered(failure)));
+                                        failure == null ? outcome : new Outcome.Answered(failure)));
     }
 
-    private StatementRouter.Outcome owner(
+    private Outcome owner(
             AlterSequenceOwner alter,
             Ticket ticket,
             String sessionSchema,
@@ -234,7 +231,7 @@ final class UserStatements {
                     AnswerMessages.of(name, sessionSchema).and(notice));
         }
         UserInfo owner = context.users().of(alter.owner());
-        StatementRouter.Outcome outcome =
+        Outcome outcome =
                 planned.proposed(
                         new SetSequenceOwnerCommand(ticket, schema, name.name(), owner.id()),
                         AnswerMessages.of(name, sessionSchema));
@@ -243,7 +240,7 @@ final class UserStatements {
             return outcome;
         }
         // The read follows a moved slot. The command does not: a retry needs its recorded answer.
-        return new StatementRouter.Later(
+        return new Outcome.Later(
                 reads.named(new SequenceName(schema, name.name()), NameLookup.INFO)
                         .thenApply(
                                 found ->
@@ -256,24 +253,22 @@ final class UserStatements {
     }
 
     /** Only a superuser may transfer a sequence to another user. */
-    private static StatementRouter.Outcome checked(
+    private static Outcome checked(
             @Nullable SequenceInfo sequence,
             AlterSequenceOwner alter,
             UserInfo owner,
             Actor actor,
-            StatementRouter.Outcome otherwise) {
+            Outcome otherwise) {
         if (sequence == null) {
-            return alter.ifExists()
-                    ? new StatementRouter.Answered(skipped(alter.name()))
-                    : otherwise;
+            return alter.ifExists() ? new Outcome.Answered(skipped(alter.name())) : otherwise;
         } else if (!actor.owns(sequence.owner())) {
             return denied(PermissionErrors.ownerOfSequence(alter.name().name()));
         }
         return actor.owns(owner.id()) ? otherwise : denied(PermissionErrors.setRole(owner.name()));
     }
 
-    private static StatementRouter.Outcome denied(SqlException denied) {
-        return new StatementRouter.Answered(FailureFrames.of(denied));
+    private static Outcome denied(SqlException denied) {
+        return new Outcome.Answered(FailureFrames.of(denied));
     }
 
     /** The reply to ALTER SEQUENCE IF EXISTS for a missing sequence. */

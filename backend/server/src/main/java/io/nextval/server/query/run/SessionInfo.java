@@ -18,6 +18,9 @@ import java.time.ZoneOffset;
  * @param zone the time zone in which dates are read and computed
  */
 public record SessionInfo(String schema, String user, String database, Actor actor, ZoneId zone) {
+    /** The name of the only database, and the default user name. */
+    public static final String DATABASE = "nextval";
+
     /** A session in UTC. */
     public SessionInfo(String schema, String user, String database, Actor actor) {
         this(schema, user, database, actor, ZoneOffset.UTC);

@@ -188,8 +188,7 @@ class ProgramPlannerTest {
         var statement = Parser.parse(sql);
         assertThat(ProgramPlanner.isQuery(statement)).isTrue();
         Program program =
-                ProgramPlanner.query(
-                        statement, List.of(new ResultColumn("x", "text")), List.of("int8"));
+                QueryProgram.of(statement, List.of(new ResultColumn("x", "text")), List.of("int8"));
         assertThat(program.kind()).isEqualTo(ProgramKind.QUERY);
         assertThat(program.tag()).isEqualTo(tag);
         assertThat(program.columns())

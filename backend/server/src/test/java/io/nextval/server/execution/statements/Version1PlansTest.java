@@ -72,7 +72,7 @@ class Version1PlansTest {
     void keepsTheColumnsOfAQuery() throws SqlException {
         Plan plan =
                 Version1Plans.of(
-                        ProgramPlanner.query(
+                        QueryProgram.of(
                                 Parser.parse("SHOW SEQUENCES"),
                                 List.of(new ResultColumn("schema", "text")),
                                 List.of()));

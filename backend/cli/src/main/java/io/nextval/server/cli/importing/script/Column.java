@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * A column in a file, with its default and the range of its values. Partitions share their parent's
  * columns.
  */
-final class Column {
+final class Column implements CopyColumn {
     String name;
     String type = "";
     boolean unsigned;
@@ -129,7 +129,8 @@ final class Column {
         }
     }
 
-    void take(CharSequence literal, Line line) {
+    @Override
+    public void take(CharSequence literal, Line line) {
         blanks |= isZero(literal);
         if (!values.add(literal)) {
             values.addUnknown(line, "a value of its column is not a plain integer");

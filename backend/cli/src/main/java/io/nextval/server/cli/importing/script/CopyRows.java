@@ -14,7 +14,7 @@ final class CopyRows {
     private final Characters in;
     private final String file;
     private final Spaces spaces;
-    private final List<Column> columns;
+    private final List<? extends CopyColumn> columns;
     private final Runnable rowEnd;
     private final StringBuilder value = new StringBuilder();
 
@@ -24,7 +24,12 @@ final class CopyRows {
      * @param columns the target columns, in order
      * @param rowEnd runs after each row
      */
-    CopyRows(Characters in, String file, Spaces spaces, List<Column> columns, Runnable rowEnd) {
+    CopyRows(
+            Characters in,
+            String file,
+            Spaces spaces,
+            List<? extends CopyColumn> columns,
+            Runnable rowEnd) {
         this.rowEnd = rowEnd;
         this.in = in;
         this.file = file;

@@ -508,7 +508,7 @@ class Lexer {
     }
 
     /** Reads the rows after a COPY that has ended. */
-    void copyRows(List<Column> columns, Runnable rowEnd) throws IOException {
+    void copyRows(List<? extends CopyColumn> columns, Runnable rowEnd) throws IOException {
         new CopyRows(in, file, spaces, columns, rowEnd).read();
     }
 
