@@ -2,7 +2,7 @@ package io.nextval.wire;
 
 /**
  * One message of the protocol, in either direction. Encoded and decoded by {@code FrameCodec}; the
- * bytes of each are described in docs/reference/protocol.md.
+ * bytes of each are described in docs/internals/protocol.md.
  */
 public sealed interface Frame
         permits Hello,

@@ -9,7 +9,7 @@
  *
  * <p>Every field, and the order of every enum's constants, is part of the protocol, because drivers
  * and servers of different versions run together during a rolling upgrade. A new field requires a
- * new protocol version. docs/reference/protocol.md specifies the encoding, and
+ * new protocol version. docs/internals/protocol.md specifies the encoding, and
  * src/test/resources/io/nextval/wire/frames.golden pins it.
  */
 @NullMarked

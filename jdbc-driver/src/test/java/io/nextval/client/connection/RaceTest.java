@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 @Timeout(60)
 class RaceTest {
     /**
-     * The delay that docs/reference/protocol.md specifies, deliberately not taken from the code.
+     * The delay that docs/internals/protocol.md specifies, deliberately not taken from the code.
      */
     private static final long STAGGER_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 

@@ -11,20 +11,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Every frame is on one of the protocol's pages. */
+/** Every frame is on the protocol's page. */
 @Timeout(30)
 class ProtocolPageTest {
-    private final String pages =
-            Files.readString(Path.of("../docs/reference/protocol.md"))
-                    + Files.readString(Path.of("../docs/reference/protocol-older-versions.md"));
+    private final String page = Files.readString(Path.of("../docs/internals/protocol.md"));
 
     ProtocolPageTest() throws IOException {}
 
     @Test
     void everyFrameIsDescribed() {
         for (Class<?> frame : Frame.class.getPermittedSubclasses()) {
-            assertThat(pages)
-                    .containsPattern("(?m)^### .*0x[0-9A-F]{2} " + frame.getSimpleName() + "\\b");
+            assertThat(page)
+                    .containsPattern("(?m)^####? .*0x[0-9A-F]{2} " + frame.getSimpleName() + "\\b");
         }
     }
 }

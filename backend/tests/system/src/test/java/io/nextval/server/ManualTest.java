@@ -60,6 +60,7 @@ final class ManualTest {
                             "jdbc",
                             "operating",
                             "recovery",
+                            "reference/protocol",
                             "security",
                             "sizing",
                             "sql",
