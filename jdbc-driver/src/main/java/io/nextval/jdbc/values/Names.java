@@ -5,7 +5,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * How names are written in SQL: which need quotes. The driver does not parse, so it has its own
+ * How names are written in SQL: which need quotes. The driver has no grammar, so it has its own
  * list of the words that the server's grammar reserves; a test holds the two equal.
  */
 public final class Names {

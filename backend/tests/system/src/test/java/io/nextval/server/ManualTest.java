@@ -180,7 +180,7 @@ final class ManualTest {
         }
         for (String page :
                 List.of(
-                        "concepts/glossary.md",
+                        "internals/glossary.md",
                         "internals/architecture.md",
                         "internals/control-plane.md",
                         "../.github/CONTRIBUTING.md",

@@ -16,10 +16,7 @@ import java.util.List;
 
 import javax.sql.DataSource;
 
-/**
- * The draws of docs/develop/jdbc.md, repeated in one transaction of each source in
- * docs/develop/pools.md.
- */
+/** The draws of docs/develop/jdbc.md, repeated in one transaction of each of its data sources. */
 @Timeout(60)
 final class RepeatedCallsIT {
     @Test

@@ -12,9 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** The table of errors of {@code docs/develop/jdbc-errors.md}. */
+/** The table of errors of {@code docs/reference/errors.md}. */
 final class ErrorsPage {
-    private static final Path PAGE = SourceTree.DOCS.resolve("develop/jdbc-errors.md");
+    private static final Path PAGE = SourceTree.DOCS.resolve("reference/errors.md");
     private static final String HEAD = "| situation | exception | SQLSTATE | HikariCP |";
 
     /** A row: the situation, the exception class, the SQLSTATEs, and the pool's reaction. */

@@ -37,7 +37,7 @@ import java.sql.Statement;
 /**
  * One test for each row of the table of errors, except logins and privileges ({@link
  * JdbcLoginErrorsIT}): the exception's class, its SQLSTATE, and whether HikariCP keeps the
- * connection or drops it, each as {@code docs/develop/jdbc-errors.md} says.
+ * connection or drops it, each as {@code docs/reference/errors.md} says.
  */
 @Timeout(120)
 @Tag("thorough")
