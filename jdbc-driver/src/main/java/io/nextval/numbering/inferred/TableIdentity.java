@@ -77,7 +77,7 @@ final class TableIdentity {
                 && (before == null || !before.include(now.current()))) {
             log.write(
                     Level.WARNING,
-                    "the table of %s has none of its earlier numbers, so it counts as a new table, and its rows get new numbers. If it was not emptied on purpose, see docs/incidents/database-restored.md"
+                    "the table of %s has none of its earlier numbers, so it counts as a new table, and its rows get new numbers. If it was not emptied on purpose, see docs/reference/disasters.md#the-database-was-restored"
                             .formatted(now.current()));
         }
     }

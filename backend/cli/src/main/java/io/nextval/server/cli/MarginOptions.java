@@ -25,7 +25,7 @@ final class MarginOptions {
             paramLabel = "[SEQUENCE=]N",
             description =
                     "Number of values that every sequence, or SEQUENCE, skips beyond its last known"
-                            + " number, document or id. Can be repeated. Default: none after documents or ids; otherwise see docs/incidents/margin.md.")
+                            + " number, document or id. Can be repeated. Default: none after documents or ids; otherwise see docs/reference/disasters.md#the-margin.")
     private List<String> margins = new ArrayList<>();
 
     MarginRule rule() {

@@ -235,7 +235,7 @@ public final class SequenceChanges {
             // After the restore, ALTER is refused too, because the margin counts as a use.
             throw refusal(
                     change.where,
-                    "--changes cannot change the SERIES or PER of a sequence, or whether it uses dates. Delete this statement from the file. Then, before you start the applications, drop the sequence, create it with its new definition, and move it forward past the numbers that they have stored; see docs/incidents/restore-refusals.md#changes-that-need-other-steps");
+                    "--changes cannot change the SERIES or PER of a sequence, or whether it uses dates. Delete this statement from the file. Then, before you start the applications, drop the sequence, create it with its new definition, and move it forward past the numbers that they have stored; see docs/reference/disasters.md#changes-that-need-other-steps");
         }
         boolean countsAlike =
                 to.increment() == now.increment()
@@ -253,7 +253,7 @@ public final class SequenceChanges {
     private static @Nullable String problem(
             SequenceDefinition now, @Nullable SequenceDefinition known) {
         if (now.numbering().lacksSecret()) {
-            return "the FORMAT scrambles its numbers, and a new secret could repeat a text. Add the clause SECRET with the value that secret_of returned. If that is lost, see docs/incidents/restore-refusals.md#changes-since-the-backup";
+            return "the FORMAT scrambles its numbers, and a new secret could repeat a text. Add the clause SECRET with the value that secret_of returned. If that is lost, see docs/reference/disasters.md#changes-since-the-backup";
         }
         return known != null && known.numbering().numbersLike(now.numbering())
                 ? null

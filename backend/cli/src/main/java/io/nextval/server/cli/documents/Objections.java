@@ -80,9 +80,7 @@ final class Objections {
                     .append(conflicts.count)
                     .append(conflicts.text())
                     .append(
-                            "\nKeep every row that has a number, or that number can be issued again. See docs/incidents/")
-                    .append(purpose == Purpose.RECONCILE ? "reconcile.md" : "restore-refusals.md")
-                    .append("#conflicts");
+                            "\nKeep every row that has a number, or that number can be issued again. See docs/reference/disasters.md#conflicts");
         }
         doubts.forEach(
                 (kind, all) -> {
@@ -126,7 +124,7 @@ final class Objections {
             // Accepting this doubt would repeat the numbers of all rows that are newer than the
             // records.
             return finding
-                    + ".\nIf these documents were deleted on purpose, see docs/incidents/restore-refusals.md#missing";
+                    + ".\nIf these documents were deleted on purpose, see docs/reference/disasters.md#missing";
         }
         return finding
                 + ".\nOnly if "

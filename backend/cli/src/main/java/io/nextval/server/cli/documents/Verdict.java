@@ -152,7 +152,7 @@ public final class Verdict {
     public void requireEndOfSkip(String lastKnown) {
         require(
                 lostRows
-                        ? "Decide when to end NEW COUNTERS SKIP. Until then, every new series and period skips the margin, because the lost rows may have used it, so next year does not begin at 1; see docs/incidents/margin.md#the-margin-of-counters"
+                        ? "Decide when to end NEW COUNTERS SKIP. Until then, every new series and period skips the margin, because the lost rows may have used it, so next year does not begin at 1; see docs/reference/disasters.md#the-margin-of-counters"
                         : DumpMarks.NEW_COUNTERS.formatted(lastKnown));
     }
 
@@ -165,7 +165,7 @@ public final class Verdict {
         note(
                 "If a CREATE or ALTER SEQUENCE statement is newer than "
                         + lastKnown
-                        + ", give it to --changes; running it yourself can issue numbers twice. See docs/incidents/restore-refusals.md#changes-since-the-backup");
+                        + ", give it to --changes; running it yourself can issue numbers twice. See docs/reference/disasters.md#changes-since-the-backup");
     }
 
     /** Adds a sentence that needs no action. */
@@ -225,7 +225,7 @@ public final class Verdict {
         }
         if (hasEstimated) {
             lines.add(
-                    "An estimated position is safe unless the sequence has issued more values than it skips; see docs/incidents/margin.md");
+                    "An estimated position is safe unless the sequence has issued more values than it skips; see docs/reference/disasters.md#the-margin");
         }
         lines.addAll(notes);
         lines.replaceAll(line -> "  " + line);
@@ -249,7 +249,7 @@ public final class Verdict {
         }
         if (hasLostDocuments) {
             lines.add(
-                    "action: Find the documents that the database has lost, because customers may hold them; see docs/incidents/database-restored.md#4-account-for-each-lost-number");
+                    "action: Find the documents that the database has lost, because customers may hold them; see docs/reference/disasters.md#4-account-for-each-lost-number");
         }
         lines.addAll(actions);
         return lines;

@@ -68,7 +68,7 @@ public final class IdColumns implements AutoCloseable {
                 String hint = NearestName.hint(name.toSql(), names);
                 throw line(name)
                         .refusal(
-                                "%s has no sequence %s; correct the name, or see docs/incidents/restore-refusals.md#changes-since-the-backup if it is newer%s"
+                                "%s has no sequence %s; correct the name, or see docs/reference/disasters.md#changes-since-the-backup if it is newer%s"
                                         .formatted(where, name.toSql(), hint));
             }
         }

@@ -132,7 +132,7 @@ final class RecoveredGroups {
                             + " are restored from before their last move: the margin must cover"
                             + " all numbers since then");
             verdict.require(
-                    "Check that the margins cover all numbers since the last slot move; see docs/reference/recovery.md");
+                    "Check that the margins cover all numbers since the last slot move; see docs/reference/disasters.md#remarks-in-the-plan-of-a-recovery");
         }
         notes.addAll(renames.notes());
         warnings.addAll(renames.warnings());
@@ -256,7 +256,7 @@ final class RecoveredGroups {
         }
         if (!warnings.isEmpty() || !dropped.isEmpty()) {
             verdict.require(
-                    "Check the sequences that the plan above reports as dropped or with a warning; see docs/reference/recovery.md");
+                    "Check the sequences that the plan above reports as dropped or with a warning; see docs/reference/disasters.md#remarks-in-the-plan-of-a-recovery");
         }
     }
 

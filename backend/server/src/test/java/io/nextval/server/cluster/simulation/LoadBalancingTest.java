@@ -191,7 +191,9 @@ final class LoadBalancingTest {
         assertThat(zoned.leaders()).containsOnly("n1");
     }
 
-    /** The condition that docs/operate/leaders.md states, and a cluster that does not meet it. */
+    /**
+     * The condition that docs/internals/placement.md states, and a cluster that does not meet it.
+     */
     @Test
     void everyGroupHasAVoterInALargestZoneUnlessThereAreMoreZonesThanVoters() {
         for (String zones : List.of("aabc", "aabbc", "aabbcc", "aaabbbccc", "aaaabb", "aabbcd")) {

@@ -30,7 +30,6 @@ public final class OperatingPage {
     /** A block without a name on one of these pages fails the test. */
     private static final List<String> FULLY_RUN =
             List.of(
-                    "operate/plan.md",
                     "operate/install.md",
                     "operate/containers.md",
                     "operate/monitor.md",

@@ -146,7 +146,7 @@ final class StoredIdsIT {
         operator.use(restored);
         if (reconciles) {
             operator.run("nextval restore --dump nextval.sql --margin 0");
-            operator.run(Operator.commands("incidents/reconcile.md", "Reconcile ids").get(0));
+            operator.run(Operator.commands("reference/disasters.md", "Reconcile ids").get(0));
         } else {
             assertThat(operator.run("nextval restore --dump nextval.sql --id-file shop.ids"))
                     .doesNotContain("estimated:");
