@@ -4,10 +4,15 @@ import static java.util.Objects.requireNonNull;
 
 import io.nextval.server.cli.audit.Audit;
 import io.nextval.server.cli.audit.KeyOptions;
-import io.nextval.server.cli.backup.Definitions;
 import io.nextval.server.cli.backup.PrivateFile;
-import io.nextval.server.cli.documents.DocumentSource;
-import io.nextval.server.cli.documents.DocumentSources;
+import io.nextval.server.cli.backup.live.Definitions;
+import io.nextval.server.cli.documents.source.DocumentSource;
+import io.nextval.server.cli.documents.source.DocumentSources;
+import io.nextval.server.cli.options.CommonOptionsFirst;
+import io.nextval.server.cli.options.ConnectionOptions;
+import io.nextval.server.cli.options.DatabaseOptions;
+import io.nextval.server.cli.options.DocumentOptions;
+import io.nextval.server.cli.options.PasswordOptions;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.instruments.LogText;

@@ -1,10 +1,12 @@
 package io.nextval.server.cli;
 
 import io.nextval.server.cli.backup.ClusterDump;
-import io.nextval.server.cli.backup.MarginRule;
 import io.nextval.server.cli.backup.PrivateFile;
-import io.nextval.server.cli.backup.RenamedException;
-import io.nextval.server.cli.backup.TransferMark;
+import io.nextval.server.cli.backup.live.RenamedException;
+import io.nextval.server.cli.backup.live.TransferMark;
+import io.nextval.server.cli.backup.position.MarginRule;
+import io.nextval.server.cli.options.ConnectionOptions;
+import io.nextval.server.cli.options.PasswordOptions;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.StartupException;
 import io.nextval.sql.error.SqlState;

@@ -1,10 +1,16 @@
 package io.nextval.server.cli;
 
 import io.nextval.server.cli.backup.DumpMarks;
-import io.nextval.server.cli.backup.MarginRule;
-import io.nextval.server.cli.documents.DocumentSources;
-import io.nextval.server.cli.documents.PositionSources;
+import io.nextval.server.cli.backup.position.MarginRule;
+import io.nextval.server.cli.documents.source.DocumentSources;
+import io.nextval.server.cli.documents.source.PositionSources;
 import io.nextval.server.cli.ids.IdColumns;
+import io.nextval.server.cli.options.AcceptOption;
+import io.nextval.server.cli.options.ChangesOption;
+import io.nextval.server.cli.options.CommonOptionsFirst;
+import io.nextval.server.cli.options.DocumentOptions;
+import io.nextval.server.cli.options.IdFileOption;
+import io.nextval.server.cli.options.MarginOptions;
 import io.nextval.server.cli.recovery.Recovery;
 import io.nextval.server.cli.recovery.RecoveryReport;
 import io.nextval.server.cli.terminal.Streams;

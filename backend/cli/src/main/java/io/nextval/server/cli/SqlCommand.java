@@ -1,13 +1,15 @@
 package io.nextval.server.cli;
 
 import io.nextval.server.cli.connect.Target;
-import io.nextval.server.cli.console.Console;
 import io.nextval.server.cli.console.Output;
 import io.nextval.server.cli.console.ScriptFile;
 import io.nextval.server.cli.console.ScriptRun;
 import io.nextval.server.cli.console.SqlSession;
+import io.nextval.server.cli.console.prompt.Console;
 import io.nextval.server.cli.console.result.Display;
 import io.nextval.server.cli.console.result.OutputFormat;
+import io.nextval.server.cli.options.ConnectionOptions;
+import io.nextval.server.cli.options.PasswordOptions;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.StartupException;
 

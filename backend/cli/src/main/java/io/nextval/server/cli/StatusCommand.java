@@ -1,6 +1,10 @@
 package io.nextval.server.cli;
 
 import io.nextval.server.cli.connect.Target;
+import io.nextval.server.cli.options.ConnectionOptions;
+import io.nextval.server.cli.options.OptionalSeconds;
+import io.nextval.server.cli.options.PasswordOptions;
+import io.nextval.server.cli.options.WatchSeconds;
 import io.nextval.server.cli.status.ClusterStatus;
 import io.nextval.server.cli.status.LiveScreen;
 import io.nextval.server.cli.status.StatusJson;

@@ -8,7 +8,7 @@ import io.nextval.server.command.RemoveNodeCommand;
 import io.nextval.server.command.Target;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.execution.errors.NearestNames;
-import io.nextval.server.execution.statements.Today;
+import io.nextval.server.execution.statements.select.Today;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.value.Answer;
 import io.nextval.sql.error.SqlState;

@@ -2,7 +2,7 @@ package io.nextval.server.cli.attach;
 
 import io.nextval.numbering.sql.catalog.TableCatalog.Field;
 import io.nextval.numbering.sql.database.JdbcColumns;
-import io.nextval.server.cli.backup.Definitions;
+import io.nextval.server.cli.backup.live.Definitions;
 import io.nextval.server.cli.tables.InvoiceTable;
 import io.nextval.sql.Parser;
 import io.nextval.sql.error.SqlException;

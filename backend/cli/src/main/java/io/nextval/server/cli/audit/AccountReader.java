@@ -2,7 +2,7 @@ package io.nextval.server.cli.audit;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nextval.server.cli.backup.DumpPages;
+import io.nextval.server.cli.backup.live.DumpPages;
 import io.nextval.server.cli.documents.FirstAccounts;
 import io.nextval.server.command.Summary;
 import io.nextval.server.monitoring.report.ReportScope;

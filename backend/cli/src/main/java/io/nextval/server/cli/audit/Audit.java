@@ -1,17 +1,17 @@
 package io.nextval.server.cli.audit;
 
 import io.nextval.jdbc.connection.NextvalConnection;
-import io.nextval.server.cli.backup.Definitions;
+import io.nextval.server.cli.backup.live.Definitions;
 import io.nextval.server.cli.connect.ShownUrl;
 import io.nextval.server.cli.console.ProgressBar;
 import io.nextval.server.cli.documents.Document;
 import io.nextval.server.cli.documents.DocumentJoin;
-import io.nextval.server.cli.documents.DocumentSource;
-import io.nextval.server.cli.documents.DocumentSources;
-import io.nextval.server.cli.documents.Documents;
 import io.nextval.server.cli.documents.FirstAccounts;
 import io.nextval.server.cli.documents.KnownNames;
 import io.nextval.server.cli.documents.Purpose;
+import io.nextval.server.cli.documents.source.DocumentSource;
+import io.nextval.server.cli.documents.source.DocumentSources;
+import io.nextval.server.cli.documents.source.Documents;
 import io.nextval.server.cli.spill.Codec;
 import io.nextval.server.cli.spill.SpillFile;
 import io.nextval.server.cli.terminal.Streams;

@@ -2,8 +2,8 @@ package io.nextval.server.cli.audit;
 
 import io.nextval.server.cli.documents.Document;
 import io.nextval.server.cli.documents.DocumentJoin;
-import io.nextval.server.cli.documents.Documents;
-import io.nextval.server.cli.documents.SummarizedRange;
+import io.nextval.server.cli.documents.ranges.SummarizedRange;
+import io.nextval.server.cli.documents.source.Documents;
 import io.nextval.server.instruments.LogText;
 import io.nextval.server.monitoring.report.AuditReport;
 import io.nextval.server.monitoring.report.AuditReport.Finding;

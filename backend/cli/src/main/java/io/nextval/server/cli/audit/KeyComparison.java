@@ -1,11 +1,11 @@
 package io.nextval.server.cli.audit;
 
 import io.nextval.numbering.RowKey;
-import io.nextval.server.cli.documents.DescribedTable;
 import io.nextval.server.cli.documents.Document;
 import io.nextval.server.cli.documents.KnownNames;
-import io.nextval.server.cli.documents.RangeKeys;
-import io.nextval.server.cli.documents.SummarizedRange;
+import io.nextval.server.cli.documents.ranges.RangeKeys;
+import io.nextval.server.cli.documents.ranges.SummarizedRange;
+import io.nextval.server.cli.documents.source.DescribedTable;
 import io.nextval.server.monitoring.report.AuditReport;
 import io.nextval.server.monitoring.report.AuditReport.Finding;
 import io.nextval.server.monitoring.report.ReportedAccount;

@@ -1,7 +1,7 @@
 package io.nextval.server.cli.audit;
 
 import io.nextval.server.cli.documents.Document;
-import io.nextval.server.cli.documents.Documents;
+import io.nextval.server.cli.documents.source.Documents;
 import io.nextval.server.monitoring.report.AuditReport;
 import io.nextval.server.monitoring.report.Counts;
 import io.nextval.server.monitoring.report.ReportedAccount;

@@ -1,8 +1,8 @@
 package io.nextval.server.cli.audit;
 
 import io.nextval.server.cli.documents.Document;
-import io.nextval.server.cli.documents.RangeDates;
-import io.nextval.server.cli.documents.SummarizedRange;
+import io.nextval.server.cli.documents.ranges.RangeDates;
+import io.nextval.server.cli.documents.ranges.SummarizedRange;
 import io.nextval.server.command.Summary;
 import io.nextval.server.monitoring.report.AuditReport;
 import io.nextval.server.monitoring.report.AuditReport.Finding;

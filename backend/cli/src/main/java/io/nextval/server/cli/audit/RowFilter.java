@@ -1,10 +1,10 @@
 package io.nextval.server.cli.audit;
 
 import io.nextval.server.cli.documents.Document;
-import io.nextval.server.cli.documents.Documents;
 import io.nextval.server.cli.documents.FirstAccounts;
 import io.nextval.server.cli.documents.ForeignRow;
 import io.nextval.server.cli.documents.KnownNames;
+import io.nextval.server.cli.documents.source.Documents;
 import io.nextval.server.cli.spill.Codec;
 import io.nextval.server.cli.spill.SpillFile;
 import io.nextval.server.monitoring.report.AuditReport;

@@ -1,7 +1,7 @@
 package io.nextval.server.cli.audit;
 
-import io.nextval.server.cli.documents.DescribedTable;
-import io.nextval.server.cli.documents.DocumentSource;
+import io.nextval.server.cli.documents.source.DescribedTable;
+import io.nextval.server.cli.documents.source.DocumentSource;
 import io.nextval.server.config.StartupException;
 
 import java.io.BufferedReader;

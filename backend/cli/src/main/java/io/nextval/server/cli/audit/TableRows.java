@@ -1,8 +1,8 @@
 package io.nextval.server.cli.audit;
 
-import io.nextval.server.cli.documents.DescribedTable;
 import io.nextval.server.cli.documents.Document;
-import io.nextval.server.cli.documents.UnnumberedRows;
+import io.nextval.server.cli.documents.source.DescribedTable;
+import io.nextval.server.cli.documents.source.UnnumberedRows;
 import io.nextval.server.monitoring.report.AuditReport;
 import io.nextval.server.monitoring.report.AuditReport.Finding;
 import io.nextval.server.monitoring.report.ReportedAccount;

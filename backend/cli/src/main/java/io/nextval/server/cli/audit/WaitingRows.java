@@ -1,8 +1,8 @@
 package io.nextval.server.cli.audit;
 
 import io.nextval.server.cli.documents.Document;
-import io.nextval.server.cli.documents.UnnumberedRows;
-import io.nextval.server.cli.documents.UnnumberedRows.Row;
+import io.nextval.server.cli.documents.source.UnnumberedRows;
+import io.nextval.server.cli.documents.source.UnnumberedRows.Row;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.monitoring.report.AuditReport;
 import io.nextval.server.monitoring.report.AuditReport.Finding;

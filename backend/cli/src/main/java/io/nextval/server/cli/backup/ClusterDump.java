@@ -1,5 +1,16 @@
 package io.nextval.server.cli.backup;
 
+import io.nextval.server.cli.backup.live.AccountPages;
+import io.nextval.server.cli.backup.live.Definitions;
+import io.nextval.server.cli.backup.live.DumpPages;
+import io.nextval.server.cli.backup.live.KeyPages;
+import io.nextval.server.cli.backup.live.RenamedException;
+import io.nextval.server.cli.backup.live.TransferMark;
+import io.nextval.server.cli.backup.position.Position;
+import io.nextval.server.cli.backup.position.PositionRule;
+import io.nextval.server.cli.backup.position.Rate;
+import io.nextval.server.cli.backup.records.RecordSink;
+import io.nextval.server.cli.backup.records.RecordSpool;
 import io.nextval.server.command.PackedKeys;
 import io.nextval.server.state.value.Grid;
 import io.nextval.server.text.PlainText;

@@ -1,5 +1,11 @@
 package io.nextval.server.cli.backup;
 
+import io.nextval.server.cli.backup.live.CounterPages;
+import io.nextval.server.cli.backup.position.CounterPositions;
+import io.nextval.server.cli.backup.position.CounterSettings;
+import io.nextval.server.cli.backup.position.PositionRule;
+import io.nextval.server.cli.backup.records.RecordBatches;
+import io.nextval.server.cli.backup.records.RecordSink;
 import io.nextval.server.command.AccountEntry;
 import io.nextval.server.command.AdvanceCountersCommand;
 import io.nextval.server.command.CounterChoice;
@@ -22,7 +28,7 @@ import java.util.List;
  *
  * <p>Clients create counters while a dump is written. The caller therefore reads the keys before
  * the positions, so that the dump has the counter of every key. They can only be loaded after the
- * positions, so they wait in a {@link RecordSpool}. CLOSE BEFORE is taken from the last page,
+ * positions, so they wait in a {@code RecordSpool}. CLOSE BEFORE is taken from the last page,
  * because it frees counters that the pages may then lack.
  */
 public final class CounterDump {

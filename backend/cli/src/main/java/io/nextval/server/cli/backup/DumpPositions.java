@@ -1,5 +1,9 @@
 package io.nextval.server.cli.backup;
 
+import io.nextval.server.cli.backup.live.DumpPages;
+import io.nextval.server.cli.backup.position.MarginRule;
+import io.nextval.server.cli.backup.position.PositionRule;
+import io.nextval.server.cli.backup.position.Rate;
 import io.nextval.server.state.value.Slots;
 import io.nextval.server.text.TextFile;
 import io.nextval.sql.model.Days;

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.backup;
 
+import io.nextval.server.cli.backup.live.DumpPages;
 import io.nextval.sql.Parser;
 import io.nextval.sql.error.SqlException;
 import io.nextval.sql.error.SqlState;

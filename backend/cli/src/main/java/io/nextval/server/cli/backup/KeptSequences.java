@@ -1,5 +1,9 @@
 package io.nextval.server.cli.backup;
 
+import io.nextval.server.cli.backup.live.DumpPages;
+import io.nextval.server.cli.backup.live.LivePositions;
+import io.nextval.server.cli.backup.position.CounterPositions;
+import io.nextval.server.cli.backup.records.DumpSource;
 import io.nextval.sql.error.SqlException;
 import io.nextval.sql.error.SqlState;
 import io.nextval.sql.model.Days;

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What {@code \?} and {@code \h} print. */
-final class HelpText {
+public final class HelpText {
     private static final String COMMANDS =
             """
             General
@@ -85,7 +85,7 @@ final class HelpText {
     }
 
     /** The help topics, most of which are the leading keywords of statements. */
-    static List<String> topics() {
+    public static List<String> topics() {
         return List.copyOf(STATEMENTS.keySet());
     }
 

@@ -24,7 +24,7 @@ import java.util.concurrent.TimeoutException;
  * connection, and kept for a few seconds. A caller waits only briefly; a late result is available
  * to the next call.
  */
-final class KnownNames implements AutoCloseable {
+public final class KnownNames implements AutoCloseable {
     /** The longest time for which completion may block typing. */
     private static final long WAIT_MILLIS = 300;
 
@@ -60,7 +60,7 @@ final class KnownNames implements AutoCloseable {
 
     private CompletableFuture<Void> fetch = CompletableFuture.completedFuture(null);
 
-    KnownNames(Target target) {
+    public KnownNames(Target target) {
         this.target = target;
         this.worker = Executors.newSingleThreadExecutor(DaemonThreads.named("nextval-sql-names"));
     }
@@ -69,13 +69,13 @@ final class KnownNames implements AutoCloseable {
      * Returns the sequence names, schema-qualified outside "public". If there are too many, returns
      * only the first ones that start with {@code typed}.
      */
-    List<String> get(String typed) {
+    public List<String> get(String typed) {
         await(typed);
         return known;
     }
 
     /** Returns the node ids, quoted where necessary. */
-    List<String> nodes() {
+    public List<String> nodes() {
         await("");
         return nodes;
     }
@@ -99,7 +99,7 @@ final class KnownNames implements AutoCloseable {
     }
 
     /** Invalidates the cache, because a statement may have changed the names. */
-    void forget() {
+    public void forget() {
         asked = false;
     }
 

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** The backslash commands, which have the names and behaviour of psql's. Not thread-safe. */
-final class MetaCommands {
+public final class MetaCommands {
     private static final int INCLUDE_DEPTH_MAX = 16;
 
     private final SqlSession session;
@@ -38,7 +38,7 @@ final class MetaCommands {
         QUIT
     }
 
-    MetaCommands(SqlSession session, boolean stopAtError) {
+    public MetaCommands(SqlSession session, boolean stopAtError) {
         this.session = session;
         this.stopAtError = stopAtError;
         this.describe = new Describe(session);
@@ -51,7 +51,7 @@ final class MetaCommands {
     }
 
     /** Sets the action of {@code \s}; only an interactive console has a history. */
-    void history(Runnable printHistory) {
+    public void history(Runnable printHistory) {
         history = printHistory;
     }
 
@@ -61,7 +61,7 @@ final class MetaCommands {
     }
 
     /** The last statement, without its semicolon; empty if none has run. */
-    String last() {
+    public String last() {
         return last;
     }
 
@@ -226,7 +226,7 @@ final class MetaCommands {
         }
     }
 
-    static String reason(Exception e) {
+    public static String reason(Exception e) {
         String text = String.valueOf(e.getMessage());
         return e instanceof NoSuchFileException
                 ? text + " does not exist"
@@ -238,7 +238,7 @@ final class MetaCommands {
     }
 
     /** The names of all commands, for completion. */
-    static List<String> names() {
+    public static List<String> names() {
         return List.of(
                 "\\?",
                 "\\conninfo",

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Locale;
 
 /** The words of a backslash command. */
-final class MetaWords {
+public final class MetaWords {
     private MetaWords() {}
 
     /**
      * Splits at blanks; the first word is the command. Single quotes keep blanks and are taken off;
      * double quotes keep blanks and stay, since they are part of an SQL name.
      */
-    static List<String> split(String line) {
+    public static List<String> split(String line) {
         List<String> words = new ArrayList<>();
         StringBuilder word = new StringBuilder();
         char quote = 0;

@@ -32,7 +32,7 @@ public final class Output implements AutoCloseable {
     }
 
     /** True if {@code err} shows colours. */
-    boolean colours() {
+    public boolean colours() {
         return colours;
     }
 
@@ -49,7 +49,7 @@ public final class Output implements AutoCloseable {
     }
 
     /** Prints an error or a warning; its first word decides the colour. */
-    void printError(String text) {
+    public void printError(String text) {
         beforePrinting.run();
         out.flush();
         int colon = text.indexOf(":  ");
@@ -68,7 +68,7 @@ public final class Output implements AutoCloseable {
     }
 
     /** Sends further output to a terminal; errors too, unless {@code terminalErr} is null. */
-    void attach(PrintWriter terminalOut, @Nullable PrintWriter terminalErr) {
+    public void attach(PrintWriter terminalOut, @Nullable PrintWriter terminalErr) {
         out = terminalOut;
         if (terminalErr != null) {
             err = terminalErr;

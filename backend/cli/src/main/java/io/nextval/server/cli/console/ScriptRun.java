@@ -2,7 +2,7 @@ package io.nextval.server.cli.console;
 
 import io.nextval.server.cli.backup.DumpMarks;
 import io.nextval.server.cli.backup.DumpedAccess;
-import io.nextval.server.cli.importing.script.Dialect;
+import io.nextval.server.cli.importing.script.lexer.Dialect;
 
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +53,7 @@ public final class ScriptRun {
      * Creates a run that shares console state with earlier runs, such as the statement that {@code
      * \watch} repeats.
      */
-    ScriptRun(SqlSession session, MetaCommands commands) {
+    public ScriptRun(SqlSession session, MetaCommands commands) {
         this.session = session;
         this.commands = commands;
         this.stopAtError = commands.stopAtError();

@@ -70,15 +70,15 @@ public final class SqlSession implements AutoCloseable {
         encoding = charset;
     }
 
-    @Nullable Charset encoding() {
+    public @Nullable Charset encoding() {
         return encoding;
     }
 
-    Target target() {
+    public Target target() {
         return target;
     }
 
-    Output output() {
+    public Output output() {
         return output;
     }
 
@@ -87,7 +87,7 @@ public final class SqlSession implements AutoCloseable {
     }
 
     /** Returns the connection, and reconnects if the previous one was abandoned. */
-    Connection connection() throws SQLException {
+    public Connection connection() throws SQLException {
         Connection open = connection;
         if (open == null) {
             open = target.connect();
@@ -304,12 +304,12 @@ public final class SqlSession implements AutoCloseable {
     }
 
     /** Clears any earlier cancellation. Call it before running new input. */
-    void reset() {
+    public void reset() {
         current = new Run();
     }
 
     /** Cancels the running statement, if the driver can. Thread-safe; returns immediately. */
-    void cancel() {
+    public void cancel() {
         Run run = current;
         run.cancelled.countDown();
         Statement statement = run.statement;
@@ -327,7 +327,7 @@ public final class SqlSession implements AutoCloseable {
         return current.cancelled.await(millis, TimeUnit.MILLISECONDS);
     }
 
-    boolean isCancelled() {
+    public boolean isCancelled() {
         return current.isCancelled();
     }
 
@@ -335,7 +335,7 @@ public final class SqlSession implements AutoCloseable {
      * Abandons an unresponsive statement and its connection. The statement prints nothing more, and
      * the next statement gets a new connection.
      */
-    void abandon() {
+    public void abandon() {
         current.abandoned = true;
         current.cancelled.countDown();
         Connection left = connection;

@@ -171,7 +171,7 @@ public final class StatementReader {
      * -} within one, {@code '} or {@code "} in quotes, {@code *} in a comment and {@code $} in a
      * dollar quote. Returns an empty string if the text is complete.
      */
-    static String mark(String text) {
+    public static String mark(String text) {
         if (endsAtSemicolon(text) || endsAtCommand(text)) {
             return "";
         }
@@ -191,7 +191,7 @@ public final class StatementReader {
      * Returns the offset of the last lines of a text that wait for their semicolon; the length of
      * the text if no statement is unfinished.
      */
-    static int unfinishedFrom(String text) throws IOException {
+    public static int unfinishedFrom(String text) throws IOException {
         StatementReader reader = new StatementReader(new BufferedReader(Reader.nullReader()));
         for (String line : text.split("\n", -1)) {
             reader.add(line);
@@ -201,7 +201,7 @@ public final class StatementReader {
     }
 
     /** Whether the end of a text is outside quotes, comments and console commands. */
-    static boolean endsInPlainSql(String text) {
+    public static boolean endsInPlainSql(String text) {
         String lastLine = text.substring(text.lastIndexOf('\n') + 1);
         return !endsAtCommand(lastLine + " x")
                 && Script.split(text + " x;x").size() == Script.split(text + " x").size() + 1;

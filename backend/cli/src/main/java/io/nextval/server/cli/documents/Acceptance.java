@@ -9,7 +9,7 @@ import java.util.Set;
  */
 public record Acceptance(Doubt.Kind kind, String subject) {
 
-    static boolean covers(Set<Acceptance> accepted, Doubt doubt) {
+    public static boolean covers(Set<Acceptance> accepted, Doubt doubt) {
         return accepted.contains(new Acceptance(doubt.kind(), ""))
                 || accepted.contains(new Acceptance(doubt.kind(), doubt.subject()));
     }

@@ -1,6 +1,6 @@
 package io.nextval.server.cli.documents;
 
-import io.nextval.server.cli.backup.CounterPositions;
+import io.nextval.server.cli.backup.position.CounterPositions;
 import io.nextval.sql.model.Days;
 import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.sql.statement.AdvanceCounters.Position;

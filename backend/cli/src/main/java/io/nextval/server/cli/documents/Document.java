@@ -96,12 +96,12 @@ public record Document(
         return rowKeyOf(RowKey.uuidOf(ofAccount));
     }
 
-    static String rowKeyOf(@Nullable UUID key) {
+    public static String rowKeyOf(@Nullable UUID key) {
         return key == null ? "" : RowKey.of(key, 1).text();
     }
 
     /** Returns a copy whose key has become the id of its row. */
-    Document withKeyAsId(int ofTable) {
+    public Document withKeyAsId(int ofTable) {
         return new Document(
                 "",
                 number,
@@ -120,7 +120,7 @@ public record Document(
     }
 
     /** Returns a copy with the key and the state that its account must get. */
-    Document as(String withKey, Account.State inState) {
+    public Document as(String withKey, Account.State inState) {
         return new Document(
                 withKey, number, line, series, day, statedDay, code, inState, reason, source, marks,
                 id, rowKey, table);
@@ -132,7 +132,7 @@ public record Document(
     }
 
     /** A query may return its rows in any order, so a row of a database has a label instead. */
-    static String where(String source, long line, String label) {
+    public static String where(String source, long line, String label) {
         return label.isEmpty() ? source + ":" + line : source + " (" + label + ")";
     }
 
@@ -167,7 +167,7 @@ public record Document(
     }
 
     /** The bare id of a row matches the key that the driver's numbering has for that row. */
-    boolean hasOtherKeyThan(String drawn) {
+    public boolean hasOtherKeyThan(String drawn) {
         String given = keyOrId();
         if (given.isEmpty() || drawn.isEmpty() || KeyedDraws.Call.isAttemptOf(given, drawn)) {
             return false;
@@ -198,7 +198,7 @@ public record Document(
      *
      * @param drawnMillis of the open account that it replaces; 0 if there is none
      */
-    AccountEntry entry(String withKey, long drawnMillis, long nowMillis) {
+    public AccountEntry entry(String withKey, long drawnMillis, long nowMillis) {
         if (state == Account.State.SETTLED && !withKey.isEmpty()) {
             return AccountEntry.stored(number, withKey).on(day);
         }

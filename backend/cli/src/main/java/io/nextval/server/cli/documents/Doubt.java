@@ -14,19 +14,19 @@ import java.util.Locale;
 public record Doubt(Kind kind, String subject, String text) {
 
     /** The subject of a doubt about a file or a query. No counter has this name. */
-    static final String SOURCES = "+sources";
+    public static final String SOURCES = "+sources";
 
     /** A doubt whose subject is added by {@link #about}. */
-    Doubt(Kind kind, String text) {
+    public Doubt(Kind kind, String text) {
         this(kind, "", text);
     }
 
-    Doubt about(String counter) {
+    public Doubt about(String counter) {
         return new Doubt(kind, counter, text);
     }
 
     /** A series as part of a subject. It has no separator, and needs no quotes in a shell. */
-    static String escaped(String series) {
+    public static String escaped(String series) {
         return URLEncoder.encode(series, StandardCharsets.UTF_8)
                 .replace("+", "%20")
                 .replace("*", "%2A");
@@ -51,9 +51,9 @@ public record Doubt(Kind kind, String subject, String text) {
                 "the column has another date, such as the due date, or another time zone",
                 "each date lies in the period of its number");
 
-        final String heading;
-        final String likelyCause;
-        final String acceptableIf;
+        public final String heading;
+        public final String likelyCause;
+        public final String acceptableIf;
 
         Kind(String heading, String likelyCause, String acceptableIf) {
             this.heading = heading;

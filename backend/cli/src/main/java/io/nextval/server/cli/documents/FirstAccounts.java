@@ -102,7 +102,7 @@ public final class FirstAccounts {
     }
 
     /** Takes an entry of a dump. Its margin begins where the accounts end, and so shows nothing. */
-    void add(CounterChoice of, AccountEntry entry, @Nullable RowKey key) {
+    public void add(CounterChoice of, AccountEntry entry, @Nullable RowKey key) {
         Counter counter = counter(of.series(), of.day());
         Summary range = entry.summary();
         if (entry.kind() == AccountEntry.Kind.FORGOTTEN) {
@@ -171,7 +171,7 @@ public final class FirstAccounts {
         return hasIssued;
     }
 
-    boolean knowsCounterOf(Document document) {
+    public boolean knowsCounterOf(Document document) {
         return counters.containsKey(counter(document.series(), document.day()));
     }
 
@@ -181,7 +181,7 @@ public final class FirstAccounts {
     }
 
     /** Whether a document's counter had passed its number before the counter's first account. */
-    boolean precedesAccounts(Document document) {
+    public boolean precedesAccounts(Document document) {
         return start(document).precedesAccounts(document.number());
     }
 
@@ -254,7 +254,7 @@ public final class FirstAccounts {
      * Whether a restore can leave out a row with a foreign text. It must not if the text may have a
      * format that is newer than the records, because that number would be issued again.
      */
-    boolean canLeaveOut(ForeignRow row) {
+    public boolean canLeaveOut(ForeignRow row) {
         Age age = ageOf(row);
         if (row.day() == Days.NONE) {
             return age == Age.OLD
@@ -267,13 +267,13 @@ public final class FirstAccounts {
      * Whether a row of an export, whose text fits no known format, is old. The text may be damaged,
      * so the row must be dated before the day of its counter's first account.
      */
-    boolean isOldText(String series, int day) {
+    public boolean isOldText(String series, int day) {
         int begin = beginning(series, day);
         return day != Days.NONE && !mayHaveNewerFormat(day) && begin != NEVER && day < begin;
     }
 
     /** A new format begins only after the last period that has a counter, and after a takeover. */
-    boolean mayHaveNewerFormat(int day) {
+    public boolean mayHaveNewerFormat(int day) {
         return numbering.per() != Numbering.Per.NONE
                 && (day == Days.NONE
                         || (numbering.periodStart(day) > latestPeriod

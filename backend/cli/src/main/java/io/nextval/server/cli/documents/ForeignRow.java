@@ -1,7 +1,7 @@
 package io.nextval.server.cli.documents;
 
 /**
- * A row of a {@link DescribedTable} that no counter can place, because the sequence gives its text
+ * A row of a {@code DescribedTable} that no counter can place, because the sequence gives its text
  * to no number, or because it lacks its date or its series.
  *
  * @param where the row, as messages name it
@@ -20,7 +20,7 @@ public record ForeignRow(
         boolean lacksKey,
         int table) {
     /** A row whose table is set later. */
-    ForeignRow(
+    public ForeignRow(
             String where,
             String series,
             int day,
@@ -31,7 +31,7 @@ public record ForeignRow(
         this(where, series, day, code, id, rowKey, lacksKey, Document.EXPORT);
     }
 
-    ForeignRow inTable(int position) {
+    public ForeignRow inTable(int position) {
         return new ForeignRow(where, series, day, code, id, rowKey, lacksKey, position);
     }
 }

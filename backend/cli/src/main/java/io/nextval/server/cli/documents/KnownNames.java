@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The series of a sequence and a sample of its keys, for {@link Spelling} and {@link RangeKeys}.
+ * The series of a sequence and a sample of its keys, for {@code Spelling} and {@code RangeKeys}.
  * One thread.
  */
 public final class KnownNames {
@@ -57,7 +57,7 @@ public final class KnownNames {
     }
 
     /** Notes the form of a key, and returns its parts; null unless the numbering made it. */
-    @Nullable RowKey addText(String ofSeries, int period, String key) {
+    public @Nullable RowKey addText(String ofSeries, int period, String key) {
         RowKey ofRow = key.isEmpty() ? null : RowKey.parse(key);
         hasOtherKeys |= ofRow == null && !key.isEmpty();
         if (ofRow != null && rowIds.size() < KEYS_MAX) {
@@ -86,7 +86,7 @@ public final class KnownNames {
     }
 
     /** Whether an account shows the name of a table without a key column. */
-    boolean hasTableName() {
+    public boolean hasTableName() {
         return hasTableName;
     }
 
@@ -105,28 +105,28 @@ public final class KnownNames {
     }
 
     /** The names under which the numbering may have drawn the numbers of a series. */
-    Set<String> rowKeyNames(String ofSeries) {
+    public Set<String> rowKeyNames(String ofSeries) {
         Set<String> all = new LinkedHashSet<>(namesBySeries.getOrDefault(ofSeries, Set.of()));
         all.addAll(names);
         return all;
     }
 
     /** Whether the driver's numbering has drawn numbers in the counter of an account. */
-    boolean hasRowKeys(ReportedAccount account) {
+    public boolean hasRowKeys(ReportedAccount account) {
         return countersWithRowKeys.contains(List.of(account.series(), account.period()));
     }
 
     /** Whether the driver's numbering has drawn numbers. */
-    boolean hasRowKeys() {
+    public boolean hasRowKeys() {
         return !rowIds.isEmpty();
     }
 
     /** Whether an application has drawn numbers with keys of its own. */
-    boolean hasOtherKeys() {
+    public boolean hasOtherKeys() {
         return hasOtherKeys;
     }
 
-    boolean isRowId(String text) {
+    public boolean isRowId(String text) {
         return rowIds.contains(folded(text));
     }
 
@@ -135,22 +135,22 @@ public final class KnownNames {
         return one.equals(other) || folded(one).equals(folded(other));
     }
 
-    static String folded(String id) {
+    public static String folded(String id) {
         String text = id.stripTrailing();
         return RowKey.isUuid(text) ? text.toLowerCase(Locale.ROOT) : text;
     }
 
-    void add(KeyId key) {
+    public void add(KeyId key) {
         if (keys.size() < KEYS_MAX) {
             keys.add(key);
         }
     }
 
-    boolean hasSeries(String name) {
+    public boolean hasSeries(String name) {
         return series.contains(name);
     }
 
-    boolean hasKey(String ofSeries, String key) {
+    public boolean hasKey(String ofSeries, String key) {
         return keys.contains(CounterKeys.keyId(ofSeries, key));
     }
 }

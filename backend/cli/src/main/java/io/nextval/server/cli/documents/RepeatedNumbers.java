@@ -1,5 +1,7 @@
 package io.nextval.server.cli.documents;
 
+import io.nextval.server.cli.documents.cells.Dates;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.HashSet;

@@ -15,7 +15,7 @@ import java.util.List;
  * @param source the position of the row's source among those of the sequence
  * @param declared whether the user has said that the source has line items
  */
-record RowMarks(
+public record RowMarks(
         String label,
         String id,
         String customer,
@@ -25,9 +25,9 @@ record RowMarks(
         boolean declared) {
 
     /** The number of texts that {@link #of} takes. */
-    static final int CELLS = 5;
+    public static final int CELLS = 5;
 
-    static RowMarks of(List<String> cells, int source, boolean declared) {
+    public static RowMarks of(List<String> cells, int source, boolean declared) {
         return new RowMarks(
                 cells.get(0),
                 cells.get(1),

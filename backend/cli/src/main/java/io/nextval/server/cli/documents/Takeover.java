@@ -36,7 +36,7 @@ public final class Takeover {
      * Whether the range stands for numbers that a restore or a recovery has lost. Any other has the
      * numbers of another system, whose documents no listener must get.
      */
-    static boolean coversLostNumbers(String reason) {
+    public static boolean coversLostNumbers(String reason) {
         return Stream.of("margin of a restore", "margin of nextval recover", "on no document at ")
                 .anyMatch(reason::startsWith);
     }

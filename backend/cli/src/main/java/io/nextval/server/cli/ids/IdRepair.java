@@ -1,7 +1,7 @@
 package io.nextval.server.cli.ids;
 
-import io.nextval.server.cli.backup.Definitions;
-import io.nextval.server.cli.backup.LiveSequence;
+import io.nextval.server.cli.backup.live.Definitions;
+import io.nextval.server.cli.backup.live.LiveSequence;
 import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.sql.statement.AdvanceCounters;

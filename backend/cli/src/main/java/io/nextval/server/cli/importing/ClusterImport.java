@@ -1,5 +1,7 @@
 package io.nextval.server.cli.importing;
 
+import io.nextval.server.cli.importing.source.Finding;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.sql.Connection;

@@ -1,11 +1,11 @@
 package io.nextval.server.cli.importing;
 
-import io.nextval.server.cli.backup.ClusterWriter;
-import io.nextval.server.cli.backup.CounterPages;
-import io.nextval.server.cli.backup.CounterPositions;
-import io.nextval.server.cli.backup.CounterSettings;
-import io.nextval.server.cli.backup.PositionRule;
-import io.nextval.server.cli.backup.RecordBatches;
+import io.nextval.server.cli.backup.live.CounterPages;
+import io.nextval.server.cli.backup.position.CounterPositions;
+import io.nextval.server.cli.backup.position.CounterSettings;
+import io.nextval.server.cli.backup.position.PositionRule;
+import io.nextval.server.cli.backup.records.ClusterWriter;
+import io.nextval.server.cli.backup.records.RecordBatches;
 import io.nextval.server.command.AccountBatch;
 import io.nextval.server.command.AdvanceCountersCommand;
 import io.nextval.server.command.CounterChoice;

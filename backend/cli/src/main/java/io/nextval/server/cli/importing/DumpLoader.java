@@ -1,8 +1,9 @@
 package io.nextval.server.cli.importing;
 
-import io.nextval.server.cli.backup.Definitions;
-import io.nextval.server.cli.backup.DumpSource;
 import io.nextval.server.cli.backup.DumpedAccess;
+import io.nextval.server.cli.backup.live.Definitions;
+import io.nextval.server.cli.backup.records.DumpSource;
+import io.nextval.server.cli.importing.source.ReadOptions;
 import io.nextval.sql.error.SqlException;
 import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.statement.AddAccounts;

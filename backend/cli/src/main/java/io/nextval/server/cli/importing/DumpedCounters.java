@@ -1,6 +1,6 @@
 package io.nextval.server.cli.importing;
 
-import io.nextval.server.cli.backup.CounterSettings;
+import io.nextval.server.cli.backup.position.CounterSettings;
 import io.nextval.sql.statement.AdvanceCounters;
 import io.nextval.sql.statement.AlterCounters;
 

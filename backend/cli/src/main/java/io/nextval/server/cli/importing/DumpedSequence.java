@@ -2,9 +2,9 @@ package io.nextval.server.cli.importing;
 
 import io.nextval.server.cli.backup.DumpPositions;
 import io.nextval.server.cli.backup.DumpedAccess;
-import io.nextval.server.cli.backup.Margin;
-import io.nextval.server.cli.backup.MarginRule;
-import io.nextval.server.cli.backup.PositionRule;
+import io.nextval.server.cli.backup.position.Margin;
+import io.nextval.server.cli.backup.position.MarginRule;
+import io.nextval.server.cli.backup.position.PositionRule;
 import io.nextval.sql.error.SqlException;
 import io.nextval.sql.model.Days;
 import io.nextval.sql.model.QualifiedName;

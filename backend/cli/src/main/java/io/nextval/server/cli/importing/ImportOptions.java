@@ -1,7 +1,7 @@
 package io.nextval.server.cli.importing;
 
 import io.nextval.server.cli.backup.DumpPositions;
-import io.nextval.server.cli.backup.MarginRule;
+import io.nextval.server.cli.backup.position.MarginRule;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,13 @@
 package io.nextval.server.cli.importing;
 
 import io.nextval.server.cli.importing.script.Dump;
+import io.nextval.server.cli.importing.source.FileSource;
+import io.nextval.server.cli.importing.source.Finding;
+import io.nextval.server.cli.importing.source.ReadOptions;
+import io.nextval.server.cli.importing.source.Source;
+import io.nextval.server.cli.importing.source.SourceReader;
+import io.nextval.server.cli.importing.source.SourceSequence;
+import io.nextval.server.cli.importing.source.Unreadable;
 import io.nextval.sql.error.SqlState;
 
 import java.math.BigInteger;

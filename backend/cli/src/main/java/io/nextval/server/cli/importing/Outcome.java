@@ -1,5 +1,8 @@
 package io.nextval.server.cli.importing;
 
+import io.nextval.server.cli.importing.source.Finding;
+import io.nextval.server.cli.importing.source.SourceSequence;
+
 import org.jspecify.annotations.Nullable;
 
 import java.math.BigInteger;

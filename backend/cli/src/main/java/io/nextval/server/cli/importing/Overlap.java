@@ -1,5 +1,8 @@
 package io.nextval.server.cli.importing;
 
+import io.nextval.server.cli.importing.source.IdRange;
+import io.nextval.server.cli.importing.source.SourceSequence;
+import io.nextval.server.cli.importing.source.StoredIds;
 import io.nextval.server.cli.spill.Codec;
 import io.nextval.server.cli.spill.SortedSpill;
 

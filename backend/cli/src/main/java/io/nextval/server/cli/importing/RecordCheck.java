@@ -1,13 +1,13 @@
 package io.nextval.server.cli.importing;
 
 import io.nextval.jdbc.SqlErrorDetail;
-import io.nextval.server.cli.backup.ClusterWriter;
-import io.nextval.server.cli.backup.CounterPositions;
-import io.nextval.server.cli.backup.Definitions;
-import io.nextval.server.cli.backup.KeyIndex;
-import io.nextval.server.cli.backup.LiveSequence;
-import io.nextval.server.cli.backup.PackedKey;
-import io.nextval.server.cli.backup.RecordSink;
+import io.nextval.server.cli.backup.live.Definitions;
+import io.nextval.server.cli.backup.live.KeyIndex;
+import io.nextval.server.cli.backup.live.LiveSequence;
+import io.nextval.server.cli.backup.position.CounterPositions;
+import io.nextval.server.cli.backup.records.ClusterWriter;
+import io.nextval.server.cli.backup.records.PackedKey;
+import io.nextval.server.cli.backup.records.RecordSink;
 import io.nextval.server.command.AccountBatch;
 import io.nextval.server.command.AccountEntry;
 import io.nextval.server.command.CounterChoice;

@@ -1,7 +1,7 @@
 package io.nextval.server.cli.importing;
 
-import io.nextval.server.cli.backup.ClusterWriter;
-import io.nextval.server.cli.backup.RecordSink;
+import io.nextval.server.cli.backup.records.ClusterWriter;
+import io.nextval.server.cli.backup.records.RecordSink;
 import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AddKeys;

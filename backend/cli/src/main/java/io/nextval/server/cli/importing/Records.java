@@ -1,6 +1,6 @@
 package io.nextval.server.cli.importing;
 
-import io.nextval.server.cli.backup.RecordSink;
+import io.nextval.server.cli.backup.records.RecordSink;
 import io.nextval.sql.model.QualifiedName;
 
 import java.io.IOException;

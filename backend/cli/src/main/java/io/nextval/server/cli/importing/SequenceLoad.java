@@ -1,7 +1,8 @@
 package io.nextval.server.cli.importing;
 
-import io.nextval.server.cli.backup.Definitions;
-import io.nextval.server.cli.backup.Position;
+import io.nextval.server.cli.backup.live.Definitions;
+import io.nextval.server.cli.backup.position.Position;
+import io.nextval.server.cli.importing.source.SourceSequence;
 import io.nextval.sql.error.SqlState;
 import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.model.SequenceDefinition;

@@ -2,6 +2,10 @@ package io.nextval.server.cli.importing;
 
 import io.nextval.server.cli.connect.SourceDatabase;
 import io.nextval.server.cli.importing.script.Dump;
+import io.nextval.server.cli.importing.source.FileSource;
+import io.nextval.server.cli.importing.source.Finding;
+import io.nextval.server.cli.importing.source.ReadOptions;
+import io.nextval.server.cli.importing.source.Source;
 import io.nextval.server.config.StartupException;
 
 import java.io.IOException;

@@ -1,5 +1,9 @@
 package io.nextval.server.cli.importing;
 
+import io.nextval.server.cli.importing.source.Finding;
+import io.nextval.server.cli.importing.source.IdRange;
+import io.nextval.server.cli.importing.source.StoredIds;
+
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,7 +4,7 @@ import io.nextval.numbering.Log;
 import io.nextval.numbering.SequenceName;
 import io.nextval.numbering.sql.SqlTable;
 import io.nextval.server.cli.attach.CounterComparison;
-import io.nextval.server.cli.backup.Definitions;
+import io.nextval.server.cli.backup.live.Definitions;
 import io.nextval.server.cli.tables.InvoiceTable;
 import io.nextval.server.config.StartupException;
 import io.nextval.sql.model.SequenceDefinition;

@@ -4,7 +4,7 @@ import io.nextval.numbering.SequenceName;
 import io.nextval.numbering.ledger.Account;
 import io.nextval.numbering.ledger.Connector;
 import io.nextval.numbering.ledger.KeyedDraws.Call;
-import io.nextval.server.cli.backup.Definitions;
+import io.nextval.server.cli.backup.live.Definitions;
 import io.nextval.server.monitoring.report.Periods;
 import io.nextval.sql.model.CodeFormat;
 import io.nextval.sql.model.Days;

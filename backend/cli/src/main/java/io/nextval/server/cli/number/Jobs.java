@@ -9,7 +9,7 @@ import io.nextval.numbering.sql.SqlTable;
 import io.nextval.numbering.sql.columns.TableDescription;
 import io.nextval.numbering.sql.database.JdbcColumns;
 import io.nextval.server.cli.attach.CounterComparison;
-import io.nextval.server.cli.backup.Definitions;
+import io.nextval.server.cli.backup.live.Definitions;
 import io.nextval.server.cli.tables.InvoiceTable;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.StartupException;

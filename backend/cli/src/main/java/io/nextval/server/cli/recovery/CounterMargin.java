@@ -1,8 +1,8 @@
 package io.nextval.server.cli.recovery;
 
-import io.nextval.server.cli.backup.CounterPositions;
-import io.nextval.server.cli.backup.CounterSettings;
-import io.nextval.server.cli.backup.PositionRule;
+import io.nextval.server.cli.backup.position.CounterPositions;
+import io.nextval.server.cli.backup.position.CounterSettings;
+import io.nextval.server.cli.backup.position.PositionRule;
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.state.view.CounterInfo;
 import io.nextval.server.state.view.CounterList;

@@ -1,8 +1,8 @@
 package io.nextval.server.cli.recovery;
 
-import io.nextval.server.cli.backup.Position;
-import io.nextval.server.cli.backup.PositionRule;
-import io.nextval.server.cli.backup.RecordSink;
+import io.nextval.server.cli.backup.position.Position;
+import io.nextval.server.cli.backup.position.PositionRule;
+import io.nextval.server.cli.backup.records.RecordSink;
 import io.nextval.server.command.AddKeysCommand;
 import io.nextval.server.command.AdvanceCountersCommand;
 import io.nextval.server.command.AlterCountersCommand;

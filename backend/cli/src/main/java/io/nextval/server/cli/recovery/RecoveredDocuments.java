@@ -1,12 +1,12 @@
 package io.nextval.server.cli.recovery;
 
-import io.nextval.server.cli.backup.CounterPositions;
-import io.nextval.server.cli.backup.CounterSettings;
-import io.nextval.server.cli.backup.PositionRule;
-import io.nextval.server.cli.documents.DocumentMerge;
-import io.nextval.server.cli.documents.MergeSummary;
-import io.nextval.server.cli.documents.PositionSources;
+import io.nextval.server.cli.backup.position.CounterPositions;
+import io.nextval.server.cli.backup.position.CounterSettings;
+import io.nextval.server.cli.backup.position.PositionRule;
 import io.nextval.server.cli.documents.Purpose;
+import io.nextval.server.cli.documents.merge.DocumentMerge;
+import io.nextval.server.cli.documents.merge.MergeSummary;
+import io.nextval.server.cli.documents.source.PositionSources;
 import io.nextval.server.command.AccountEntry;
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.config.StartupException;

@@ -2,16 +2,16 @@ package io.nextval.server.cli.recovery;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nextval.server.cli.backup.CounterPositions;
-import io.nextval.server.cli.backup.CounterSettings;
 import io.nextval.server.cli.backup.DumpMarks;
-import io.nextval.server.cli.backup.Position;
-import io.nextval.server.cli.backup.PositionRule;
 import io.nextval.server.cli.backup.SequenceChanges;
-import io.nextval.server.cli.documents.Continuation;
-import io.nextval.server.cli.documents.MergeSummary;
-import io.nextval.server.cli.documents.PositionSources;
-import io.nextval.server.cli.documents.Verdict;
+import io.nextval.server.cli.backup.position.CounterPositions;
+import io.nextval.server.cli.backup.position.CounterSettings;
+import io.nextval.server.cli.backup.position.Position;
+import io.nextval.server.cli.backup.position.PositionRule;
+import io.nextval.server.cli.documents.merge.Continuation;
+import io.nextval.server.cli.documents.merge.MergeSummary;
+import io.nextval.server.cli.documents.merge.Verdict;
+import io.nextval.server.cli.documents.source.PositionSources;
 import io.nextval.server.cli.ids.IdEvidence;
 import io.nextval.server.command.CheckSequencesCommand;
 import io.nextval.server.command.CounterChoice;

@@ -1,12 +1,12 @@
 package io.nextval.server.cli.recovery;
 
-import io.nextval.server.cli.backup.Margin;
-import io.nextval.server.cli.backup.MarginRule;
-import io.nextval.server.cli.backup.Position;
-import io.nextval.server.cli.backup.PositionRule;
-import io.nextval.server.cli.backup.Rate;
-import io.nextval.server.cli.backup.RateNote;
-import io.nextval.server.cli.documents.PositionSources;
+import io.nextval.server.cli.backup.position.Margin;
+import io.nextval.server.cli.backup.position.MarginRule;
+import io.nextval.server.cli.backup.position.Position;
+import io.nextval.server.cli.backup.position.PositionRule;
+import io.nextval.server.cli.backup.position.Rate;
+import io.nextval.server.cli.backup.position.RateNote;
+import io.nextval.server.cli.documents.source.PositionSources;
 import io.nextval.server.cli.ids.IdColumns;
 import io.nextval.server.cli.ids.IdEvidence;
 import io.nextval.server.config.StartupException;

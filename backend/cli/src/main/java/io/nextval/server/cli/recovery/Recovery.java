@@ -1,9 +1,9 @@
 package io.nextval.server.cli.recovery;
 
-import io.nextval.server.cli.backup.MarginRule;
 import io.nextval.server.cli.backup.SequenceChanges;
-import io.nextval.server.cli.documents.DocumentSources;
-import io.nextval.server.cli.documents.PositionSources;
+import io.nextval.server.cli.backup.position.MarginRule;
+import io.nextval.server.cli.documents.source.DocumentSources;
+import io.nextval.server.cli.documents.source.PositionSources;
 import io.nextval.server.cluster.directory.StoppedNode;
 import io.nextval.server.command.NodeRecord;
 import io.nextval.server.config.HostPort;

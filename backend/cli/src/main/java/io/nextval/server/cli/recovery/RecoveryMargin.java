@@ -1,6 +1,6 @@
 package io.nextval.server.cli.recovery;
 
-import io.nextval.server.cli.backup.Position;
+import io.nextval.server.cli.backup.position.Position;
 import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.model.SequenceDefinition;

@@ -1,11 +1,11 @@
 package io.nextval.server.cli.restore;
 
-import io.nextval.server.cli.backup.CounterSettings;
 import io.nextval.server.cli.backup.DumpPositions;
-import io.nextval.server.cli.backup.DumpSource;
-import io.nextval.server.cli.backup.RecordBatches;
-import io.nextval.server.cli.backup.RecordSink;
 import io.nextval.server.cli.backup.SequenceChanges;
+import io.nextval.server.cli.backup.position.CounterSettings;
+import io.nextval.server.cli.backup.records.DumpSource;
+import io.nextval.server.cli.backup.records.RecordBatches;
+import io.nextval.server.cli.backup.records.RecordSink;
 import io.nextval.server.command.AccountEntry;
 import io.nextval.server.command.CounterChoice;
 import io.nextval.sql.error.SqlException;

@@ -1,8 +1,8 @@
 package io.nextval.server.cli.restore;
 
-import io.nextval.server.cli.backup.DumpSource;
-import io.nextval.server.cli.backup.RecordSink;
 import io.nextval.server.cli.backup.SequenceChanges;
+import io.nextval.server.cli.backup.records.DumpSource;
+import io.nextval.server.cli.backup.records.RecordSink;
 import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AddKeys;

@@ -1,13 +1,13 @@
 package io.nextval.server.cli.restore;
 
-import io.nextval.server.cli.backup.DumpPages;
 import io.nextval.server.cli.backup.DumpPositions;
-import io.nextval.server.cli.backup.DumpSource;
-import io.nextval.server.cli.backup.LivePositions;
-import io.nextval.server.cli.backup.RecordSpool;
 import io.nextval.server.cli.backup.SequenceChanges;
-import io.nextval.server.cli.documents.PositionSources;
-import io.nextval.server.cli.documents.Verdict;
+import io.nextval.server.cli.backup.live.DumpPages;
+import io.nextval.server.cli.backup.live.LivePositions;
+import io.nextval.server.cli.backup.records.DumpSource;
+import io.nextval.server.cli.backup.records.RecordSpool;
+import io.nextval.server.cli.documents.merge.Verdict;
+import io.nextval.server.cli.documents.source.PositionSources;
 import io.nextval.server.config.StartupException;
 import io.nextval.sql.error.SqlException;
 import io.nextval.sql.model.QualifiedName;

@@ -1,14 +1,14 @@
 package io.nextval.server.cli.restore;
 
-import io.nextval.server.cli.backup.Definitions;
-import io.nextval.server.cli.backup.DumpPages;
-import io.nextval.server.cli.backup.LivePositions;
+import io.nextval.server.cli.backup.live.Definitions;
+import io.nextval.server.cli.backup.live.DumpPages;
+import io.nextval.server.cli.backup.live.LivePositions;
 import io.nextval.server.cli.documents.Document;
-import io.nextval.server.cli.documents.DocumentSource;
-import io.nextval.server.cli.documents.DocumentSources;
-import io.nextval.server.cli.documents.Documents;
 import io.nextval.server.cli.documents.KnownNames;
 import io.nextval.server.cli.documents.Purpose;
+import io.nextval.server.cli.documents.source.DocumentSource;
+import io.nextval.server.cli.documents.source.DocumentSources;
+import io.nextval.server.cli.documents.source.Documents;
 import io.nextval.server.config.StartupException;
 import io.nextval.sql.model.Days;
 import io.nextval.sql.model.Numbering;

@@ -2,10 +2,10 @@ package io.nextval.server.cli.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.cli.backup.MarginRule;
 import io.nextval.server.cli.backup.SequenceChanges;
-import io.nextval.server.cli.documents.DocumentSources;
-import io.nextval.server.cli.documents.PositionSources;
+import io.nextval.server.cli.backup.position.MarginRule;
+import io.nextval.server.cli.documents.source.DocumentSources;
+import io.nextval.server.cli.documents.source.PositionSources;
 import io.nextval.server.command.AddGroupCommand;
 import io.nextval.server.command.AdoptSlotsCommand;
 import io.nextval.server.command.AssignSlotsCommand;

@@ -4,7 +4,7 @@ import io.nextval.server.cluster.directory.LostDirectoryMessages;
 import io.nextval.server.cluster.directory.NodeIdentity;
 import io.nextval.server.config.NodeConfig;
 import io.nextval.server.config.StartupException;
-import io.nextval.server.consensus.raft.PeerClient;
+import io.nextval.server.consensus.peers.PeerClient;
 import io.nextval.server.consensus.raft.RaftNode;
 import io.nextval.server.consensus.transport.PeerList;
 import io.nextval.server.consensus.transport.PeerPort;

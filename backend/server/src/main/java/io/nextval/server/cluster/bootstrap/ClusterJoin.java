@@ -4,8 +4,8 @@ import io.nextval.server.cluster.directory.NodeIdentity;
 import io.nextval.server.command.NodeRecord;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.TimingProfile;
-import io.nextval.server.consensus.raft.PeerClient;
-import io.nextval.server.consensus.raft.PeerIds;
+import io.nextval.server.consensus.peers.PeerClient;
+import io.nextval.server.consensus.peers.PeerIds;
 import io.nextval.server.security.tls.ServerTls;
 import io.nextval.server.security.tls.TlsFailures;
 

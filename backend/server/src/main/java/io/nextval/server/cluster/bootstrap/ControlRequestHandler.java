@@ -11,9 +11,9 @@ import io.nextval.server.command.ClusterVersion;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.NodeRecord;
 import io.nextval.server.config.HostPort;
+import io.nextval.server.consensus.peers.PeerClient;
+import io.nextval.server.consensus.peers.PeerRequests;
 import io.nextval.server.consensus.raft.GroupReplica;
-import io.nextval.server.consensus.raft.PeerClient;
-import io.nextval.server.consensus.raft.PeerRequests;
 import io.nextval.server.security.tls.ServerTls;
 import io.nextval.server.state.value.Answer;
 

@@ -3,7 +3,7 @@ package io.nextval.server.cluster.bootstrap;
 import io.nextval.server.cluster.directory.NodeIdentity;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.StartupException;
-import io.nextval.server.consensus.raft.PeerIds;
+import io.nextval.server.consensus.peers.PeerIds;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

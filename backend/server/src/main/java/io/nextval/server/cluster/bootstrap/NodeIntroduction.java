@@ -19,7 +19,7 @@ import java.util.UUID;
  * @param groups the number of groups in that cluster, including the catalog; before a bootstrap,
  *     see {@link SequencerGroups#agreed}
  * @param nodes the Raft addresses of the cluster's nodes, by {@linkplain
- *     io.nextval.server.consensus.raft.PeerIds peer id}
+ *     io.nextval.server.consensus.peers.PeerIds peer id}
  */
 public record NodeIntroduction(
         String id,

@@ -1,7 +1,7 @@
 package io.nextval.server.cluster.bootstrap;
 
 import io.nextval.server.config.HostPort;
-import io.nextval.server.consensus.raft.PeerClient;
+import io.nextval.server.consensus.peers.PeerClient;
 import io.nextval.server.consensus.transport.PeerPort;
 import io.nextval.server.security.tls.ServerTls;
 import io.nextval.server.threads.DaemonThreads;

@@ -2,7 +2,7 @@ package io.nextval.server.cluster.bootstrap;
 
 import io.nextval.server.cluster.directory.NodeIdentity;
 import io.nextval.server.config.StartupException;
-import io.nextval.server.consensus.raft.PeerClient;
+import io.nextval.server.consensus.peers.PeerClient;
 import io.nextval.server.consensus.raft.RaftNode;
 
 import org.slf4j.Logger;

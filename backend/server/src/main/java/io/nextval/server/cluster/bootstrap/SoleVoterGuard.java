@@ -2,8 +2,8 @@ package io.nextval.server.cluster.bootstrap;
 
 import io.nextval.server.cluster.directory.NodeIdentity;
 import io.nextval.server.config.TimingProfile;
+import io.nextval.server.consensus.peers.PeerIds;
 import io.nextval.server.consensus.raft.GroupReplica;
-import io.nextval.server.consensus.raft.PeerIds;
 import io.nextval.server.consensus.transport.NoticeSender;
 import io.nextval.server.state.GroupState;
 

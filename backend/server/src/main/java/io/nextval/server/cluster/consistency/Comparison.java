@@ -1,7 +1,7 @@
 package io.nextval.server.cluster.consistency;
 
 import io.nextval.server.cluster.consistency.Finding.Kind;
-import io.nextval.server.consensus.raft.PeerIds;
+import io.nextval.server.consensus.peers.PeerIds;
 import io.nextval.server.consensus.raft.ReplicaEvidence;
 import io.nextval.server.consensus.replication.Witness;
 

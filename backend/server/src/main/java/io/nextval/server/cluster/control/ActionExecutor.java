@@ -4,8 +4,8 @@ import io.nextval.server.cluster.health.Timing;
 import io.nextval.server.cluster.planner.Step;
 import io.nextval.server.command.BeginMoveCommand;
 import io.nextval.server.command.Task;
+import io.nextval.server.consensus.proposal.GroupUnavailableException;
 import io.nextval.server.consensus.raft.GroupLog;
-import io.nextval.server.consensus.raft.GroupUnavailableException;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.value.Answer;
 

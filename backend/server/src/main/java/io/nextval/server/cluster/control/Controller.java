@@ -15,8 +15,8 @@ import io.nextval.server.cluster.planner.Plan;
 import io.nextval.server.cluster.planner.Settings;
 import io.nextval.server.cluster.planner.Step;
 import io.nextval.server.command.Task;
-import io.nextval.server.consensus.raft.GroupUnavailableException;
-import io.nextval.server.consensus.raft.PeerIds;
+import io.nextval.server.consensus.peers.PeerIds;
+import io.nextval.server.consensus.proposal.GroupUnavailableException;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.view.MoveInfo;
 

@@ -2,8 +2,8 @@ package io.nextval.server.cluster.control;
 
 import io.nextval.server.cluster.directory.DataDirectory;
 import io.nextval.server.cluster.directory.NodeIdentity;
+import io.nextval.server.consensus.disk.Fsync;
 import io.nextval.server.consensus.raft.RaftNode;
-import io.nextval.server.consensus.replication.Fsync;
 
 import java.io.IOException;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.nextval.server.cluster.control;
 
 import io.nextval.server.cluster.health.Observation;
+import io.nextval.server.consensus.peers.GroupPeers;
 import io.nextval.server.consensus.raft.GroupLog;
-import io.nextval.server.consensus.raft.GroupPeers;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

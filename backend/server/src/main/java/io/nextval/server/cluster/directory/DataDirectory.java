@@ -1,7 +1,7 @@
 package io.nextval.server.cluster.directory;
 
 import io.nextval.server.config.StartupException;
-import io.nextval.server.consensus.replication.Fsync;
+import io.nextval.server.consensus.disk.Fsync;
 
 import org.jspecify.annotations.Nullable;
 

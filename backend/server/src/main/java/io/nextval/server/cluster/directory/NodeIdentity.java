@@ -2,7 +2,7 @@ package io.nextval.server.cluster.directory;
 
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.StartupException;
-import io.nextval.server.consensus.raft.PeerIds;
+import io.nextval.server.consensus.peers.PeerIds;
 
 import java.util.List;
 import java.util.Map;

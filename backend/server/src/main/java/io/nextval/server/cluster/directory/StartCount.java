@@ -1,7 +1,7 @@
 package io.nextval.server.cluster.directory;
 
 import io.nextval.server.command.StartNodeCommand;
-import io.nextval.server.consensus.raft.PeerClient;
+import io.nextval.server.consensus.peers.PeerClient;
 import io.nextval.server.consensus.raft.RaftNode;
 import io.nextval.server.state.view.KnownNode;
 

@@ -2,7 +2,7 @@ package io.nextval.server.cluster.directory;
 
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.StartupException;
-import io.nextval.server.consensus.replication.Fsync;
+import io.nextval.server.consensus.disk.Fsync;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.nextval.server.cluster.health;
 
-import io.nextval.server.consensus.raft.PeerIds;
+import io.nextval.server.consensus.peers.PeerIds;
 
 import java.util.Collection;
 import java.util.HashMap;

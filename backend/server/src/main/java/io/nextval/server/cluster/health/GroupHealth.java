@@ -1,7 +1,7 @@
 package io.nextval.server.cluster.health;
 
-import io.nextval.server.consensus.raft.GroupPeers;
-import io.nextval.server.consensus.raft.PeerIds;
+import io.nextval.server.consensus.peers.GroupPeers;
+import io.nextval.server.consensus.peers.PeerIds;
 import io.nextval.server.state.GroupState;
 
 import java.util.Set;

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.nextval.server.cluster.health.Heartbeat.Connectivity;
 import io.nextval.server.cluster.health.NodeHealth.Contact;
-import io.nextval.server.consensus.raft.PeerIds;
+import io.nextval.server.consensus.peers.PeerIds;
 import io.nextval.server.state.GroupState;
 
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.nextval.server.cluster.health;
 
-import io.nextval.server.consensus.raft.GroupPeers;
+import io.nextval.server.consensus.peers.GroupPeers;
 import io.nextval.server.state.GroupState;
 
 import java.util.List;

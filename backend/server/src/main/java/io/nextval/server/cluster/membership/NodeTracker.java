@@ -6,7 +6,7 @@ import io.nextval.server.cluster.directory.NodeIdentity;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.config.TimingProfile;
-import io.nextval.server.consensus.raft.PeerIds;
+import io.nextval.server.consensus.peers.PeerIds;
 import io.nextval.server.consensus.raft.RaftNode;
 import io.nextval.server.security.tls.ServerTls;
 import io.nextval.server.state.GroupState;

@@ -1,8 +1,8 @@
 package io.nextval.server.cluster.peers;
 
 import io.nextval.server.config.HostPort;
-import io.nextval.server.consensus.raft.PeerClient;
-import io.nextval.server.consensus.raft.PeerIds;
+import io.nextval.server.consensus.peers.PeerClient;
+import io.nextval.server.consensus.peers.PeerIds;
 import io.nextval.server.security.tls.ServerTls;
 
 import org.jspecify.annotations.Nullable;

@@ -9,7 +9,7 @@ import io.nextval.server.command.Command;
 import io.nextval.server.command.Feature;
 import io.nextval.server.command.RememberDropsCommand;
 import io.nextval.server.command.SetClusterVersionCommand;
-import io.nextval.server.consensus.raft.PeerIds;
+import io.nextval.server.consensus.peers.PeerIds;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.value.Slots;
 import io.nextval.server.state.view.KnownNode;

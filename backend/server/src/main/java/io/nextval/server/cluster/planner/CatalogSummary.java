@@ -4,7 +4,7 @@ import io.nextval.server.cluster.membership.GroupLayout;
 import io.nextval.server.command.Feature;
 import io.nextval.server.command.Replicas;
 import io.nextval.server.command.Task;
-import io.nextval.server.consensus.raft.PeerIds;
+import io.nextval.server.consensus.peers.PeerIds;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.SlotPlan;
 import io.nextval.server.state.view.KnownNode;

@@ -1,7 +1,7 @@
 package io.nextval.server.cluster.planner;
 
 import io.nextval.server.cluster.health.GroupHealth;
-import io.nextval.server.consensus.raft.PeerIds;
+import io.nextval.server.consensus.peers.PeerIds;
 
 import java.util.ArrayList;
 import java.util.Collections;

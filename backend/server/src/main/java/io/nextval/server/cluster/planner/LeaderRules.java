@@ -6,7 +6,7 @@ import io.nextval.server.cluster.health.Heartbeat;
 import io.nextval.server.cluster.health.Heartbeat.Connectivity;
 import io.nextval.server.cluster.health.NodeHealth;
 import io.nextval.server.command.ClusterVersion;
-import io.nextval.server.consensus.raft.PeerIds;
+import io.nextval.server.consensus.peers.PeerIds;
 import io.nextval.server.state.GroupState;
 
 import java.util.ArrayList;

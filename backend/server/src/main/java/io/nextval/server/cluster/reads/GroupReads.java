@@ -2,8 +2,8 @@ package io.nextval.server.cluster.reads;
 
 import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.command.Task;
+import io.nextval.server.consensus.proposal.GroupUnavailableException;
 import io.nextval.server.consensus.raft.GroupReplica;
-import io.nextval.server.consensus.raft.GroupUnavailableException;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.view.TaskInfo;

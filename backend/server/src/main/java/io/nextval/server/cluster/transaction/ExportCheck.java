@@ -1,6 +1,6 @@
 package io.nextval.server.cluster.transaction;
 
-import io.nextval.server.consensus.raft.GroupUnavailableException;
+import io.nextval.server.consensus.proposal.GroupUnavailableException;
 
 /** Compares the coordinator's export with the other replicas of its group. */
 public interface ExportCheck {

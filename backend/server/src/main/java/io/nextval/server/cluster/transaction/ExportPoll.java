@@ -3,8 +3,8 @@ package io.nextval.server.cluster.transaction;
 import io.nextval.server.cluster.health.Timing;
 import io.nextval.server.cluster.peers.PeerStatusExchange;
 import io.nextval.server.cluster.transaction.ExportVotes.Verdict;
+import io.nextval.server.consensus.proposal.GroupUnavailableException;
 import io.nextval.server.consensus.raft.GroupReplica;
-import io.nextval.server.consensus.raft.GroupUnavailableException;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,7 +1,7 @@
 package io.nextval.server.cluster.transaction;
 
+import io.nextval.server.consensus.proposal.GroupUnavailableException;
 import io.nextval.server.consensus.raft.GroupReplica;
-import io.nextval.server.consensus.raft.GroupUnavailableException;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.view.TaskInfo;

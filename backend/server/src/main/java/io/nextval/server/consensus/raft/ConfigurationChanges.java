@@ -1,6 +1,7 @@
 package io.nextval.server.consensus.raft;
 
 import io.nextval.server.consensus.internals.RatisInternals;
+import io.nextval.server.consensus.peers.GroupPeers;
 import io.nextval.server.consensus.replication.MemberEntries;
 
 import org.apache.ratis.protocol.RaftPeer;

@@ -1,5 +1,8 @@
 package io.nextval.server.consensus.raft;
 
+import io.nextval.server.consensus.peers.PeerRequests;
+import io.nextval.server.consensus.proposal.PendingBatch;
+import io.nextval.server.consensus.timing.LogTimes;
 import io.nextval.server.instruments.GroupMeters;
 
 import org.apache.ratis.protocol.ClientId;
@@ -18,7 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Hands the entries of a group's {@link Proposer} to Ratis, and finds their batches again when
+ * Hands the entries of a group's {@code Proposer} to Ratis, and finds their batches again when
  * Ratis appends them. Thread-safe.
  */
 final class EntrySubmitter {

@@ -1,5 +1,6 @@
 package io.nextval.server.consensus.raft;
 
+import io.nextval.server.consensus.peers.PeerIds;
 import io.nextval.server.consensus.replication.PeerRpcType;
 
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;

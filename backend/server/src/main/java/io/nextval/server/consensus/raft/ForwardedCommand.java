@@ -1,6 +1,8 @@
 package io.nextval.server.consensus.raft;
 
 import io.nextval.server.command.Command;
+import io.nextval.server.consensus.peers.PeerRequests;
+import io.nextval.server.consensus.proposal.GroupUnavailableException;
 import io.nextval.server.state.value.Answer;
 
 import org.apache.ratis.protocol.RaftClientReply;

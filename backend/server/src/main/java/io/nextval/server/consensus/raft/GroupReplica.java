@@ -5,7 +5,20 @@ import io.nextval.server.command.CheckSequencesCommand;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.Feature;
 import io.nextval.server.command.RemoveNodeCommand;
+import io.nextval.server.consensus.peers.GroupPeers;
+import io.nextval.server.consensus.peers.PeerClient;
+import io.nextval.server.consensus.peers.PeerIds;
+import io.nextval.server.consensus.peers.PeerVersions;
+import io.nextval.server.consensus.proposal.GroupUnavailableException;
+import io.nextval.server.consensus.proposal.InternalProposal;
+import io.nextval.server.consensus.proposal.LargeProposals;
+import io.nextval.server.consensus.proposal.PendingBatch;
+import io.nextval.server.consensus.proposal.Proposal;
+import io.nextval.server.consensus.proposal.Proposer;
 import io.nextval.server.consensus.replication.PeerRpcType;
+import io.nextval.server.consensus.storage.DivergenceMark;
+import io.nextval.server.consensus.storage.GroupDirectory;
+import io.nextval.server.consensus.timing.LogTimes;
 import io.nextval.server.instruments.GroupMeters;
 import io.nextval.server.security.tls.ServerTls;
 import io.nextval.server.state.GroupState;
@@ -225,7 +238,7 @@ public final class GroupReplica implements GroupLog, AutoCloseable {
 
     /**
      * Proposes one of the node's own commands, and forwards it if another node is the leader. A
-     * remote leader accepts only the commands that {@link PeerRequests} lists. The future completes
+     * remote leader accepts only the commands that {@code PeerRequests} lists. The future completes
      * on a thread that must not block. It fails with {@link GroupUnavailableException} if the
      * outcome is unknown; the command may then still be applied.
      */

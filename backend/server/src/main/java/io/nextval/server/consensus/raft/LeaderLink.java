@@ -1,6 +1,8 @@
 package io.nextval.server.consensus.raft;
 
 import io.nextval.server.command.Command;
+import io.nextval.server.consensus.peers.PeerClient;
+import io.nextval.server.consensus.proposal.GroupUnavailableException;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.threads.DaemonThreads;
 
@@ -22,7 +24,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Forwards the commands that {@link PeerRequests} lists to a group's leader. The client is opened
+ * Forwards the commands that {@code PeerRequests} lists to a group's leader. The client is opened
  * at its first use, and kept until the voters change. Thread-safe; opening the client blocks a
  * thread of this class.
  */

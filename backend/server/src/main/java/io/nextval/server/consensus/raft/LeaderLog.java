@@ -1,5 +1,7 @@
 package io.nextval.server.consensus.raft;
 
+import io.nextval.server.consensus.peers.PeerIds;
+
 import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;

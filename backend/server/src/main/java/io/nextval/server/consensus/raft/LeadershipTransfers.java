@@ -1,5 +1,7 @@
 package io.nextval.server.consensus.raft;
 
+import io.nextval.server.consensus.peers.PeerIds;
+
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftPeerId;

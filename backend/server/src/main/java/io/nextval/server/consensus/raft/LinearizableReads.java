@@ -4,6 +4,7 @@ import io.nextval.server.command.BarrierCommand;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.Command;
 import io.nextval.server.config.ServerLimits;
+import io.nextval.server.consensus.proposal.GroupUnavailableException;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.threads.DaemonThreads;

@@ -1,5 +1,10 @@
 package io.nextval.server.consensus.raft;
 
+import io.nextval.server.consensus.peers.AddressBook;
+import io.nextval.server.consensus.peers.PeerIds;
+import io.nextval.server.consensus.storage.GroupDirectory;
+import io.nextval.server.consensus.storage.InitialPeers;
+
 import org.apache.ratis.protocol.RaftGroupId;
 
 import java.io.IOException;

@@ -3,6 +3,11 @@ package io.nextval.server.consensus.raft;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.consensus.internals.MonotonicTimeouts;
+import io.nextval.server.consensus.peers.AddressBook;
+import io.nextval.server.consensus.peers.GroupPeers;
+import io.nextval.server.consensus.peers.PeerClient;
+import io.nextval.server.consensus.peers.PeerIds;
+import io.nextval.server.consensus.peers.PeerVersions;
 import io.nextval.server.consensus.replication.PeerRpcType;
 import io.nextval.server.consensus.transport.PeerPort;
 import io.nextval.server.consensus.transport.WrongNode;
@@ -370,7 +375,7 @@ public final class RaftNode implements AutoCloseable {
         return -1;
     }
 
-    /** Opens a client for the requests that {@link PeerRequests} lists. The caller closes it. */
+    /** Opens a client for the requests that {@code PeerRequests} lists. The caller closes it. */
     public PeerClient peerClient() {
         return new PeerClient(
                 replicas.isEmpty() ? RaftGroupId.randomId() : replicas.get(0).groupId(),

@@ -1,6 +1,7 @@
 package io.nextval.server.consensus.raft;
 
 import io.nextval.server.consensus.replication.PeerRpcType;
+import io.nextval.server.consensus.storage.SnapshotPolicy;
 import io.nextval.server.consensus.transport.RaftTiming;
 
 import org.apache.ratis.RaftConfigKeys;

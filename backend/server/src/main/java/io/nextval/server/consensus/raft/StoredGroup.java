@@ -3,6 +3,11 @@ package io.nextval.server.consensus.raft;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.BatchCodec;
 import io.nextval.server.config.HostPort;
+import io.nextval.server.consensus.peers.PeerIds;
+import io.nextval.server.consensus.storage.DivergenceMark;
+import io.nextval.server.consensus.storage.GroupDirectory;
+import io.nextval.server.consensus.storage.InitialPeers;
+import io.nextval.server.consensus.storage.SnapshotFiles;
 import io.nextval.server.state.GroupState;
 
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;

@@ -1,7 +1,7 @@
 package io.nextval.server.consensus.raft;
 
 import io.nextval.server.config.StartupException;
-import io.nextval.server.consensus.replication.Fsync;
+import io.nextval.server.consensus.disk.Fsync;
 
 import java.io.IOException;
 import java.io.InputStream;

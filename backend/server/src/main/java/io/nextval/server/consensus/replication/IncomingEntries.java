@@ -1,6 +1,8 @@
 package io.nextval.server.consensus.replication;
 
 import io.nextval.server.config.StartupException;
+import io.nextval.server.consensus.disk.DiskWatch;
+import io.nextval.server.consensus.disk.DurableVotes;
 import io.nextval.server.consensus.election.Candidacies;
 import io.nextval.server.consensus.election.LeaderExitDetector;
 import io.nextval.server.consensus.election.LeaderSilenceDetector;

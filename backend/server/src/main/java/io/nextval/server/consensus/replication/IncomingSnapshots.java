@@ -1,5 +1,8 @@
 package io.nextval.server.consensus.replication;
 
+import io.nextval.server.consensus.disk.DiskWatch;
+import io.nextval.server.consensus.disk.DurableVotes;
+import io.nextval.server.consensus.disk.SnapshotSpace;
 import io.nextval.server.consensus.election.Candidacies;
 import io.nextval.server.consensus.internals.RatisInternals;
 import io.nextval.server.security.tls.LogRateLimiter;

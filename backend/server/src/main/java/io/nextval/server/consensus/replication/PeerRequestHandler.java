@@ -4,6 +4,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
+import io.nextval.server.consensus.disk.DiskWatch;
+import io.nextval.server.consensus.disk.DurableVotes;
 import io.nextval.server.consensus.election.Divergence;
 import io.nextval.server.consensus.election.FailoverCandidateSelector;
 import io.nextval.server.consensus.election.LeaderExitDetector;

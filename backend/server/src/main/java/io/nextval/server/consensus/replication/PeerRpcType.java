@@ -1,5 +1,6 @@
 package io.nextval.server.consensus.replication;
 
+import io.nextval.server.consensus.disk.DiskWatch;
 import io.nextval.server.consensus.transport.PeerPort;
 import io.nextval.server.consensus.transport.WrongNode;
 import io.nextval.server.security.tls.ServerTls;

@@ -8,6 +8,8 @@ import io.netty.channel.ChannelPipeline;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.nextval.server.consensus.disk.DiskWatch;
+import io.nextval.server.consensus.disk.DurableVotes;
 import io.nextval.server.consensus.election.Candidacies;
 import io.nextval.server.consensus.election.CheckQuorum;
 import io.nextval.server.consensus.election.FailoverCandidateSelector;

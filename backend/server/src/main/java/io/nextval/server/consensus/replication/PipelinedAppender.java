@@ -1,5 +1,6 @@
 package io.nextval.server.consensus.replication;
 
+import io.nextval.server.consensus.disk.DiskWatch;
 import io.nextval.server.consensus.election.Divergence;
 import io.nextval.server.consensus.transport.PeerCall;
 import io.nextval.server.consensus.transport.PeerConnection;

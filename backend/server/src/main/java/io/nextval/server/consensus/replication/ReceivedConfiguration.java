@@ -1,5 +1,7 @@
 package io.nextval.server.consensus.replication;
 
+import io.nextval.server.consensus.disk.Fsync;
+
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;

@@ -1,5 +1,6 @@
 package io.nextval.server.consensus.replication;
 
+import io.nextval.server.consensus.disk.DiskWatch;
 import io.nextval.server.consensus.election.StepDown;
 
 import org.apache.ratis.protocol.RaftGroupId;

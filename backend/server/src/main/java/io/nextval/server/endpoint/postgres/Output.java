@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.nextval.server.config.ServerLimits;
 import io.nextval.server.endpoint.listener.UnreadReplies;
+import io.nextval.server.endpoint.postgres.protocol.ProtocolErrors;
 import io.nextval.sql.error.SqlState;
 
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,9 @@
 package io.nextval.server.endpoint.postgres;
 
 import io.netty.buffer.ByteBuf;
+import io.nextval.server.endpoint.postgres.protocol.BackendWriter;
+import io.nextval.server.endpoint.postgres.protocol.FrontendMessage;
+import io.nextval.server.endpoint.postgres.protocol.MalformedException;
 
 import org.jspecify.annotations.Nullable;
 

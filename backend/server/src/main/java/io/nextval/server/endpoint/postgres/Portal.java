@@ -2,6 +2,10 @@ package io.nextval.server.endpoint.postgres;
 
 import io.nextval.jdbc.connection.NextvalPreparedStatement;
 import io.nextval.jdbc.results.NextvalResultSet;
+import io.nextval.server.endpoint.postgres.protocol.BackendWriter;
+import io.nextval.server.endpoint.postgres.protocol.FrontendMessage;
+import io.nextval.server.endpoint.postgres.protocol.ProtocolErrors;
+import io.nextval.server.endpoint.postgres.protocol.ValueType;
 import io.nextval.sql.error.SqlState;
 import io.nextval.wire.program.NameArgument;
 

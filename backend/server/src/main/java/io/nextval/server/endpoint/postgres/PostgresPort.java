@@ -11,6 +11,7 @@ import io.nextval.server.endpoint.listener.LargeFrames;
 import io.nextval.server.endpoint.listener.ListeningPort;
 import io.nextval.server.endpoint.listener.MemoryPool;
 import io.nextval.server.endpoint.listener.UnreadReplies;
+import io.nextval.server.endpoint.postgres.protocol.FrontendDecoder;
 import io.nextval.server.instruments.Meters;
 import io.nextval.server.instruments.RefusedLogins;
 import io.nextval.server.security.auth.Authenticator;

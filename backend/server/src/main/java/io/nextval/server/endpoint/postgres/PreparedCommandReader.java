@@ -1,5 +1,7 @@
 package io.nextval.server.endpoint.postgres;
 
+import io.nextval.server.endpoint.postgres.protocol.ProtocolErrors;
+import io.nextval.server.endpoint.postgres.protocol.ValueType;
 import io.nextval.sql.error.Errors;
 import io.nextval.sql.error.SqlState;
 import io.nextval.sql.model.Identifier;

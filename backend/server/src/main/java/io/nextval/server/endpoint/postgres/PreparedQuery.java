@@ -1,6 +1,8 @@
 package io.nextval.server.endpoint.postgres;
 
 import io.nextval.client.PreparedProgram;
+import io.nextval.server.endpoint.postgres.protocol.ProtocolErrors;
+import io.nextval.server.endpoint.postgres.protocol.ValueType;
 import io.nextval.sql.error.SqlState;
 import io.nextval.wire.Program;
 import io.nextval.wire.program.ColumnSource;

@@ -3,6 +3,7 @@ package io.nextval.server.endpoint.postgres;
 import io.netty.buffer.ByteBuf;
 import io.nextval.jdbc.rows.Session;
 import io.nextval.server.config.ServerVersion;
+import io.nextval.server.endpoint.postgres.protocol.BackendWriter;
 import io.nextval.server.query.view.PgSettings;
 import io.nextval.wire.program.SessionVariable;
 

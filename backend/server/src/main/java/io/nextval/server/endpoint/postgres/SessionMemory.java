@@ -1,6 +1,8 @@
 package io.nextval.server.endpoint.postgres;
 
 import io.nextval.server.endpoint.listener.MemoryPool;
+import io.nextval.server.endpoint.postgres.protocol.FrontendMessage;
+import io.nextval.server.endpoint.postgres.protocol.ProtocolErrors;
 import io.nextval.sql.error.SqlState;
 
 import java.sql.SQLException;

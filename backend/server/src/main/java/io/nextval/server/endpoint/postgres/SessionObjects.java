@@ -1,6 +1,7 @@
 package io.nextval.server.endpoint.postgres;
 
 import io.nextval.server.config.ServerLimits;
+import io.nextval.server.endpoint.postgres.protocol.ProtocolErrors;
 import io.nextval.sql.error.SqlState;
 
 import org.jspecify.annotations.Nullable;

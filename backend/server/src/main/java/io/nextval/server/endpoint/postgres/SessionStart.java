@@ -3,6 +3,7 @@ package io.nextval.server.endpoint.postgres;
 import io.nextval.jdbc.connection.NextvalConnection;
 import io.nextval.server.endpoint.gateway.Gateway;
 import io.nextval.server.endpoint.gateway.GatewayUser;
+import io.nextval.server.endpoint.postgres.protocol.ProtocolErrors;
 import io.nextval.sql.error.SqlState;
 
 import java.sql.SQLException;

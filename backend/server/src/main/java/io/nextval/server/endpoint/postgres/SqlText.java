@@ -1,5 +1,6 @@
 package io.nextval.server.endpoint.postgres;
 
+import io.nextval.server.endpoint.postgres.protocol.ProtocolErrors;
 import io.nextval.sql.error.SqlState;
 import io.nextval.sql.text.Scanner;
 import io.nextval.sql.text.Token;

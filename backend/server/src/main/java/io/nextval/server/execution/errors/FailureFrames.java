@@ -2,7 +2,7 @@ package io.nextval.server.execution.errors;
 
 import io.nextval.server.command.ClusterVersion;
 import io.nextval.server.command.Feature;
-import io.nextval.server.consensus.raft.GroupUnavailableException;
+import io.nextval.server.consensus.proposal.GroupUnavailableException;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.text.ReplicatedTexts;
 import io.nextval.sql.error.SqlException;

@@ -5,6 +5,7 @@ import io.nextval.server.cluster.reads.GroupReads;
 import io.nextval.server.cluster.reads.NameLookup;
 import io.nextval.server.execution.context.Schemas;
 import io.nextval.server.execution.errors.FailureFrames;
+import io.nextval.server.execution.statements.reply.Outcome;
 import io.nextval.server.state.value.SequenceName;
 import io.nextval.sql.Reading;
 import io.nextval.sql.error.SqlException;

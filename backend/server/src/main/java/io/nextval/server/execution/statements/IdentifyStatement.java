@@ -3,6 +3,7 @@ package io.nextval.server.execution.statements;
 import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.cluster.reads.GroupReads;
 import io.nextval.server.execution.errors.FailureFrames;
+import io.nextval.server.execution.statements.reply.Outcome;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.value.Slots;

@@ -4,6 +4,7 @@ import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.clusterstatus.ClusterStatusCollector;
 import io.nextval.server.config.ServerLimits;
 import io.nextval.server.execution.errors.FailureFrames;
+import io.nextval.server.execution.statements.reply.QueryProgram;
 import io.nextval.server.query.CatalogQueries;
 import io.nextval.server.query.Description;
 import io.nextval.server.query.run.SessionInfo;

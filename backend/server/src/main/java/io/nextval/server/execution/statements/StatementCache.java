@@ -2,6 +2,7 @@ package io.nextval.server.execution.statements;
 
 import io.nextval.server.config.HeapPlan;
 import io.nextval.server.config.SqlCache;
+import io.nextval.server.execution.statements.ddl.UserStatements;
 import io.nextval.sql.Parser;
 import io.nextval.sql.Reading;
 import io.nextval.sql.error.SqlException;

@@ -3,7 +3,7 @@ package io.nextval.server.cluster.directory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.nextval.server.consensus.replication.Fsync;
+import io.nextval.server.consensus.disk.Fsync;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

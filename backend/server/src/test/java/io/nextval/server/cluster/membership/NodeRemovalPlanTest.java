@@ -6,8 +6,8 @@ import io.nextval.server.cluster.membership.NodeRemovalPlan.Cluster;
 import io.nextval.server.cluster.membership.NodeRemovalPlan.Group;
 import io.nextval.server.cluster.membership.NodeRemovalPlan.Possible;
 import io.nextval.server.command.NodeRecord;
-import io.nextval.server.consensus.raft.GroupPeers;
-import io.nextval.server.consensus.raft.PeerIds;
+import io.nextval.server.consensus.peers.GroupPeers;
+import io.nextval.server.consensus.peers.PeerIds;
 import io.nextval.server.state.view.KnownNode;
 
 import org.junit.jupiter.api.Test;

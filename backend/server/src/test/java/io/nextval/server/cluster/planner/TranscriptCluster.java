@@ -10,7 +10,7 @@ import io.nextval.server.command.ClusterVersion;
 import io.nextval.server.command.NodeRecord;
 import io.nextval.server.command.Replicas;
 import io.nextval.server.command.Task;
-import io.nextval.server.consensus.raft.GroupPeers;
+import io.nextval.server.consensus.peers.GroupPeers;
 import io.nextval.server.state.SlotPlan;
 import io.nextval.server.state.view.KnownNode;
 import io.nextval.server.state.view.MoveInfo;

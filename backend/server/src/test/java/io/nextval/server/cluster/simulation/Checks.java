@@ -11,7 +11,7 @@ import io.nextval.server.command.FinishTaskCommand;
 import io.nextval.server.command.ForgetNodeCommand;
 import io.nextval.server.command.NextByNameCommand;
 import io.nextval.server.command.Task;
-import io.nextval.server.consensus.raft.GroupPeers;
+import io.nextval.server.consensus.peers.GroupPeers;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Slots;

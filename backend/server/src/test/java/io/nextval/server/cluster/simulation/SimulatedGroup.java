@@ -7,8 +7,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.Command;
-import io.nextval.server.consensus.raft.GroupPeers;
-import io.nextval.server.consensus.raft.GroupUnavailableException;
+import io.nextval.server.consensus.peers.GroupPeers;
+import io.nextval.server.consensus.proposal.GroupUnavailableException;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Answers;

@@ -22,9 +22,9 @@ import io.nextval.server.command.ClusterVersion;
 import io.nextval.server.command.NodeRecord;
 import io.nextval.server.command.RecordNodeCommand;
 import io.nextval.server.command.SetBudgetCommand;
+import io.nextval.server.consensus.peers.GroupPeers;
+import io.nextval.server.consensus.peers.PeerIds;
 import io.nextval.server.consensus.raft.GroupLog;
-import io.nextval.server.consensus.raft.GroupPeers;
-import io.nextval.server.consensus.raft.PeerIds;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.view.KnownNode;
 

@@ -4,8 +4,8 @@ import io.nextval.server.cluster.health.Observation;
 import io.nextval.server.cluster.health.Timing;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.Command;
+import io.nextval.server.consensus.peers.GroupPeers;
 import io.nextval.server.consensus.raft.GroupLog;
-import io.nextval.server.consensus.raft.GroupPeers;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.value.Answer;
 

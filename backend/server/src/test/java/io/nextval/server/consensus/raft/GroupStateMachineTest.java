@@ -12,6 +12,8 @@ import io.nextval.server.command.NewSequence;
 import io.nextval.server.command.NextByNameCommand;
 import io.nextval.server.command.Target;
 import io.nextval.server.config.StartupException;
+import io.nextval.server.consensus.peers.PeerVersions;
+import io.nextval.server.consensus.storage.SnapshotFiles;
 import io.nextval.server.security.tls.ServerTls;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.TestDefinitions;

@@ -2,7 +2,7 @@ package io.nextval.server.consensus.transport;
 
 import io.netty.channel.EventLoopGroup;
 import io.nextval.server.config.HostPort;
-import io.nextval.server.consensus.replication.DiskWatch;
+import io.nextval.server.consensus.disk.DiskWatch;
 import io.nextval.server.consensus.replication.EntryCount;
 import io.nextval.server.consensus.replication.PeerRpcType;
 import io.nextval.server.security.tls.ServerTls;

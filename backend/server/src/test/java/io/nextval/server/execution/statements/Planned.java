@@ -22,7 +22,7 @@ public final class Planned {
         return program(sql, Map.of());
     }
 
-    static Program program(String sql, Map<Integer, String> names) throws SqlException {
+    public static Program program(String sql, Map<Integer, String> names) throws SqlException {
         return ProgramPlanner.plan(Parser.parse(sql), "public", names, new Schemas(SCHEMAS));
     }
 
@@ -32,7 +32,7 @@ public final class Planned {
     }
 
     /** The same in a session with this schema. */
-    static SqlException refused(String sql, String sessionSchema) {
+    public static SqlException refused(String sql, String sessionSchema) {
         return catchThrowableOfType(
                 SqlException.class,
                 () ->

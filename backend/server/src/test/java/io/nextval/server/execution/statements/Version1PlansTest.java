@@ -3,6 +3,7 @@ package io.nextval.server.execution.statements;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nextval.server.execution.statements.reply.QueryProgram;
 import io.nextval.server.state.value.Slots;
 import io.nextval.sql.Parser;
 import io.nextval.sql.error.SqlException;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nextval.server.command.CreateSchemaCommand;
+import io.nextval.server.consensus.proposal.GroupUnavailableException;
 import io.nextval.server.consensus.raft.GroupReplica;
-import io.nextval.server.consensus.raft.GroupUnavailableException;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.view.SchemaInfo;

@@ -11,6 +11,7 @@ import io.nextval.authority.TestAuthority.Issued;
 import io.nextval.server.cli.backup.StoppedRelease;
 import io.nextval.server.fixtures.Prometheus;
 import io.nextval.server.fixtures.Prometheus.Alert;
+import io.nextval.server.manual.OperatingPage;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.FaultyMachine;
 import io.nextval.testkit.NodeAddress;

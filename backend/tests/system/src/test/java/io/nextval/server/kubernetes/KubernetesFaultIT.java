@@ -3,7 +3,7 @@ package io.nextval.server.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.nextval.server.fault.OperatingPage;
+import io.nextval.server.manual.OperatingPage;
 import io.nextval.testkit.ClientProcess;
 import io.nextval.testkit.Distribution;
 import io.nextval.testkit.Leftovers;

@@ -1,7 +1,7 @@
 package io.nextval.server.cli.importing.migrations;
 
-import io.nextval.server.cli.importing.script.Dialect;
 import io.nextval.server.cli.importing.script.Dump;
+import io.nextval.server.cli.importing.script.lexer.Dialect;
 
 import org.jspecify.annotations.Nullable;
 

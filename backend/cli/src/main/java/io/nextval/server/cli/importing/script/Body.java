@@ -1,5 +1,9 @@
 package io.nextval.server.cli.importing.script;
 
+import io.nextval.server.cli.importing.script.lexer.Dialect;
+import io.nextval.server.cli.importing.script.lexer.Tokens;
+import io.nextval.server.cli.importing.script.lexer.Words;
+
 import java.io.IOException;
 import java.util.Set;
 

@@ -1,5 +1,13 @@
 package io.nextval.server.cli.importing.script;
 
+import io.nextval.server.cli.importing.script.lexer.Characters;
+import io.nextval.server.cli.importing.script.lexer.Lexer;
+import io.nextval.server.cli.importing.script.lexer.Line;
+import io.nextval.server.cli.importing.script.lexer.Spaces;
+import io.nextval.server.cli.importing.script.lexer.Tokens;
+import io.nextval.server.cli.importing.script.lexer.Unknown;
+import io.nextval.server.cli.importing.script.lexer.Words;
+
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.regex.Matcher;

@@ -1,5 +1,9 @@
 package io.nextval.server.cli.importing.script;
 
+import io.nextval.server.cli.importing.script.lexer.CopyColumn;
+import io.nextval.server.cli.importing.script.lexer.Line;
+import io.nextval.server.cli.importing.script.lexer.Unknown;
+
 import org.jspecify.annotations.Nullable;
 
 import java.math.BigInteger;

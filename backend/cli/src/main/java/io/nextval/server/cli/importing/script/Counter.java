@@ -1,5 +1,8 @@
 package io.nextval.server.cli.importing.script;
 
+import io.nextval.server.cli.importing.script.lexer.Dialect;
+import io.nextval.server.cli.importing.script.lexer.Unknown;
+
 import org.jspecify.annotations.Nullable;
 
 import java.math.BigInteger;

@@ -1,5 +1,7 @@
 package io.nextval.server.cli.importing.script;
 
+import io.nextval.server.cli.importing.script.lexer.Dialect;
+
 /**
  * Decides whether a sequence without a position in the file is unused. Some tools write positions
  * only for used sequences, and some never do.

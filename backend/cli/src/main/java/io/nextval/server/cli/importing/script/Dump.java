@@ -1,5 +1,9 @@
 package io.nextval.server.cli.importing.script;
 
+import io.nextval.server.cli.importing.script.lexer.Characters;
+import io.nextval.server.cli.importing.script.lexer.DeclaredEncoding;
+import io.nextval.server.cli.importing.script.lexer.Dialect;
+import io.nextval.server.cli.importing.script.lexer.Tokens;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.text.TextFile;
 import io.nextval.server.text.UnreadableTextException;

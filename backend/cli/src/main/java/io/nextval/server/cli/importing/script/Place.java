@@ -1,5 +1,7 @@
 package io.nextval.server.cli.importing.script;
 
+import io.nextval.server.cli.importing.script.lexer.Dialect;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;

@@ -1,5 +1,10 @@
 package io.nextval.server.cli.importing.script;
 
+import io.nextval.server.cli.importing.script.lexer.Dialect;
+import io.nextval.server.cli.importing.script.lexer.Tokens;
+import io.nextval.server.cli.importing.script.lexer.Unknown;
+import io.nextval.server.cli.importing.script.lexer.Words;
+
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;

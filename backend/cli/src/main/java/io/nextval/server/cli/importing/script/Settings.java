@@ -1,5 +1,8 @@
 package io.nextval.server.cli.importing.script;
 
+import io.nextval.server.cli.importing.script.lexer.Dialect;
+import io.nextval.server.cli.importing.script.lexer.Tokens;
+
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

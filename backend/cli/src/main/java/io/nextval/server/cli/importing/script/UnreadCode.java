@@ -1,5 +1,10 @@
 package io.nextval.server.cli.importing.script;
 
+import io.nextval.server.cli.importing.script.lexer.Dialect;
+import io.nextval.server.cli.importing.script.lexer.Line;
+import io.nextval.server.cli.importing.script.lexer.Unknown;
+import io.nextval.server.cli.importing.script.lexer.Words;
+
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 
+import io.nextval.server.cli.importing.script.lexer.Dialect;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.text.UnreadableTextException;
 

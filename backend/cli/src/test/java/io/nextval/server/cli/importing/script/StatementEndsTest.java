@@ -2,6 +2,8 @@ package io.nextval.server.cli.importing.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.server.cli.importing.script.lexer.Dialect;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -3,7 +3,7 @@ package io.nextval.server.cli.importing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import io.nextval.server.cli.importing.script.Dialect;
+import io.nextval.server.cli.importing.script.lexer.Dialect;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
 import org.junit.jupiter.api.AfterAll;

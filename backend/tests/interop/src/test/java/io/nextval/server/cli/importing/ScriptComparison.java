@@ -2,8 +2,15 @@ package io.nextval.server.cli.importing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.cli.importing.script.Dialect;
 import io.nextval.server.cli.importing.script.Dump;
+import io.nextval.server.cli.importing.script.lexer.Dialect;
+import io.nextval.server.cli.importing.source.FileSource;
+import io.nextval.server.cli.importing.source.Finding;
+import io.nextval.server.cli.importing.source.NameFilter;
+import io.nextval.server.cli.importing.source.ReadOptions;
+import io.nextval.server.cli.importing.source.Source;
+import io.nextval.server.cli.importing.source.SourceSequence;
+import io.nextval.server.cli.importing.source.Unreadable;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -3,12 +3,13 @@ package io.nextval.server.cli.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nextval.server.cli.backup.position.RateNote;
 import io.nextval.server.cli.importing.DumpLoader;
 import io.nextval.server.cli.importing.DumpScript;
 import io.nextval.server.cli.importing.ImportOptions;
 import io.nextval.server.cli.importing.Importer;
 import io.nextval.server.cli.importing.Outcome;
-import io.nextval.server.cli.importing.ReadOptions;
+import io.nextval.server.cli.importing.source.ReadOptions;
 import io.nextval.server.cluster.directory.StoppedNode;
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.command.NodeRecord;

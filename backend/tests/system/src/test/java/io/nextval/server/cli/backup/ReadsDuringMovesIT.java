@@ -3,6 +3,7 @@ package io.nextval.server.cli.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.nextval.server.cli.backup.records.PackedKey;
 import io.nextval.server.fixtures.ThreeNodes;
 import io.nextval.sql.Parser;
 import io.nextval.sql.error.SqlException;

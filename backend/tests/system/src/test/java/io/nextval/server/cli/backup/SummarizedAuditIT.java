@@ -7,9 +7,10 @@ import static java.util.Objects.requireNonNull;
 
 import io.nextval.server.cli.audit.Audit;
 import io.nextval.server.cli.audit.KeyOptions;
-import io.nextval.server.cli.documents.DocumentColumns;
-import io.nextval.server.cli.documents.DocumentSource;
-import io.nextval.server.cli.documents.DocumentSources;
+import io.nextval.server.cli.backup.live.Definitions;
+import io.nextval.server.cli.documents.source.DocumentColumns;
+import io.nextval.server.cli.documents.source.DocumentSource;
+import io.nextval.server.cli.documents.source.DocumentSources;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.monitoring.report.AuditReport;
 import io.nextval.server.monitoring.report.ReportFormat;

@@ -3,10 +3,13 @@ package io.nextval.server.cli.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.nextval.server.cli.backup.live.KeyPages;
+import io.nextval.server.cli.backup.records.ClusterWriter;
+import io.nextval.server.cli.backup.records.RecordBatches;
 import io.nextval.server.command.AccountEntry;
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.command.PackedKeys;
-import io.nextval.server.fault.OperatingPage;
+import io.nextval.server.manual.OperatingPage;
 import io.nextval.server.state.value.KeyId;
 import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.statement.AddKeys;

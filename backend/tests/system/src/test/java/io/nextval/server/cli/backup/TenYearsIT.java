@@ -8,7 +8,7 @@ import io.nextval.server.command.Command;
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.command.EndDocumentsCommand.Document;
 import io.nextval.server.config.HeapPlan;
-import io.nextval.server.consensus.raft.SnapshotPolicy;
+import io.nextval.server.consensus.storage.SnapshotPolicy;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.Invoicing;
 import io.nextval.server.state.model.History;

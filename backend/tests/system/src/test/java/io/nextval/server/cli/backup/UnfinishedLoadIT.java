@@ -6,7 +6,7 @@ import io.nextval.server.cli.importing.DumpLoader;
 import io.nextval.server.cli.importing.DumpScript;
 import io.nextval.server.cli.importing.ImportOptions;
 import io.nextval.server.cli.importing.Outcome;
-import io.nextval.server.cli.importing.ReadOptions;
+import io.nextval.server.cli.importing.source.ReadOptions;
 import io.nextval.testkit.Sql;
 
 import org.junit.jupiter.api.Tag;

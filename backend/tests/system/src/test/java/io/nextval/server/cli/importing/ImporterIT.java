@@ -2,6 +2,9 @@ package io.nextval.server.cli.importing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.server.cli.importing.source.Finding;
+import io.nextval.server.cli.importing.source.SourceSequence;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -17,7 +17,7 @@ import io.nextval.server.command.SetGroupsCommand;
 import io.nextval.server.command.SetReplicasCommand;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.StartupException;
-import io.nextval.server.consensus.raft.GroupUnavailableException;
+import io.nextval.server.consensus.proposal.GroupUnavailableException;
 import io.nextval.server.consensus.raft.RaftNode;
 import io.nextval.server.consensus.transport.PeerPort;
 import io.nextval.server.security.tls.ServerTls;

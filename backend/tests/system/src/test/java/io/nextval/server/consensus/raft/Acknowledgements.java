@@ -1,5 +1,6 @@
 package io.nextval.server.consensus.raft;
 
+import io.nextval.server.consensus.peers.PeerIds;
 import io.nextval.testkit.FileContent;
 import io.nextval.testkit.FileRecorder.Event;
 import io.nextval.testkit.NodeAddress;

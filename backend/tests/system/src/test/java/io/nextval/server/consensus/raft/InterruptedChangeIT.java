@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.nextval.server.consensus.peers.GroupPeers;
 import io.nextval.server.soak.testbed.Patience;
 
 import org.junit.jupiter.api.Tag;

@@ -1,5 +1,7 @@
 package io.nextval.server.consensus.raft;
 
+import io.nextval.server.consensus.peers.GroupPeers;
+
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftPeer;

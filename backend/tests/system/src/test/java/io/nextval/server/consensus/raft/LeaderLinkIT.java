@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import io.nextval.server.command.BarrierCommand;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.StartupException;
+import io.nextval.server.consensus.peers.PeerClient;
+import io.nextval.server.consensus.proposal.GroupUnavailableException;
 import io.nextval.server.consensus.transport.PeerPort;
 import io.nextval.server.security.tls.ServerTls;
 import io.nextval.server.state.value.Answer;

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.StartupException;
+import io.nextval.server.consensus.peers.PeerIds;
 import io.nextval.server.consensus.transport.PeerPort;
 import io.nextval.server.security.tls.ServerTls;
 

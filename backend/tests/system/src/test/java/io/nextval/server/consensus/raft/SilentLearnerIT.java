@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.server.config.HostPort;
+import io.nextval.server.consensus.peers.GroupPeers;
 import io.nextval.server.consensus.transport.PeerPort;
 import io.nextval.server.security.tls.ServerTls;
 import io.nextval.testkit.FreePorts;

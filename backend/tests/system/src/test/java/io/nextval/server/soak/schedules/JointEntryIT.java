@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.server.cluster.membership.Layout;
-import io.nextval.server.consensus.raft.GroupPeers;
+import io.nextval.server.consensus.peers.GroupPeers;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.consensus.raft.JointChange;
 import io.nextval.server.soak.schedules.LocalNode.Running;

@@ -3,7 +3,7 @@ package io.nextval.server.soak.schedules;
 import io.nextval.server.cluster.membership.GroupLayout;
 import io.nextval.server.cluster.membership.Layout;
 import io.nextval.server.config.HostPort;
-import io.nextval.server.consensus.raft.GroupPeers;
+import io.nextval.server.consensus.peers.GroupPeers;
 import io.nextval.server.consensus.raft.ReplicaEvidence;
 import io.nextval.server.consensus.raft.ReplicaLogs;
 import io.nextval.server.soak.schedules.LocalNode.Running;

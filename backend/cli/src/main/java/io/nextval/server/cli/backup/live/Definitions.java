@@ -1,0 +1,74 @@
+package io.nextval.server.cli.backup.live;
+
+import io.nextval.sql.Parser;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.QualifiedName;
+import io.nextval.sql.model.Secret;
+import io.nextval.sql.model.SequenceDefinition;
+import io.nextval.sql.statement.CreateSequence;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Objects;
+import java.util.Set;
+
+/** Reads the definition of a sequence from a cluster of any version. */
+public final class Definitions {
+    private static final Set<String> MISSING =
+            Set.of(SqlState.UNDEFINED_TABLE, SqlState.UNDEFINED_SCHEMA);
+
+    private Definitions() {}
+
+    /**
+     * All options of a sequence, with its secret if the user may read that; null if there is none
+     * of this name.
+     */
+    public static @Nullable SequenceDefinition of(Connection cluster, QualifiedName name)
+            throws SQLException {
+        try (Statement statement = cluster.createStatement();
+                ResultSet row = statement.executeQuery("SHOW CREATE SEQUENCE " + name.toSql())) {
+            row.next();
+            return withSecret(cluster, (CreateSequence) Parser.parseStored(row.getString(1)))
+                    .options()
+                    .resolve();
+        } catch (SqlException e) {
+            throw new SQLException(
+                    "the node runs a newer version than this command: " + e.getMessage(),
+                    e.sqlState(),
+                    e);
+        } catch (SQLException e) {
+            if (MISSING.contains(e.getSQLState())) {
+                return null;
+            }
+            throw e;
+        }
+    }
+
+    /** Adds the secret that views leave out, if the sequence has one and the user owns it. */
+    public static CreateSequence withSecret(Connection cluster, CreateSequence create)
+            throws SQLException {
+        if (!create.options().numbering().scrambles()) {
+            return create;
+        }
+        try (PreparedStatement query = cluster.prepareStatement("SELECT secret_of(?)")) {
+            query.setString(1, create.name().toSql());
+            try (ResultSet row = query.executeQuery()) {
+                row.next();
+                Secret secret = new Secret(Objects.requireNonNullElse(row.getString(1), ""));
+                return new CreateSequence(
+                        create.name(), false, create.options().withSecrets(secret, Secret.NONE));
+            }
+        } catch (SQLException e) {
+            if (SqlState.INSUFFICIENT_PRIVILEGE.equals(e.getSQLState())) {
+                return create;
+            }
+            throw e;
+        }
+    }
+}

@@ -1,0 +1,200 @@
+package io.nextval.server.cli.backup.position;
+
+import io.nextval.server.config.StartupException;
+import io.nextval.sql.model.QualifiedName;
+import io.nextval.sql.model.SequenceDefinition;
+
+import org.jspecify.annotations.Nullable;
+
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/**
+ * Decides how many values a sequence skips, to cover those that it issued after its last known
+ * position. Restores, recoveries and imports from Nextval all follow it. Pure.
+ *
+ * @param chosen the user's margin for all sequences; null for the default
+ * @param chosenFor the user's margins for single sequences
+ * @param lostRows whether the application's database has lost rows, so that its documents and ids
+ *     are only lower bounds
+ */
+public record MarginRule(
+        @Nullable Long chosen, Map<QualifiedName, Long> chosenFor, boolean lostRows) {
+
+    public static final MarginRule DEFAULT = new MarginRule(null, Map.of(), false);
+    public static final long VALUES_MIN = 1_000;
+
+    private static final long DISTANCE = 10_000_000;
+    private static final int SHARES_OF_RANGE = 100;
+
+    /** Allows for a load that has grown since the position was recorded. */
+    private static final int FACTOR = 10;
+
+    private static final Duration CLOCK_SKEW_MAX = Duration.ofMinutes(10);
+
+    /**
+     * What the source knows of a sequence.
+     *
+     * @param position without any margin; unused with counters
+     * @param age of the position; negative if a clock was wrong
+     * @param least the margin that the operator gave the dump
+     */
+    public record Known(
+            SequenceDefinition definition,
+            long position,
+            boolean hasKeys,
+            Rate rate,
+            Duration age,
+            long least) {}
+
+    /** The rule under which every sequence skips this many values. */
+    public static MarginRule exactly(long values) {
+        return new MarginRule(values, Map.of(), false);
+    }
+
+    /**
+     * Returns the margin of a sequence.
+     *
+     * @param hasEvidence whether documents or stored ids show its position
+     * @throws StartupException if the margin depends on an age that is negative
+     */
+    public Margin of(QualifiedName name, Known known, boolean hasEvidence) {
+        boolean isProven = hasEvidence && !lostRows;
+        Long given = given(name);
+        if (given != null) {
+            Margin estimate = byRate(known);
+            boolean isInUse = hasEvidence || !known.rate().equals(Rate.NONE);
+            return new Margin(
+                    given,
+                    Margin.Basis.CHOICE,
+                    estimate.calculation(),
+                    !isProven && isInUse && given < estimate.values());
+        } else if (isProven) {
+            return Margin.NONE;
+        }
+        requireKnownAge(known.age());
+        return byDefault(known);
+    }
+
+    /** The margin of the counters for which the documents of a sequence are no evidence. */
+    public long withoutEvidence(QualifiedName name, Known known) {
+        Long given = given(name);
+        return given != null ? given : byDefault(known).values();
+    }
+
+    private @Nullable Long given(QualifiedName name) {
+        return chosenFor.containsKey(name) ? chosenFor.get(name) : chosen;
+    }
+
+    /** The margin of a sequence without evidence, if the user has chosen none. */
+    public static Margin byDefault(Known known) {
+        SequenceDefinition definition = known.definition();
+        Margin estimate = byRate(known);
+        // People read the numbers of any other sequence, and would notice a large gap.
+        boolean isPlain =
+                !definition.accounts() && !known.hasKeys() && definition.numbering().isNone();
+        long distance = isPlain ? Math.min(fullDistance(definition), shareOfRange(known)) : 0;
+        if (distance <= estimate.values()) {
+            return estimate;
+        }
+        return new Margin(
+                distance,
+                Margin.Basis.DISTANCE,
+                "a distance of ten million, or a hundredth of the remaining range",
+                isNarrow(definition, distance));
+    }
+
+    private static Margin byRate(Known known) {
+        Estimate estimate = estimate(known.rate(), known.age(), known.least());
+        return new Margin(
+                estimate.values(),
+                Margin.Basis.RATE,
+                estimate.calculation(),
+                isNarrow(known.definition(), estimate.values()));
+    }
+
+    /** How many values a sequence may have issued at its rate, and how that was derived. */
+    public record Estimate(long values, String calculation) {}
+
+    /** Returns the part of the default that follows from the rate; see {@link Known}. */
+    public static Estimate estimate(Rate rate, Duration age, long leastOfDump) {
+        double perHour = Math.max((double) rate.lastHour(), rate.lastDay() / 24.0);
+        double hours = Math.max(0, age.toSeconds()) / 3_600.0;
+        long projected = (long) Math.ceil(FACTOR * perHour * hours);
+        long least = Math.max(VALUES_MIN, leastOfDump);
+        long values = Math.max(least, Math.max(rate.lastHour(), projected));
+        return new Estimate(
+                values,
+                String.format(
+                        Locale.ROOT,
+                        "the greatest of %,d; %,d in the last known hour; and %d * %,.1f per hour * %,.2f hours = %,d",
+                        least,
+                        rate.lastHour(),
+                        FACTOR,
+                        perHour,
+                        hours,
+                        projected));
+    }
+
+    private static boolean isNarrow(SequenceDefinition definition, long values) {
+        return !definition.cycle() && values < fullDistance(definition);
+    }
+
+    /** A margin counts whole increments, so that a sequence keeps its residue. */
+    private static long fullDistance(SequenceDefinition definition) {
+        return Math.abs((DISTANCE - 1) / definition.increment()) + 1;
+    }
+
+    /** A sequence with CYCLE always has its whole range ahead. */
+    private static long shareOfRange(Known known) {
+        SequenceDefinition definition = known.definition();
+        boolean ascends = definition.increment() > 0;
+        long first = ascends ? definition.minValue() : definition.maxValue();
+        long last = ascends ? definition.maxValue() : definition.minValue();
+        return BigInteger.valueOf(last)
+                .subtract(BigInteger.valueOf(definition.cycle() ? first : known.position()))
+                .divide(BigInteger.valueOf(definition.increment()))
+                .divide(BigInteger.valueOf(SHARES_OF_RANGE))
+                .longValueExact();
+    }
+
+    /** Refuses a position that is dated in the future, because it may be of any age. */
+    public static void requireKnownAge(Duration age) {
+        if (age.negated().compareTo(CLOCK_SKEW_MAX) > 0) {
+            throw new StartupException(
+                    StartupException.EXIT_FAILURE,
+                    String.format(
+                            Locale.ROOT,
+                            "nothing was written: the dump or log is dated %,d h %d min in the future, so its age and the margin are unknown. Correct this machine's clock if it is wrong. Otherwise look for a newer backup with an earlier date, or set --margin to more than any sequence has issued since",
+                            age.negated().toHours(),
+                            age.negated().toMinutesPart()));
+        }
+    }
+
+    /**
+     * Refuses a margin for a sequence that does not exist.
+     *
+     * @param place where the sequences come from, such as "the dump"
+     */
+    public void requireKnown(Predicate<QualifiedName> exists, String place) {
+        for (QualifiedName name : chosenFor.keySet()) {
+            if (!exists.test(name)) {
+                throw new StartupException(
+                        StartupException.EXIT_USAGE,
+                        "bad value for --margin: "
+                                + place
+                                + " has no sequence "
+                                + name.toSql()
+                                + "; correct the name");
+            }
+        }
+    }
+
+    /** Completes the reason that the accounts record for a margin. */
+    public String reason(String margin) {
+        return lostRows ? margin + "; the database has lost rows" : margin;
+    }
+}

@@ -1,0 +1,55 @@
+package io.nextval.server.cli.backup.records;
+
+import io.nextval.server.command.AccountBatch;
+import io.nextval.server.command.AccountEntry;
+import io.nextval.server.command.CounterChoice;
+import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.QualifiedName;
+import io.nextval.sql.statement.Statement;
+
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLWarning;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Writes records to a running cluster, for a restore, an import or a reconciliation.
+ *
+ * @param forgotten receives the cluster's warning that it has not kept all of a record
+ */
+public record ClusterWriter(Connection cluster, Consumer<String> forgotten) implements RecordSink {
+    /** What releases up to 0.4.0 say about a summary. */
+    private static final String UNKNOWN_KIND =
+            "not the accounts of a dump: an unknown kind of account";
+
+    public ClusterWriter(Connection cluster) {
+        this(cluster, warning -> {});
+    }
+
+    @Override
+    public void take(Statement record) throws SQLException {
+        try (java.sql.Statement statement = cluster.createStatement()) {
+            statement.execute(record.toSql());
+            SQLWarning warning = statement.getWarnings();
+            if (warning != null && SqlState.RECORDS_FORGOTTEN.equals(warning.getSQLState())) {
+                forgotten.accept(String.valueOf(warning.getMessage()));
+            }
+        } catch (SQLException e) {
+            if (String.valueOf(e.getMessage()).contains(UNKNOWN_KIND)) {
+                throw new SQLException(
+                        "the accounts have summaries, which releases before 0.5.0 cannot store; upgrade all nodes of the cluster, then run the command again",
+                        SqlState.FEATURE_NOT_SUPPORTED,
+                        e);
+            }
+            throw e;
+        }
+    }
+
+    /** Throws if the cluster would refuse these accounts, and changes nothing. */
+    public void check(QualifiedName name, CounterChoice counter, List<AccountEntry> entries)
+            throws SQLException, IOException {
+        takeAll(RecordBatches.accounts(name, new AccountBatch(true, counter, entries)));
+    }
+}

@@ -1,0 +1,127 @@
+package io.nextval.server.cli.documents.source;
+
+import io.nextval.numbering.inferred.SqlHistory;
+import io.nextval.numbering.inferred.TableHistory.Origin;
+import io.nextval.numbering.sql.SqlTable;
+import io.nextval.numbering.sql.columns.TableDescription;
+import io.nextval.numbering.sql.database.Connections;
+import io.nextval.numbering.sql.database.Connections.Work;
+import io.nextval.numbering.sql.database.QuestionMarks;
+import io.nextval.server.cli.tables.InvoiceTable;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+
+/**
+ * A table that is numbered after the commit, as a source of documents. Each row of the sequence
+ * that has a number is one document. It uses the reader of the driver's numbering, so ids, keys,
+ * series and dates are exactly those that the accounts have. One thread.
+ */
+public final class DescribedTable implements DocumentSource {
+    private final InvoiceTable table;
+    private String query = "";
+
+    /** The sequence's TIME ZONE, from the first read on; null if it has none. */
+    private @Nullable ZoneId zone;
+
+    public DescribedTable(InvoiceTable table) {
+        this.table = table;
+    }
+
+    public InvoiceTable table() {
+        return table;
+    }
+
+    @Override
+    public String name() {
+        return table.toString();
+    }
+
+    public boolean hasKeyColumn() {
+        return table.columns().key() != null;
+    }
+
+    /** Returns the one statement that has read the rows. */
+    public String query() {
+        return query;
+    }
+
+    @Override
+    public void readInto(DocumentTable into) throws IOException {
+        String name = into.definition().numbering().zone();
+        zone = name.isEmpty() ? null : ZoneId.of(name);
+        UnnumberedRows unnumbered = into.describeAs(this);
+        Query.run(
+                table.database(),
+                connection -> {
+                    SqlTable rows = open(connection);
+                    DescribedRows reader = new DescribedRows(rows, into, unnumbered);
+                    query = reader.query();
+                    return new Query.Reading(query, reader::read);
+                });
+    }
+
+    /** Passes on the id of each final row that has no number at this moment. */
+    public void readWaitingIds(Consumer<String> to) throws IOException {
+        Query.run(
+                table.database(),
+                connection -> {
+                    TableDescription columns = open(connection).description();
+                    return new Query.Reading(
+                            QuestionMarks.unescaped(
+                                    "SELECT %s FROM %s WHERE %s AND %s"
+                                            .formatted(
+                                                    columns.id().sql(),
+                                                    columns.table(),
+                                                    columns.lacksNumber(),
+                                                    columns.isFinal())),
+                            rows -> {
+                                while (rows.next()) {
+                                    to.accept(
+                                            Objects.toString(
+                                                    columns.id().type().read(rows, 1), ""));
+                                }
+                            });
+                });
+    }
+
+    private SqlTable open(Connection connection) throws SQLException {
+        Connections connections = lent(connection);
+        SqlTable rows = new SqlTable(connections, table.describe(connections), sequence -> "");
+        rows.useZone(zone);
+        return rows;
+    }
+
+    /**
+     * Returns the names that the numbering gives this table while it has no numbers; null if the
+     * database refuses the locking read that this needs, as a standby or a read-only user does.
+     */
+    @Nullable Origin origin() throws IOException {
+        try (Connection connection = table.database().connect()) {
+            return new SqlHistory(open(connection)).origin();
+        } catch (SQLException e) {
+            return null;
+        }
+    }
+
+    /** Returns the names that the keys of its rows may have, if no account shows one. */
+    public List<String> possibleNames() throws IOException {
+        return TableKeys.freshNames(this);
+    }
+
+    private static Connections lent(Connection connection) {
+        return new Connections() {
+            @Override
+            public <T> T lend(Work<T> work) throws SQLException {
+                return work.with(connection);
+            }
+        };
+    }
+}

@@ -1,0 +1,54 @@
+package io.nextval.server.cli.documents.source;
+
+import io.nextval.server.cli.documents.cells.States;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How the user has described the rows. Each column is a header, a position from 1, or null for the
+ * usual header.
+ *
+ * @param verbatim whether keys and series keep their padding and their capitals
+ * @param lineItems whether rows that repeat a number may be line items without evidence of that
+ * @param zone gives timestamps their day if the sequence has no TIME ZONE; empty for none
+ */
+public record DocumentColumns(
+        @Nullable String key,
+        @Nullable String number,
+        @Nullable String code,
+        @Nullable String series,
+        @Nullable String date,
+        @Nullable String state,
+        @Nullable String reason,
+        States states,
+        boolean verbatim,
+        boolean lineItems,
+        String zone) {
+    public DocumentColumns(
+            @Nullable String key,
+            @Nullable String number,
+            @Nullable String code,
+            @Nullable String series,
+            @Nullable String date,
+            @Nullable String state,
+            @Nullable String reason,
+            States states,
+            boolean verbatim,
+            boolean lineItems) {
+        this(key, number, code, series, date, state, reason, states, verbatim, lineItems, "");
+    }
+
+    DocumentColumns inZone(String id) {
+        return new DocumentColumns(
+                key, number, code, series, date, state, reason, states, verbatim, lineItems, id);
+    }
+
+    public static final DocumentColumns USUAL =
+            new DocumentColumns(
+                    null, null, null, null, null, null, null, States.USUAL, false, false);
+
+    /** The options for exports do not apply to a described table, and its cells are exact. */
+    static final DocumentColumns OF_TABLE =
+            new DocumentColumns(
+                    null, null, null, null, null, null, null, States.USUAL, true, false);
+}

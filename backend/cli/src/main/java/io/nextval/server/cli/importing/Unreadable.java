@@ -1,8 +1,0 @@
-package io.nextval.server.cli.importing;
-
-/**
- * A sequence whose position could not be read.
- *
- * @param reason the cause, with the remedy if one is known
- */
-record Unreadable(String source, String name, String reason) implements Finding {}

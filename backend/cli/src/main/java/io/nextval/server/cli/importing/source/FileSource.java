@@ -1,0 +1,170 @@
+package io.nextval.server.cli.importing.source;
+
+import io.nextval.server.cli.importing.script.Dump;
+import io.nextval.server.cli.importing.script.Found;
+import io.nextval.server.cli.importing.script.lexer.Dialect;
+import io.nextval.server.config.StartupException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeSet;
+
+/** Reads sequences from a dump, and names them as an import from the live database would. */
+public final class FileSource {
+    /** The reader represents bytes that it cannot decode as characters in this range. */
+    private static final char FIRST_BYTE = '\uDC80';
+
+    private static final char LAST_BYTE = '\uDCFF';
+
+    private final Dump dump;
+    private final ReadOptions options;
+    private final Map<String, IdRange> ranges = new HashMap<>();
+
+    public FileSource(Dump dump, ReadOptions options) {
+        this.dump = dump;
+        this.options = options;
+    }
+
+    /** Reads the given schemas, or all of the file's schemas if the list is empty. */
+    public List<Finding> read(List<String> schemas) {
+        for (String schema : schemas) {
+            if (dump.found().stream().noneMatch(found -> isIn(found, schema))) {
+                TreeSet<String> known = new TreeSet<>();
+                dump.found().stream()
+                        .filter(found -> !found.isUnreadPart())
+                        .forEach(found -> known.add(found.schema()));
+                throw new StartupException(
+                        StartupException.EXIT_USAGE,
+                        "the file has no sequences in a schema '"
+                                + schema
+                                + "'; it has sequences in "
+                                + String.join(", ", known));
+            }
+        }
+        List<Finding> findings = new ArrayList<>();
+        for (Found found : dump.found()) {
+            String name = name(found);
+            boolean in = schemas.isEmpty() || schemas.stream().anyMatch(s -> isIn(found, s));
+            if (found.isUnreadPart()) {
+                findings.add(new Unreadable("other sequences of the file", "?", found.doubt()));
+            } else if (in && options.wanted().test(name)) {
+                findings.add(finding(found, source(found), name));
+                BigInteger least = found.least();
+                BigInteger greatest = found.greatest();
+                if (least != null && greatest != null) {
+                    ranges.put(source(found), new IdRange(least, greatest));
+                }
+            }
+        }
+        return findings;
+    }
+
+    /** The range of the ids in the file's data for a finding; null if it has none. */
+    public @Nullable IdRange range(Finding finding) {
+        return ranges.get(finding.source());
+    }
+
+    private static boolean isIn(Found found, String schema) {
+        return schema.equalsIgnoreCase(found.schema())
+                || schema.equalsIgnoreCase(found.database() + "." + found.schema());
+    }
+
+    private static String source(Found found) {
+        StringBuilder source = new StringBuilder(found.column() == null ? "sequence " : "column ");
+        for (String part : List.of(found.database(), found.schema())) {
+            source.append(part).append(part.isEmpty() ? "" : ".");
+        }
+        source.append(found.object());
+        return found.column() == null ? source.toString() : source + "." + found.column();
+    }
+
+    private String name(Found found) {
+        String column = found.column();
+        return column == null
+                ? fold(found.object())
+                : options.columnName(fold(found.object()), fold(column));
+    }
+
+    private String fold(String name) {
+        return switch (dump.dialect()) {
+            case POSTGRESQL, STANDARD -> name;
+            case MYSQL, SQL_SERVER -> Folding.AS_WRITTEN_THERE.fold(name);
+            case ORACLE, DB2, H2 -> Folding.UPPER_CASE_THERE.fold(name);
+        };
+    }
+
+    private Finding finding(Found found, String source, String name) {
+        if (name.chars().anyMatch(c -> c >= FIRST_BYTE && c <= LAST_BYTE)) {
+            String readable = name.replaceAll("[\uDC80-\uDCFF]", "?");
+            return new Unreadable(
+                    source.replaceAll("[\uDC80-\uDCFF]", "?"),
+                    readable,
+                    "the name is not in UTF-8; use --encoding, such as windows-1252 for Latin-1");
+        }
+        if (isAmbiguous(found)) {
+            return new Unreadable(
+                    source,
+                    name,
+                    "the dialect of the file is unknown, so the name in the cluster may"
+                            + " be "
+                            + name.toLowerCase(Locale.ROOT)
+                            + "; specify --dialect");
+        }
+        BigInteger next = found.next();
+        if (next == null) {
+            return new Unreadable(source, name, found.doubt());
+        }
+        try {
+            SourceSequence sequence =
+                    new SourceSequence(
+                            source,
+                            name,
+                            found.type(),
+                            found.increment(),
+                            found.minimum(),
+                            found.maximum(),
+                            found.cycle(),
+                            found.start(),
+                            last(found, next),
+                            next,
+                            found.doubt());
+            boolean compares = options.compareColumns() || !found.said();
+            @Nullable BigInteger extreme = sequence.ascending() ? found.greatest() : found.least();
+            return compares && extreme != null
+                    ? sequence.beyond(new BigDecimal(extreme))
+                    : sequence;
+        } catch (IllegalArgumentException e) {
+            return new Unreadable(source, name, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /**
+     * The last value as a live database reports it. Only PostgreSQL records whether the value
+     * before the next one was issued.
+     */
+    private @Nullable BigInteger last(Found found, BigInteger next) {
+        boolean fresh = next.equals(found.start());
+        return found.last() != null || fresh || dump.dialect() == Dialect.POSTGRESQL
+                ? found.last()
+                : next.subtract(found.increment());
+    }
+
+    /**
+     * Whether the name is quoted and in upper case, so that its folding depends on the unknown
+     * dialect.
+     */
+    private boolean isAmbiguous(Found found) {
+        String name = found.object();
+        return dump.dialect() == Dialect.STANDARD
+                && found.quoted()
+                && name.equals(name.toUpperCase(Locale.ROOT))
+                && !name.equals(name.toLowerCase(Locale.ROOT));
+    }
+}

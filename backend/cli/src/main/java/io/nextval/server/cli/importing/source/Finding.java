@@ -1,0 +1,12 @@
+package io.nextval.server.cli.importing.source;
+
+/** A sequence or auto-increment column of the source, or a failure to read one. */
+public sealed interface Finding permits SourceSequence, Unreadable {
+    /**
+     * Its description in the source: {@code sequence shop.orders}, {@code column shop.orders.id}.
+     */
+    String source();
+
+    /** Its name in the cluster. */
+    String name();
+}

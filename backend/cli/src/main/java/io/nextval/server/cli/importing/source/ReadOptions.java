@@ -1,0 +1,20 @@
+package io.nextval.server.cli.importing.source;
+
+import java.util.function.Predicate;
+
+/**
+ * Selects what to read from a source.
+ *
+ * @param wanted selects sequences by their name in the cluster; the others are not read
+ * @param columnNames the name template for an auto-increment column without a sequence, with {@code
+ *     {table}} and {@code {column}}
+ * @param compareColumns whether to advance a sequence past the values in its column
+ */
+public record ReadOptions(Predicate<String> wanted, String columnNames, boolean compareColumns) {
+    /** PostgreSQL's name for the sequence of a serial or identity column. */
+    public static final String COLUMN_NAMES = "{table}_{column}_seq";
+
+    String columnName(String table, String column) {
+        return columnNames.replace("{table}", table).replace("{column}", column);
+    }
+}

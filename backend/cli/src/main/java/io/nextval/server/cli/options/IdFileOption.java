@@ -1,0 +1,30 @@
+package io.nextval.server.cli.options;
+
+import io.nextval.server.cli.ids.IdColumns;
+import io.nextval.server.cli.tables.TableSettings;
+
+import picocli.CommandLine.Option;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A picocli mixin with the files that name the id columns of sequences. */
+public final class IdFileOption {
+    @Option(
+            names = "--id-file",
+            paramLabel = "FILE",
+            description =
+                    "File that names the columns with the ids of sequences, which then continue just past"
+                            + " those ids; see docs/reference/id-file.md. Can be repeated.")
+    private List<Path> files = new ArrayList<>();
+
+    public boolean isGiven() {
+        return !files.isEmpty();
+    }
+
+    /** Reads the files. A sequence's name without a schema is in {@code public}. */
+    public IdColumns read(TableSettings.Login login) {
+        return IdColumns.read(files, "public", login);
+    }
+}
