@@ -61,8 +61,10 @@
  *
  * <p>The packages, of which each uses only those before it: {@code internals} reaches the
  * non-public members of Ratis, {@code transport} connects the nodes, {@code election} decides votes
- * and detects lost leaders, {@code replication} copies the log, and {@code raft} offers the groups
- * to the rest of the server.
+ * and detects lost leaders, {@code disk} makes writes durable and watches the disk, {@code
+ * replication} copies the log, {@code storage} keeps a group's files, {@code peers} names and calls
+ * the other nodes, {@code timing} measures log entries, {@code proposal} batches commands into
+ * entries, and {@code raft} offers the groups to the rest of the server.
  */
 @NullMarked
 package io.nextval.server.consensus;

@@ -1,6 +1,7 @@
 /**
- * The documents of an application, from CSV or a query, and their comparison with the keys and
- * accounts of a sequence.
+ * An application's documents, and the rules that all commands share for them: which rows repeat a
+ * number, which are older than the accounts, and which doubts a user may accept. {@code source}
+ * reads documents, and {@code merge} adds them to the records of a sequence.
  */
 @NullMarked
 package io.nextval.server.cli.documents;

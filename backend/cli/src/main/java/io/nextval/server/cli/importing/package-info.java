@@ -1,7 +1,7 @@
 /**
- * Implements {@code nextval import}. A {@link SourceCatalog} for each database vendor lists the
- * sequences and their positions, {@link TargetCluster} runs the statements on the cluster, and
- * {@link Importer} creates or advances each sequence. Single-threaded.
+ * Implements {@code nextval import}. The {@code source} package reads the sequences and their
+ * positions, {@link TargetCluster} runs the statements on the cluster, and {@link Importer} creates
+ * or advances each sequence. Single-threaded.
  *
  * <p><b>An import never moves a sequence backward</b>, even while clients use both sides. The
  * target value depends only on the source: its next value plus the margin times the increment. A

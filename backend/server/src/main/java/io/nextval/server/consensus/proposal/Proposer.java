@@ -61,7 +61,7 @@ public final class Proposer implements AutoCloseable {
     static final long BUSY_NANOS = 25_000_000;
 
     /** Hands an encoded entry to the log. May block; must settle the batch if it cannot. */
-    interface Log {
+    public interface Log {
         void append(byte[] entry, PendingBatch batch);
     }
 

@@ -1,4 +1,8 @@
-/** Turns each kind of SQL statement into a compiled plan, a log command or a query. */
+/**
+ * Turns each kind of SQL statement into a compiled plan, a log command or a query. {@code
+ * StatementRouter} parses a statement, and passes it to {@code select}, {@code ddl} or the query
+ * engine.
+ */
 @NullMarked
 package io.nextval.server.execution.statements;
 

@@ -51,7 +51,7 @@ public final class ComputedNames {
     private static final Calculator.Leaves<RuntimeException> NO_VALUES = leaf -> leaf;
 
     /** Compiles a statement that has no computed names. */
-    interface Planner {
+    public interface Planner {
         Program plan(Statement statement) throws SqlException;
     }
 

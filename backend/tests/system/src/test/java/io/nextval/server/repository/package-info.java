@@ -1,0 +1,5 @@
+/** Checks of the repository itself: the tiers of CI, its scripts, and the planted bugs. */
+@NullMarked
+package io.nextval.server.repository;
+
+import org.jspecify.annotations.NullMarked;
