@@ -119,6 +119,11 @@ public final class ControlRequestHandler implements UnaryOperator<String> {
             if (!older.isEmpty()) {
                 return LATER + " it admits no node while " + ClusterVersion.describe(older);
             }
+            // The nodes learn new addresses only once the slots exist. The bootstrap would wait
+            // for ever for the heartbeat of a node that was admitted earlier.
+            if (groups.get(0).state().slots().isEmpty()) {
+                return LATER + " it is new, and has not assigned its slots yet";
+            }
             int needed = groups.get(0).state().clusterVersion();
             if (needed >= ClusterVersion.V0_3) {
                 int version = versionOf(command.node());
