@@ -25,6 +25,11 @@ final class Backoff {
         return true;
     }
 
+    /** Returns how often it has paused. */
+    int failures() {
+        return failures;
+    }
+
     private void park(long nanos) {
         boolean interrupted = false;
         long until = System.nanoTime() + nanos;

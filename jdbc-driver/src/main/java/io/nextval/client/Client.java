@@ -91,7 +91,7 @@ public final class Client {
         }
         Frame reply = askAnyNode(new Compile(schema, sql, names), deadline);
         if (!(reply instanceof Program program)) {
-            throw RetryingCall.failure(reply);
+            throw ClientException.of(reply);
         }
         List<SequenceHandle> handles = new ArrayList<>();
         for (SequenceRef sequence : program.sequences()) {
@@ -173,7 +173,7 @@ public final class Client {
         if (reply instanceof Result result) {
             return result;
         }
-        throw RetryingCall.failure(reply);
+        throw ClientException.of(reply);
     }
 
     /**
@@ -204,7 +204,7 @@ public final class Client {
             createEachFromNanos = System.nanoTime() + OLDER_NANOS;
             return 0;
         }
-        throw RetryingCall.failure(reply);
+        throw ClientException.of(reply);
     }
 
     private static String timeZone(ZoneId zone) {
@@ -292,7 +292,7 @@ public final class Client {
             return new SetOutcome(SequenceIdentity.UNKNOWN, result.notices());
         }
         if (!(reply instanceof Granted granted)) {
-            throw RetryingCall.failure(reply);
+            throw ClientException.of(reply);
         }
         sequence.learn(granted.sequenceId());
         return new SetOutcome(granted.sequenceId(), granted.notices());
@@ -304,7 +304,7 @@ public final class Client {
         try {
             Frame reply = askAnyNode(new Ping(), Deadline.after(timeoutNanos));
             if (!(reply instanceof Pong)) {
-                throw RetryingCall.failure(reply);
+                throw ClientException.of(reply);
             }
             found = true;
         } finally {

@@ -1,6 +1,7 @@
 package io.nextval.client;
 
 import io.nextval.wire.Failure;
+import io.nextval.wire.Frame;
 import io.nextval.wire.Retry;
 
 /** The failure of a call: its SQLSTATE, its message, and whether a retry is safe. */
@@ -158,6 +159,14 @@ public final class ClientException extends Exception {
     /** 1-based character offset into the SQL text, 0 for none. */
     public int position() {
         return position;
+    }
+
+    /** Converts a failure or an unexpected response to an exception. */
+    static ClientException of(Frame answer) {
+        return answer instanceof Failure failure
+                ? new ClientException(failure)
+                : new ClientException(
+                        "08P01", Retry.UNKNOWN, "a server answered with an unexpected " + answer);
     }
 
     static ClientException internal(Throwable bug) {

@@ -47,6 +47,9 @@ public final class ClientLimits {
     /** Places for queries, and as many for compilations and pings. One text gets half. */
     static final int READS_MAX = 512;
 
+    /** The interval between the retries of all calls for a group that gives no response. */
+    static final long RETRY_INTERVAL_NANOS = 20_000_000L;
+
     /** How long a client outlives its last connection. */
     static final int LINGER_MILLIS = 1_000;
 

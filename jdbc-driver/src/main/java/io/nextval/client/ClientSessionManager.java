@@ -120,6 +120,6 @@ final class ClientSessionManager {
             sessions.add(new ClientSession(registered.registration()));
             return true;
         }
-        throw RetryingCall.failure(reply);
+        throw ClientException.of(reply);
     }
 }

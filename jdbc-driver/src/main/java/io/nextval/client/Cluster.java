@@ -54,6 +54,7 @@ final class Cluster {
     private final long connectingPatienceNanos;
     private final Discovery discovery;
     private final CircuitBreaker breaker = new CircuitBreaker(this, null);
+    private final RetryQueue retries = new RetryQueue(ClientLimits.RETRY_INTERVAL_NANOS);
     private final ConcurrentHashMap<String, Node> nodes = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<Integer, GroupRoute> groups = new ConcurrentHashMap<>();
     private final AtomicReference<@Nullable UUID> clusterId = new AtomicReference<>();
@@ -90,6 +91,25 @@ final class Cluster {
     /** Returns the breaker that opens when no node responds. Each group also has its own. */
     CircuitBreaker breaker() {
         return breaker;
+    }
+
+    /** Returns the queue of a group's retries, or that of the calls that any node can serve. */
+    RetryQueue retries(@Nullable GroupRoute group) {
+        return group == null ? retries : group.retries();
+    }
+
+    /** Returns why calls for this group, or for any node, must fail immediately; else null. */
+    @Nullable String outage(@Nullable GroupRoute group) {
+        String ofCluster = breaker.outage();
+        return ofCluster != null || group == null ? ofCluster : group.breaker().outage();
+    }
+
+    /** Makes the circuit breakers probe the cluster, and the group if there is one. */
+    void suspect(@Nullable GroupRoute group) {
+        breaker.suspect();
+        if (group != null) {
+            group.breaker().suspect();
+        }
     }
 
     Discovery discovery() {

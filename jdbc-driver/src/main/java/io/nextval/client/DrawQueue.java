@@ -305,7 +305,7 @@ final class DrawQueue implements Combiner.Call {
             requeue(0, wakes);
             return;
         } else if (granted == null || granted.count() < 1) {
-            fail(RetryingCall.failure(reply), wakes);
+            fail(ClientException.of(reply), wakes);
             return;
         }
         sequence.drew(granted.sequenceId());

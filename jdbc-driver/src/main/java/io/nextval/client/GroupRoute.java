@@ -11,6 +11,7 @@ final class GroupRoute {
     private final CircuitBreaker breaker;
     private final Combiner combiner;
     private final CallWindow window;
+    private final RetryQueue retries = new RetryQueue(ClientLimits.RETRY_INTERVAL_NANOS);
     private volatile List<Node> members = List.of();
     private volatile @Nullable Node leader;
 
@@ -44,6 +45,10 @@ final class GroupRoute {
 
     CircuitBreaker breaker() {
         return breaker;
+    }
+
+    RetryQueue retries() {
+        return retries;
     }
 
     List<Node> members() {

@@ -109,6 +109,6 @@ public final class IdentityLookup {
             asksFromNanos = System.nanoTime() + OLDER_NANOS;
             return null;
         }
-        throw RetryingCall.failure(reply);
+        throw ClientException.of(reply);
     }
 }

@@ -314,7 +314,7 @@ public final class KeyCall {
                     ? result
                     : new Result(prepared.columns(), result.rows(), -1, result.notices());
         }
-        ClientException failure = RetryingCall.failure(reply);
+        ClientException failure = ClientException.of(reply);
         boolean definite = DEFINITE_CLASSES.stream().anyMatch(failure.sqlState()::startsWith);
         throw isInDoubt() && !definite ? retryFailed(failure) : failure;
     }

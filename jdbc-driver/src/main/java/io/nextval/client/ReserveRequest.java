@@ -40,7 +40,7 @@ record ReserveRequest(SequenceHandle sequence, long count) implements WriteReque
             BlockServer server = sequence.cluster().server(call.answeredBy());
             return new Reservation(reserved, begunNanos, begunMillis, restores, server);
         }
-        throw RetryingCall.failure(reply);
+        throw ClientException.of(reply);
     }
 
     @Override

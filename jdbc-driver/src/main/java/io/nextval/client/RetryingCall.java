@@ -40,6 +40,8 @@ import java.io.IOException;
  * <p>If the call cannot connect to its group's leader, or to any of its voters, it asks for a
  * {@link Detour} and keeps retrying until the node has a link.
  *
+ * <p>After its first few retries, the call waits for its turn in a {@link RetryQueue}.
+ *
  * <p>While a {@link CircuitBreaker} of the call is open, the call withdraws its attempt and throws.
  * As after any exception, a caller whose request changes state must check {@link #outcomeUnknown}.
  */
@@ -56,15 +58,15 @@ final class RetryingCall {
     private static final int ATTEMPTS_BEFORE_REFRESH = 3;
 
     /**
-     * The number of attempts, about 0.2 s of backoff, after which NOT_READY makes the call ask the
-     * other nodes for the leader. A former leader that is restarting may give that reply forever.
+     * The retries that need no turn. After them, NOT_READY also makes the call ask the other nodes
+     * for the leader, because a former leader that is restarting may give that reply forever.
      */
-    private static final int NOT_READY_ATTEMPTS = 9;
+    private static final int FREE_RETRIES = 3;
 
     private static final int DOUBLINGS_MAX = 10;
 
-    /** Servers report an unknown outcome of a call with a key as this safely retryable failure. */
-    private static final String KEY_OUTCOME_UNKNOWN = "57P03";
+    /** A group cannot serve now. For a call with a key, the outcome may also be unknown. */
+    private static final String UNAVAILABLE = "57P03";
 
     /** The SQLSTATE class of a limit, which may refuse a probe and still admit other calls. */
     private static final String LIMIT_REACHED = "53";
@@ -259,6 +261,17 @@ final class RetryingCall {
     /** Without {@code retries}, this makes no attempt, and returns null if it would need one. */
     @Nullable Frame drive(Deadline deadline, boolean retries) throws ClientException {
         deadline.count();
+        try {
+            return attemptUntilDefinite(deadline, retries);
+        } catch (ClientException e) {
+            // The cause, such as a closed client or an open breaker, may apply to all calls.
+            cluster.retries(route()).releaseAll();
+            throw e;
+        }
+    }
+
+    private @Nullable Frame attemptUntilDefinite(Deadline deadline, boolean retries)
+            throws ClientException {
         while (true) {
             failIfDown();
             if (exchange == null && !retries) {
@@ -288,6 +301,7 @@ final class RetryingCall {
                     lost(sent, lost);
                 } else if (isDefinite(reply)) {
                     cluster.answered(sent.link, reply);
+                    cluster.retries(route()).releaseAll();
                     answeredBy = sent.link.peer();
                     refusedBeforeTheLog = sent.wasRefusedBeforeTheLog();
                     return reply;
@@ -296,10 +310,18 @@ final class RetryingCall {
                 }
             }
             suspect();
-            if (!retries || !backoff.pause(deadline)) {
+            if (!retries || !backoff.pause(deadline) || !awaitTurn(deadline)) {
                 return null;
             }
         }
+    }
+
+    /** A call that was refused for a reason of its own must not hold up the others. */
+    private boolean awaitTurn(Deadline deadline) {
+        return probe
+                || backoff.failures() <= FREE_RETRIES
+                || (refusal != null && !refusal.sqlState().equals(UNAVAILABLE))
+                || cluster.retries(route()).awaitTurn(deadline);
     }
 
     /**
@@ -385,14 +407,6 @@ final class RetryingCall {
         return refusal;
     }
 
-    /** Converts a failure or an unexpected response to an exception. */
-    static ClientException failure(Frame answer) {
-        return answer instanceof Failure failure
-                ? new ClientException(failure)
-                : new ClientException(
-                        "08P01", Retry.UNKNOWN, "a server answered with an unexpected " + answer);
-    }
-
     private boolean isDefinite(Frame reply) {
         if (reply instanceof Redirect redirect) {
             return switch (redirect.reason()) {
@@ -409,24 +423,18 @@ final class RetryingCall {
         return cluster.failFastAfterMillis() > 0 && !probe;
     }
 
-    /** Returns the breaker of the group that the call needs, or else that of the cluster. */
-    private CircuitBreaker breaker() {
-        GroupRoute route = group != null ? group : read;
-        return route != null ? route.breaker() : cluster.breaker();
+    /** Returns the group that the call needs; null if any node can serve it alone. */
+    private @Nullable GroupRoute route() {
+        return group != null ? group : read;
     }
 
     private @Nullable String outage() {
-        if (!failsFast()) {
-            return null;
-        }
-        String ofCluster = cluster.breaker().outage();
-        return ofCluster != null ? ofCluster : breaker().outage();
+        return failsFast() ? cluster.outage(route()) : null;
     }
 
     private void suspect() {
         if (failsFast()) {
-            cluster.breaker().suspect();
-            breaker().suspect();
+            cluster.suspect(route());
         }
     }
 
@@ -531,9 +539,7 @@ final class RetryingCall {
         noLeader = "";
         if (reply instanceof Failure failure) {
             steppedDown = !uncertain && failure.retry() == Retry.UNKNOWN;
-            uncertain |=
-                    steppedDown
-                            || (guard != null && failure.sqlState().equals(KEY_OUTCOME_UNKNOWN));
+            uncertain |= steppedDown || (guard != null && failure.sqlState().equals(UNAVAILABLE));
             refusal = failure;
             reason = node + ": " + failure.message();
         } else if (reply instanceof Redirect redirect) {
@@ -557,7 +563,7 @@ final class RetryingCall {
             if (group != null && at != null) {
                 if (redirect.reason() == RedirectReason.NOT_LEADER) {
                     cluster.redirected(group, at, redirect, deadline);
-                } else if (attempts >= NOT_READY_ATTEMPTS) {
+                } else if (backoff.failures() > FREE_RETRIES) {
                     cluster.discovery().refresh(at, deadline);
                 }
                 Node leader = group.leader();

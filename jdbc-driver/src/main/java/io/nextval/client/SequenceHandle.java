@@ -117,7 +117,7 @@ public final class SequenceHandle implements BlockSource {
         }
         Granted granted = granted(reply);
         if (granted == null || granted.count() != count) {
-            throw RetryingCall.failure(reply);
+            throw ClientException.of(reply);
         }
         drew(granted.sequenceId());
         return granted;

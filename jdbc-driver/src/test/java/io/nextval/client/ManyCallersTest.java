@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nextval.client.ScriptedNode.Ignore;
 import io.nextval.client.ScriptedNode.Obey;
+import io.nextval.client.ScriptedNode.Say;
+import io.nextval.wire.Failure;
 import io.nextval.wire.Next;
+import io.nextval.wire.Redirect;
+import io.nextval.wire.RedirectReason;
 import io.nextval.wire.Reserved;
 import io.nextval.wire.Retry;
 
@@ -14,6 +18,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,6 +28,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 
 /** Callers beyond the window wait without sending anything, and are served when places are free. */
@@ -78,6 +85,46 @@ class ManyCallersTest {
         }
         assertThat(firsts.stream().sorted().toList())
                 .isEqualTo(LongStream.rangeClosed(1, CALLERS).map(i -> 2 * i).boxed().toList());
+    }
+
+    /** A slow machine can only lower the number of attempts. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theRetriesInAnOutageDoNotGrowWithTheCallers(boolean redirects) throws Exception {
+        int callers = 200;
+        int freeAttempts = 4 * callers;
+        int turns = 50;
+        SequenceHandle orders = sequence("orders");
+        Say refusal =
+                new Say(
+                        redirects
+                                ? new Redirect(RedirectReason.NOT_LEADER, 1, "")
+                                : new Failure("57P03", Retry.SAFE, "no leader", "", "", 0));
+        AtomicInteger attempts = new AtomicInteger();
+        cluster.node(0)
+                .script(
+                        request ->
+                                request instanceof Next && attempts.incrementAndGet() > 0
+                                        ? refusal
+                                        : new Obey());
+        long begin = System.nanoTime();
+        List<FutureTask<Long>> calls = new ArrayList<>();
+        for (int i = 0; i < callers; i++) {
+            calls.add(start(() -> orders.next(2, LONG).first()));
+        }
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(2))
+                .until(() -> attempts.get() > freeAttempts + turns);
+
+        int paced = attempts.get() - freeAttempts;
+        long intervals = (System.nanoTime() - begin) / TimeUnit.MILLISECONDS.toNanos(20);
+        assertThat((long) paced).isLessThanOrEqualTo(intervals + 1);
+
+        cluster.node(0).script(request -> new Obey());
+        for (FutureTask<Long> call : calls) {
+            assertThat(call.get()).isEven();
+        }
+        assertThat(cluster.last("orders")).isEqualTo(2L * callers + 1);
     }
 
     @Test
