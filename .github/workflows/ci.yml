@@ -27,3 +27,11 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
       # As root, because the script installs packages and the disk tests mount file systems.
       - run: sudo --preserve-env env "PATH=$PATH" "JAVA25_HOME=$JAVA_HOME_25_X64" .ci/run
+      - name: Collect the reports
+        if: ${{ always() }}
+        run: sudo .ci/reports "$RUNNER_TEMP/reports.tar.gz"
+      - uses: actions/upload-artifact@v4
+        if: ${{ always() }}
+        with:
+          name: first-tier
+          path: ${{ runner.temp }}/reports.tar.gz

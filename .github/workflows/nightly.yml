@@ -1,4 +1,4 @@
-# The second tier of tests, with a fresh seed. See docs/internals/tests.md.
+# The second tier of tests, and the search for new failures. See docs/internals/tests.md.
 name: Nightly
 
 on:
@@ -11,6 +11,15 @@ permissions:
 
 jobs:
   test:
+    name: ${{ matrix.name }}
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - name: second-tier
+            command: .ci/run --rest
+          - name: search
+            command: .ci/search 120
     runs-on: ubuntu-24.04
     timeout-minutes: 240
     steps:
@@ -26,4 +35,12 @@ jobs:
             17
       - uses: mamba-org/setup-micromamba@v2
       # As root, because the script installs packages and the disk tests mount file systems.
-      - run: sudo --preserve-env env "PATH=$PATH" "JAVA25_HOME=$JAVA_HOME_25_X64" .ci/run --rest
+      - run: sudo --preserve-env env "PATH=$PATH" "JAVA25_HOME=$JAVA_HOME_25_X64" ${{ matrix.command }}
+      - name: Collect the reports
+        if: ${{ always() }}
+        run: sudo .ci/reports "$RUNNER_TEMP/reports.tar.gz"
+      - uses: actions/upload-artifact@v4
+        if: ${{ always() }}
+        with:
+          name: ${{ matrix.name }}
+          path: ${{ runner.temp }}/reports.tar.gz

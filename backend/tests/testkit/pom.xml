@@ -46,9 +46,10 @@
       <artifactId>scram-client</artifactId>
     </dependency>
     <dependency>
+      <!-- PropertySeeds is loaded only in the modules that have jqwik themselves -->
       <groupId>net.jqwik</groupId>
       <artifactId>jqwik</artifactId>
-      <scope>test</scope>
+      <scope>provided</scope>
     </dependency>
   </dependencies>
 

@@ -34,7 +34,7 @@ class DisturbedClusterTest {
 
     @Test
     void handsEveryNumberOutOnceWhateverHappens() throws Exception {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("nextval.seed", 1);
         System.out.println("seed " + seed);
         ExecutorService threads = Executors.newCachedThreadPool();
         try (ScriptedCluster cluster = new ScriptedCluster(3)) {

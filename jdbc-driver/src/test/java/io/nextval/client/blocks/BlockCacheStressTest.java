@@ -80,7 +80,7 @@ class BlockCacheStressTest {
 
     private List<Call> assertOnceAndInOrder(ScriptedSequence sequence, List<BlockTaker> clients)
             throws Exception {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("nextval.seed", 1);
         System.out.println("seed " + seed);
         sequence.validFor(2);
         List<Future<List<Call>>> callers = new ArrayList<>();

@@ -40,7 +40,7 @@ class AccessPropertyTest {
     private static int passes;
 
     private final Map<String, PostgresAcl> model = new HashMap<>();
-    private SplittableRandom random = new SplittableRandom();
+    private SplittableRandom random = new SplittableRandom(0);
     private GroupState state = Requests.readyGroup();
     private long calls;
 

@@ -31,7 +31,7 @@ class BlockPropertyTest {
 
     private final BitSet given = new BitSet();
     private final List<Asked> history = new ArrayList<>();
-    private SplittableRandom random = new SplittableRandom();
+    private SplittableRandom random = new SplittableRandom(0);
     private GroupState state = Requests.readyGroup();
     private long now;
     private long calls;

@@ -3,6 +3,7 @@ package io.nextval.server.cli.tables;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.config.StartupException;
+import io.nextval.testkit.Seed;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -40,7 +41,7 @@ final class TableFileFuzzTest {
 
     @Test
     void acceptsOrRefusesEveryMutation() {
-        long seed = Long.getLong("nextval.seed", System.nanoTime());
+        long seed = Seed.next("TableFileFuzzTest");
         Random random = new Random(seed);
         int accepted = 0;
         for (int round = 0; round < ROUNDS; round++) {

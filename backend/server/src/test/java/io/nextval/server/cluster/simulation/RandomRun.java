@@ -54,7 +54,9 @@ final class RandomRun {
                             ? e.getMessage()
                             : e + " at " + Arrays.toString(e.getStackTrace());
             throw new AssertionError(
-                    "repeat with -Dnextval.simulation.seed=" + seed + ": " + problem, e);
+                    "repeat with -Dnextval.seed=%d -Dnextval.simulation.runs=1: %s"
+                            .formatted(seed, problem),
+                    e);
         }
         return run.cluster;
     }

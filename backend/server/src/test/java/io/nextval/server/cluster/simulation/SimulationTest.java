@@ -2,6 +2,8 @@ package io.nextval.server.cluster.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.testkit.Seed;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -9,18 +11,18 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
-/**
- * Runs {@link RandomRun}s. {@code -Dnextval.simulation.runs} sets their number, and {@code
- * -Dnextval.simulation.seed} repeats one.
- */
+/** See "The simulation" in {@code docs/internals/harnesses.md}. */
 @Timeout(1_800)
 final class SimulationTest {
+    private static final long FIRST = Long.getLong("nextval.seed", 0);
     private static final int RUNS = Integer.getInteger("nextval.simulation.runs", 2_000);
 
     @Test
     void keepsItsInvariantsAndConvergesAfterRandomFaults() {
-        Long only = Long.getLong("nextval.simulation.seed");
-        LongStream seeds = only == null ? LongStream.range(0, RUNS) : LongStream.of(only);
+        LongStream seeds =
+                LongStream.concat(
+                        LongStream.range(FIRST, FIRST + RUNS),
+                        Seed.thatHaveFailed(SimulationTest.class));
 
         List<String> failures =
                 seeds.parallel()

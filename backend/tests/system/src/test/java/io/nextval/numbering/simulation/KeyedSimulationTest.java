@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nextval.numbering.DocumentTable;
 import io.nextval.numbering.simulation.KeyedWorld.Happening;
+import io.nextval.testkit.Seed;
 import io.nextval.testkit.Size;
 
 import org.junit.jupiter.api.AfterEach;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -25,6 +26,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** See "The numbering's simulation" in {@code docs/internals/harnesses.md}. */
@@ -62,8 +64,12 @@ final class KeyedSimulationTest {
         }
     }
 
+    static LongStream failedSeeds() {
+        return Seed.thatHaveFailed(KeyedSimulationTest.class);
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {840_513_638, 91_651_210})
+    @MethodSource("failedSeeds")
     void passesWithASeedThatHasFailed(long seed) {
         run(seed, happenings(seed), table -> table);
     }

@@ -2,11 +2,15 @@ package io.nextval.numbering.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.testkit.Seed;
 import io.nextval.testkit.Size;
 
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import java.util.EnumSet;
 import java.util.Map;
@@ -15,6 +19,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** See "The numbering's simulation" in {@code docs/internals/harnesses.md}. */
@@ -25,24 +30,18 @@ final class NumberingSimulationTest {
     private static final int RUNS =
             Integer.getInteger("nextval.simulation.runs", Size.of(240, 2_400));
 
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final Map<String, Long> counts = new TreeMap<>();
+
+    @AfterEach
+    void stopThreads() {
+        threads.shutdownNow();
+    }
+
     @Test
     void documentsKeepTheirGuaranteeThroughAllEvents() {
-        Map<String, Long> counts = new TreeMap<>();
-        ExecutorService threads = Executors.newCachedThreadPool();
-        try {
-            for (long seed = FIRST; seed < FIRST + RUNS; seed++) {
-                World world = new World(seed, events(seed), threads, counts);
-                try {
-                    world.run();
-                } catch (AssertionError e) {
-                    throw new AssertionError(
-                            "%s, with %s; repeat with -Dnextval.seed=%d -Dnextval.simulation.runs=1%n%s"
-                                    .formatted(e.getMessage(), world.events, seed, world.trace()),
-                            e);
-                }
-            }
-        } finally {
-            threads.shutdownNow();
+        for (long seed = FIRST; seed < FIRST + RUNS; seed++) {
+            run(seed);
         }
         System.out.println(RUNS + " seeds from " + FIRST + ": " + counts);
         if (RUNS >= 100) {
@@ -56,6 +55,28 @@ final class NumberingSimulationTest {
                             "held for a summarized number",
                             "released with a new number",
                             "released with the earlier number");
+        }
+    }
+
+    static LongStream failedSeeds() {
+        return Seed.thatHaveFailed(NumberingSimulationTest.class);
+    }
+
+    @ParameterizedTest
+    @MethodSource("failedSeeds")
+    void passesWithASeedThatHasFailed(long seed) {
+        run(seed);
+    }
+
+    private void run(long seed) {
+        World world = new World(seed, events(seed), threads, counts);
+        try {
+            world.run();
+        } catch (AssertionError e) {
+            throw new AssertionError(
+                    "%s, with %s; repeat with -Dnextval.seed=%d -Dnextval.simulation.runs=1%n%s"
+                            .formatted(e.getMessage(), world.events, seed, world.trace()),
+                    e);
         }
     }
 

@@ -80,6 +80,7 @@ class DifferingReplicaIT {
     }
 
     @Test
+    @Tag("thorough")
     @Tag("nightly")
     void aSlotMoveDoesNotCopyAReplicaThatIsNotMarkedYet() throws Exception {
         Sql.execute(url(), "ALTER CLUSTER SET GROUPS 1");
@@ -90,6 +91,7 @@ class DifferingReplicaIT {
     }
 
     @Test
+    @Tag("thorough")
     @Tag("nightly")
     void aMarkedReplicaSuppliesNothingAndStaysMarkedWhenItAgreesAgain() throws Exception {
         replica().markAsDiffering();

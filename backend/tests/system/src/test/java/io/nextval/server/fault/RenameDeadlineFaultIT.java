@@ -20,6 +20,7 @@ import java.util.List;
 
 /** Of four nodes, two can fail so that only one of two groups loses its quorum. */
 @Timeout(400)
+@Tag("thorough")
 @Tag("nightly")
 class RenameDeadlineFaultIT {
     private static final Duration LIMIT = Duration.ofMinutes(2);

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -29,6 +30,7 @@ final class TestsOfCi {
     private static final Pattern TEST =
             Pattern.compile(
                     "@(Test|ParameterizedTest|RepeatedTest|TestFactory|Property|Example|FuzzTest)\\b");
+    private static final Pattern NIGHTLY = Pattern.compile("(?m)^ *@Tag\\(\"nightly\"\\)");
     private static final Pattern DECLARED_TEST = Pattern.compile("(?m)^ *" + TEST.pattern());
 
     private final Path root;
@@ -73,8 +75,26 @@ final class TestsOfCi {
         return classes;
     }
 
+    /**
+     * The system tests with the tag {@code nightly} that lack the tag {@code thorough}. They would
+     * run among the quick tests.
+     */
+    List<String> nightlyButNotThorough() throws IOException {
+        List<String> found = new ArrayList<>();
+        for (Path file : testSources(root.resolve("backend/tests/system"))) {
+            String source = Files.readString(file);
+            for (MatchResult tag : NIGHTLY.matcher(source).results().toList()) {
+                if (!annotations(source, source.indexOf("{\n", tag.end()))
+                        .contains("@Tag(\"thorough\")")) {
+                    found.add(file.getFileName().toString().replace(".java", ""));
+                }
+            }
+        }
+        return found;
+    }
+
     /** Leaves out the directories in which a build may be writing. */
-    private static List<Path> testSources(Path directory) throws IOException {
+    static List<Path> testSources(Path directory) throws IOException {
         List<Path> found = new ArrayList<>();
         try (Stream<Path> entries = Files.list(directory)) {
             for (Path entry : entries.toList()) {

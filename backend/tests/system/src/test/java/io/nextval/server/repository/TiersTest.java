@@ -37,6 +37,29 @@ class TiersTest {
         assertThat(new TestsOfCi(ROOT).classesWithoutATier()).isEmpty();
     }
 
+    @Test
+    void everyNightlySystemTestIsThorough() throws IOException {
+        assertThat(new TestsOfCi(ROOT).nightlyButNotThorough()).isEmpty();
+    }
+
+    @Test
+    void reportsANightlySystemTestThatIsNotThorough(@TempDir Path root) throws IOException {
+        for (String file : List.of("pom.xml", ".ci/run", ".ci/allowed-skips")) {
+            write(root.resolve(file), "");
+        }
+        Path tests = root.resolve("backend/tests/system/src/test/java");
+        String nightly = "@Tag(\"nightly\")\n";
+        String thorough = "@Tag(\"thorough\")\n";
+        write(tests.resolve("BothIT.java"), nightly + thorough + "class BothIT {\n}");
+        write(tests.resolve("ClassIT.java"), nightly + "class ClassIT {\n}");
+        write(
+                tests.resolve("MethodIT.java"),
+                "class MethodIT {\n" + thorough + "void a() {\n}\n\n" + nightly + "void b() {\n}}");
+
+        assertThat(new TestsOfCi(root).nightlyButNotThorough())
+                .containsExactlyInAnyOrder("ClassIT", "MethodIT");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"docs/internals/guarantee-tests.md", "docs/internals/raft.md"})
     void aTierRunsEveryCitedTest(String page) throws IOException {

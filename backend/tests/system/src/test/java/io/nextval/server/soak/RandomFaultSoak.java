@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.soak.faults.FaultKind;
 import io.nextval.server.soak.testbed.Equipment;
+import io.nextval.server.soak.testbed.Scale;
 import io.nextval.server.soak.testbed.Testbed;
 import io.nextval.testkit.Clusters;
+import io.nextval.testkit.Seed;
 import io.nextval.testkit.history.Report;
 
 import org.junit.jupiter.api.Test;
@@ -14,7 +16,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Clusters of 3, 5 and 1 nodes keep every guarantee under a seeded random schedule of faults. */
@@ -37,17 +39,19 @@ class RandomFaultSoak {
     /** Every wait of the harness has a limit of its own; the run's length is the user's choice. */
     @Test
     void theGuaranteesHold() throws IOException, SQLException {
-        long seed = Long.getLong("faults.seed", new SecureRandom().nextInt(Integer.MAX_VALUE));
+        long seed = Seed.next("random faults");
+        Scale scale = Scale.current();
         Duration time =
                 Duration.ofSeconds(
                         (long)
                                 (60
                                         * Double.parseDouble(
                                                 System.getProperty("faults.minutes", "5"))));
-        System.out.println("random faults: repeat with -Dfaults.seed=" + seed);
+        System.out.println("repeat with -Dnextval.seed=" + seed + settings(scale));
         Equipment equipment = Equipment.detect(clusters.newDirectory());
 
-        SoakReport report = new SoakReport(seed, equipment, always(), run(seed, time, equipment));
+        SoakReport report =
+                new SoakReport(seed, scale, equipment, always(), run(seed, scale, time, equipment));
 
         Path page =
                 Files.createDirectories(Path.of("target", "faults"))
@@ -57,22 +61,32 @@ class RandomFaultSoak {
         assertThat(report.verdict()).as("%s", report).isEqualTo(Report.Verdict.HELD);
     }
 
-    private List<Round> run(long seed, Duration time, Equipment equipment) throws SQLException {
-        Deck deck =
-                new Deck(
-                        kinds(time).stream()
-                                .filter(kind -> equipment.includes(kind.needs()))
-                                .filter(kind -> always().stream().allMatch(kind::combinesWith))
-                                .toList());
+    /** The options that repeat this run's schedule on any machine, each after a space. */
+    private static String settings(Scale scale) {
+        return System.getProperties().stringPropertyNames().stream()
+                .filter(name -> name.startsWith("faults.") && !name.equals("faults.cores"))
+                .sorted()
+                .map(name -> " -D" + name + "=" + System.getProperty(name))
+                .collect(Collectors.joining("", " -Dfaults.cores=" + scale.cores(), ""));
+    }
+
+    private List<Round> run(long seed, Scale scale, Duration time, Equipment equipment)
+            throws SQLException {
+        List<FaultKind> kinds =
+                kinds(time).stream()
+                        .filter(kind -> equipment.includes(kind.needs()))
+                        .filter(kind -> always().stream().allMatch(kind::combinesWith))
+                        .toList();
         List<Integer> sizes =
                 setting("faults.nodes", "3,5,1").stream().map(Integer::valueOf).toList();
         long cycles = 1 + time.minusNanos(1).dividedBy(CYCLE_MAX);
         int shares = sizes.stream().mapToInt(RandomFaultSoak::share).sum();
-        Random seeds = new Random(new SplittableRandom(seed).nextLong());
+        SplittableRandom seeds = new SplittableRandom(seed);
         List<Round> rounds = new ArrayList<>();
         for (int i = 0; i < cycles * sizes.size(); i++) {
             int size = sizes.get(i % sizes.size());
             Duration part = time.multipliedBy(share(size)).dividedBy(shares * cycles);
+            Deck deck = new Deck(kinds, size, scale, seeds.nextLong());
             try (Testbed bed = new Testbed(clusters, size, equipment)) {
                 System.out.println("cluster of " + size + " in " + bed.directory());
                 rounds.add(

@@ -77,13 +77,12 @@ record Round(
         List<Workload.Client> clients = new ArrayList<>();
         loads.forEach(load -> clients.addAll(load.clients(bed, recorder, seeds)));
         List<Violation> observed = new ArrayList<>();
-        Random episodes = new Random(seeds.nextLong());
         long begin = System.nanoTime();
         try (Workload workload = new Workload("client", clients, schedule::pauseNanos, recorder)) {
             try {
-                schedule.begin(always, new Random(episodes.nextLong()));
+                schedule.begin(always, new Random(seeds.nextLong()));
                 do {
-                    schedule.runEpisode(new Random(episodes.nextLong()));
+                    schedule.runEpisode();
                 } while (System.nanoTime() - begin < time.toNanos());
                 schedule.end();
                 workload.stop();

@@ -3,6 +3,7 @@ package io.nextval.server.soak;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.soak.faults.FaultKind;
+import io.nextval.server.soak.faults.Injection;
 import io.nextval.server.soak.testbed.Patience;
 import io.nextval.server.soak.testbed.Testbed;
 import io.nextval.server.soak.workloads.ForwardedLoad;
@@ -21,11 +22,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 
 /**
- * Injects one or two faults, holds them, repairs them, and waits until the cluster is whole again.
- * Used by one thread, the test's.
+ * Runs the episodes of a {@link Deck}: injects one or two faults, holds them, repairs them, and
+ * waits until the cluster is whole again. Used by one thread, the test's.
  */
 final class Schedule {
     /** The liveness bound: the longest silence of a sequence while a quorum is healthy. */
@@ -50,14 +50,10 @@ final class Schedule {
      */
     static final Duration FORWARDED_SILENCE_MAX = Duration.ofSeconds(15);
 
-    private static final int HOLD_MILLIS_MIN = 500;
-    private static final int HOLD_MILLIS_MAX = 5_000;
-
-    /** Some faults last long enough for a voter to be replaced, or a leader to be moved back. */
-    private static final int LONG_HOLD_ONE_IN = 6;
+    /** By then a fault has taken effect, so that later answers count. */
+    private static final int EFFECT_MILLIS = 500;
 
     private static final int LONG_HOLD_MILLIS = 15_000;
-    private static final int STAGGER_MILLIS_MAX = 2_500;
 
     /** A light load leaves the processors to the nodes; a fault meets a burst of calls. */
     private static final long PAUSE_NANOS =
@@ -81,12 +77,14 @@ final class Schedule {
             long recoveredNanos,
             Optional<String> evidence) {}
 
+    private record Active(FaultKind kind, Injection injection, long fromNanos) {}
+
     private final Testbed bed;
     private final Deck deck;
     private final HistoryRecorder history;
     private final List<String> busySequences;
     private final List<Event> events = new ArrayList<>();
-    private final List<Deck.Dealt> constant = new ArrayList<>();
+    private final List<Active> constant = new ArrayList<>();
     private volatile long burstUntilNanos = System.nanoTime();
 
     Schedule(Testbed bed, Deck deck, HistoryRecorder history, List<String> busySequences) {
@@ -124,7 +122,7 @@ final class Schedule {
         bed.quorum().begin();
         for (FaultKind kind : always) {
             long from = System.nanoTime();
-            constant.add(new Deck.Dealt(kind, kind.inject(bed, random).orElseThrow(), from));
+            constant.add(new Active(kind, kind.inject(bed, random).orElseThrow(), from));
         }
     }
 
@@ -135,7 +133,7 @@ final class Schedule {
     void end() {
         long until = System.nanoTime();
         constant.forEach(fault -> fault.injection().repair().run());
-        for (Deck.Dealt fault : constant) {
+        for (Active fault : constant) {
             events.add(
                     new Event(
                             fault.kind(),
@@ -150,43 +148,40 @@ final class Schedule {
     }
 
     /** Throws if a node ends without a cause, or the cluster does not recover. */
-    void runEpisode(Random random) {
-        List<Deck.Dealt> active = new ArrayList<>();
+    void runEpisode() {
+        Deck.Episode episode = deck.deal();
+        List<Active> active = new ArrayList<>();
         Map<FaultKind, Long> repaired = new EnumMap<>(FaultKind.class);
         Map<FaultKind, String> evidence = new EnumMap<>(FaultKind.class);
         try {
-            inject(active, random);
-            if (random.nextBoolean()
-                    || active.stream()
-                            .anyMatch(fault -> fault.kind().transfers() || corrupts(fault))) {
-                Patience.hold(random.nextInt(STAGGER_MILLIS_MAX));
-                inject(active, random);
+            for (Deck.Card card : episode.cards()) {
+                inject(card).ifPresent(active::add);
             }
-            hold(random);
-            Collections.shuffle(active, random);
+            hold(episode);
+            if (episode.lastRepairedFirst()) {
+                Collections.reverse(active);
+            }
             // Its repair waits for the mark, and the moves and renames must go on until then.
             active.sort(Comparator.comparing(fault -> !corrupts(fault)));
-            for (Deck.Dealt fault : active) {
-                Patience.hold(repaired.isEmpty() ? 0 : random.nextInt(STAGGER_MILLIS_MAX));
+            for (Active fault : active) {
+                Patience.hold(repaired.isEmpty() ? 0 : episode.repairGapMillis());
                 log("repairs", fault);
                 fault.injection().repair().run();
                 repaired.put(fault.kind(), System.nanoTime());
             }
             active.sort(
                     Comparator.comparing(
-                            Deck.Dealt::kind,
+                            Active::kind,
                             Comparator.comparing(FaultKind::transfers)
                                     .thenComparing(FaultKind::changesMembers)));
-            for (Deck.Dealt fault : active) {
+            for (Active fault : active) {
                 fault.injection()
                         .recovery()
                         .complete()
-                        .ifPresentOrElse(
-                                proof -> evidence.put(fault.kind(), proof),
-                                () -> deck.putBack(fault.kind()));
+                        .ifPresent(proof -> evidence.put(fault.kind(), proof));
             }
         } finally {
-            for (Deck.Dealt fault : active) {
+            for (Active fault : active) {
                 long until = repaired.getOrDefault(fault.kind(), System.nanoTime());
                 events.add(
                         new Event(
@@ -204,31 +199,36 @@ final class Schedule {
                 .isTrue();
     }
 
-    private static boolean corrupts(Deck.Dealt fault) {
+    private static boolean corrupts(Active fault) {
         return fault.kind() == FaultKind.CORRUPTED_REPLICA;
     }
 
-    private void inject(List<Deck.Dealt> active, Random random) {
+    /** A fault that cannot begin is left out, and no other takes its place. */
+    private Optional<Active> inject(Deck.Card card) {
+        Patience.hold(card.delayMillis());
         burstUntilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(2 * BURST_MILLIS);
         Patience.hold(BURST_MILLIS);
-        Predicate<FaultKind> allowed =
-                kind -> active.stream().map(Deck.Dealt::kind).allMatch(kind::combinesWith);
-        deck.deal(bed, allowed, random)
-                .ifPresent(
-                        fault -> {
-                            active.add(fault);
-                            log("injected", fault);
-                        });
+        FaultKind kind = card.kind();
+        long from = System.nanoTime();
+        // The size differs from the deck's after a join or a removal was left out.
+        Optional<Injection> injection =
+                deck.fits(kind, bed.quorum().size())
+                        ? kind.inject(bed, new Random(card.seed()))
+                        : Optional.empty();
+        Optional<Active> fault = injection.map(each -> new Active(kind, each, from));
+        fault.ifPresentOrElse(
+                each -> log("injected", each),
+                () -> System.out.println("left out " + kind.label() + ": it does not apply now"));
+        return fault;
     }
 
     /** While there is a quorum, the fault is not repaired early to help meet the liveness bound. */
-    private void hold(Random random) {
+    private void hold(Deck.Episode episode) {
         long begin = System.nanoTime();
-        int millis = random.nextInt(HOLD_MILLIS_MIN, HOLD_MILLIS_MAX);
-        boolean longer = random.nextInt(LONG_HOLD_ONE_IN) == 0;
+        int millis = episode.holdMillis();
         if (bed.quorum().spare() >= 0) {
-            millis += longer ? LONG_HOLD_MILLIS : 0;
-            Patience.hold(HOLD_MILLIS_MIN);
+            millis += episode.longer() ? LONG_HOLD_MILLIS : 0;
+            Patience.hold(EFFECT_MILLIS);
             awaitAnswers(DDL_SILENCE_MAX.plusSeconds(2));
         }
         Patience.hold(millis - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
@@ -241,7 +241,7 @@ final class Schedule {
                 () -> busySequences.stream().allMatch(name -> history.answeredSince(name, since)));
     }
 
-    private void log(String what, Deck.Dealt fault) {
+    private void log(String what, Active fault) {
         System.out.printf(
                 "%s %s %s: %s (%d nodes, %s)%n",
                 Instant.now().truncatedTo(ChronoUnit.MILLIS),

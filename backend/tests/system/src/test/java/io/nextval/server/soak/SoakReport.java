@@ -3,6 +3,7 @@ package io.nextval.server.soak;
 import io.nextval.server.soak.Explainer.Explained;
 import io.nextval.server.soak.faults.FaultKind;
 import io.nextval.server.soak.testbed.Equipment;
+import io.nextval.server.soak.testbed.Scale;
 import io.nextval.server.soak.testbed.Tally;
 import io.nextval.server.soak.workloads.ForwardedLoad;
 import io.nextval.server.soak.workloads.Load;
@@ -21,7 +22,8 @@ import java.util.stream.Stream;
  *
  * @param always the faults that were in effect throughout; each must have fired in every round
  */
-record SoakReport(long seed, Equipment equipment, List<FaultKind> always, List<Round> rounds) {
+record SoakReport(
+        long seed, Scale scale, Equipment equipment, List<FaultKind> always, List<Round> rounds) {
     /** A kind of fault that missed this often, and never fired, is broken. */
     private static final int MISSES_MAX = 3;
 
@@ -116,7 +118,9 @@ record SoakReport(long seed, Equipment equipment, List<FaultKind> always, List<R
                                 Schedule.RENAMED_SILENCE_MAX.toSeconds(),
                                 longestSeconds(Load.DDL::equals),
                                 Schedule.DDL_SILENCE_MAX.toSeconds())
-                + forwarded();
+                + forwarded()
+                + "; sized for "
+                + scale;
     }
 
     private String forwarded() {

@@ -7,6 +7,7 @@ import com.sun.management.ThreadMXBean;
 import io.nextval.server.cli.importing.script.lexer.Dialect;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.text.UnreadableTextException;
+import io.nextval.testkit.Seed;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -82,7 +83,7 @@ final class DumpFuzzTest {
 
     @Test
     void readsOrRefusesAnyDamagedDump() throws IOException {
-        long seed = Long.getLong("nextval.seed", new Random().nextLong());
+        long seed = Seed.next("DumpFuzzTest");
         Random random = new Random(seed);
         List<Path> dumps;
         try (Stream<Path> files = Files.list(DUMPS)) {

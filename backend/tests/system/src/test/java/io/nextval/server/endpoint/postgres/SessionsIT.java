@@ -121,6 +121,7 @@ final class SessionsIT {
     }
 
     @Test
+    @Tag("thorough")
     @Tag("nightly")
     void acceptsLoginsWhileSixtyClientsSendWithoutReading() throws Exception {
         List<RawClient> clients = new ArrayList<>();

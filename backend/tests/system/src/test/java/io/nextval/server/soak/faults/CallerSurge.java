@@ -1,6 +1,7 @@
 package io.nextval.server.soak.faults;
 
 import io.nextval.server.soak.testbed.Patience;
+import io.nextval.server.soak.testbed.Scale;
 import io.nextval.server.soak.testbed.Testbed;
 import io.nextval.server.soak.workloads.FaultSequences;
 import io.nextval.server.soak.workloads.Session;
@@ -22,10 +23,7 @@ import java.util.concurrent.locks.LockSupport;
  * clients of the workloads. They are platform threads, because JDK 17 has no others.
  */
 final class CallerSurge {
-    /** The driver has fewer calls to one group in progress, and queues the others. */
-    private static final int SLOTS = 4_096;
-
-    private static final int CALLERS = SLOTS * 3 / 2;
+    private static final int CALLERS = Scale.current().surgeCallers();
     private static final long STACK_BYTES = 256 << 10;
 
     /** Limits the history and the keys in the nodes' memory. */
@@ -116,7 +114,7 @@ final class CallerSurge {
                             + " callers of a surge failed, the first with "
                             + failures.peek());
         }
-        return callingMax.get() > SLOTS
+        return callingMax.get() > Scale.DRIVER_SLOTS
                 ? Optional.of(callingMax + " calls at once, " + drawn + " numbers")
                 : Optional.empty();
     }

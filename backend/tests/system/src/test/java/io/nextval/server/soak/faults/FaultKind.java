@@ -5,6 +5,7 @@ import static io.nextval.server.soak.testbed.Equipment.LOOP_DEVICES;
 import static io.nextval.server.soak.testbed.Equipment.NONE;
 
 import io.nextval.server.soak.testbed.Equipment;
+import io.nextval.server.soak.testbed.Scale;
 import io.nextval.server.soak.testbed.Testbed;
 import io.nextval.testkit.FaultyMachine.Disk;
 
@@ -88,7 +89,7 @@ public enum FaultKind {
         return this == JOIN || this == REMOVE || this == REPLACE || this == CORRUPTED_REPLICA;
     }
 
-    /** Such a fault harms no node, so a second one always joins it. It recovers last of all. */
+    /** Such a fault harms no node, and recovers last of all. */
     public boolean transfers() {
         return this == MOVE_SLOTS || this == RENAME;
     }
@@ -117,6 +118,88 @@ public enum FaultKind {
             return this != MOVE_SLOTS && other != MOVE_SLOTS && !(isHeavy() && other.isHeavy());
         }
         return !(changesMembers() && other.changesMembers()) && !(transfers() && other.transfers());
+    }
+
+    /** Such a fault tests little by itself, so a second one always joins it. */
+    public boolean needsCompany() {
+        return transfers() || this == CORRUPTED_REPLICA;
+    }
+
+    /** By how many nodes the cluster has grown afterwards. */
+    public int growth() {
+        return this == JOIN ? 1 : this == REMOVE ? -1 : 0;
+    }
+
+    /** The size of the smallest cluster that can have this fault. */
+    public int nodesMin() {
+        return switch (this) {
+            case GROUP_OUTAGE -> 4;
+            case BRIDGE_PARTITION,
+                    SNAPSHOT_INSTALLATION,
+                    REPLACE,
+                    AT_A_MESSAGE,
+                    CORRUPTED_REPLICA,
+                    DEATH_DURING_REPLAY ->
+                    3;
+            case SYMMETRIC_PARTITION, ONE_WAY_PARTITION, SLOW_LINKS, POWER_LOSS_ON_SOME, REMOVE ->
+                    2;
+            default -> 1;
+        };
+    }
+
+    /** Whether this fault can begin while the other is in effect, on a machine of this scale. */
+    public boolean canFollow(FaultKind first, Scale scale) {
+        boolean surgeMeetsAStart =
+                (this == CALLER_SURGE && first.startsNodes())
+                        || (first == CALLER_SURGE && startsNodes());
+        if (!combinesWith(first) || (surgeMeetsAStart && !scale.startsNodesDuringASurge())) {
+            return false;
+        }
+        return switch (this) {
+            case AT_A_MESSAGE, DEATH_DURING_REPLAY -> first.leavesAllNodesHealthy();
+            case SNAPSHOT_INSTALLATION, POWER_LOSS_ON_ALL ->
+                    first.leavesAllNodesHealthy() || first.isPartition();
+            default -> true;
+        };
+    }
+
+    private boolean startsNodes() {
+        return switch (this) {
+            case KILL,
+                    FAILING_DISK,
+                    FULL_DISK,
+                    POWER_LOSS_ON_SOME,
+                    POWER_LOSS_ON_ALL,
+                    ROLLING_RESTART,
+                    SNAPSHOT_INSTALLATION,
+                    JOIN,
+                    REPLACE,
+                    AT_A_MESSAGE,
+                    CORRUPTED_REPLICA,
+                    GROUP_OUTAGE,
+                    DEATH_DURING_REPLAY ->
+                    true;
+            default -> false;
+        };
+    }
+
+    /** A rolling restart is over when its injection returns. */
+    private boolean leavesAllNodesHealthy() {
+        return switch (this) {
+            case SLOW_LINKS,
+                    CLOCK_JUMP,
+                    ROLLING_RESTART,
+                    MOVE_SLOTS,
+                    RENAME,
+                    COPIED_CLIENT,
+                    CALLER_SURGE ->
+                    true;
+            default -> false;
+        };
+    }
+
+    private boolean isPartition() {
+        return this == SYMMETRIC_PARTITION || this == ONE_WAY_PARTITION || this == BRIDGE_PARTITION;
     }
 
     public String label() {

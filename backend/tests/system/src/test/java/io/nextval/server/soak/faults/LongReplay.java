@@ -96,7 +96,7 @@ final class LongReplay {
         follower.kill();
         boolean restored = kept.restore();
         int beforeStart = elections().size();
-        follower.start();
+        bed.start(follower);
         ProcessFaults.awaitBack(bed, List.of(follower));
         boolean follows =
                 restored && Patience.within(CONTACT_LIMIT, () -> elections().size() > beforeStart);

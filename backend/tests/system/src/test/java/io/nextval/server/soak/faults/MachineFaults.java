@@ -69,7 +69,8 @@ final class MachineFaults {
                     victims.forEach(node -> bed.machine(node).disk(Disk.HEALTHY));
                     before.forEach(
                             (node, hits) ->
-                                    restartIfStopped(node, bed.machine(node).diskHits() > hits));
+                                    restartIfStopped(
+                                            bed, node, bed.machine(node).diskHits() > hits));
                 },
                 () -> {
                     ProcessFaults.awaitBack(bed, victims);
@@ -77,12 +78,12 @@ final class MachineFaults {
                 });
     }
 
-    private static void restartIfStopped(NodeProcess node, boolean hit) {
+    private static void restartIfStopped(Testbed bed, NodeProcess node, boolean hit) {
         if (hit && Patience.within(EXIT_LIMIT, () -> !node.alive())) {
             assertThat(node.awaitExit(EXIT_LIMIT))
                     .as("exit code of %s after a disk error", node.id())
                     .isEqualTo(EXIT_DATA);
-            node.start();
+            bed.start(node);
         }
     }
 
@@ -115,7 +116,7 @@ final class MachineFaults {
                 () -> {
                     for (NodeProcess node : victims) {
                         lossy.addAndGet(bed.disk(node).restorePower() ? 1 : 0);
-                        node.start();
+                        bed.start(node);
                     }
                 },
                 () -> {

@@ -45,7 +45,7 @@ final class ProcessFaults {
         assertThat(bed.cluster().killTogether(victims)).containsOnly(KILLED);
         return new Injection(
                 Injection.ids(victims),
-                () -> victims.forEach(NodeProcess::start),
+                () -> victims.forEach(bed::start),
                 () -> {
                     awaitBack(bed, victims);
                     return Optional.of("exit code " + KILLED);
@@ -91,7 +91,7 @@ final class ProcessFaults {
         for (NodeProcess node : nodes) {
             bed.victims().claim(List.of(node));
             assertThat(node.terminate()).as("exit code of %s after SIGTERM", node.id()).isZero();
-            node.start();
+            bed.start(node);
             awaitBack(bed, List.of(node));
         }
         return Injection.of(nodes, () -> {}, () -> Injection.counted(nodes.size(), "restarted"));
@@ -109,7 +109,7 @@ final class ProcessFaults {
         writeBallast(bed.url());
         return Injection.of(
                 victims,
-                victim::start,
+                () -> bed.start(victim),
                 () -> {
                     awaitBack(bed, victims);
                     return Patience.within(

@@ -79,7 +79,7 @@ final class TriggeredFaults {
         return Injection.of(
                 Stream.concat(Stream.of(leader), victims.stream()).toList(),
                 () -> {
-                    leader.start();
+                    bed.start(leader);
                     victims.forEach(victim -> repair(bed, nodes, victim, blow));
                 },
                 () -> {
@@ -93,7 +93,7 @@ final class TriggeredFaults {
             Testbed bed, List<NodeProcess> nodes, NodeProcess victim, Blow blow) {
         directions(bed, nodes, victim).forEach(Link.Direction::unblock);
         switch (blow) {
-            case KILL -> victim.start();
+            case KILL -> bed.start(victim);
             case PAUSE -> victim.resume();
             case CUT -> {}
         }

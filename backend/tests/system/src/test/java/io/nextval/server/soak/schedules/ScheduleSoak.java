@@ -11,6 +11,7 @@ import ch.qos.logback.core.AppenderBase;
 import io.nextval.server.consensus.transport.RaftTiming;
 import io.nextval.server.soak.schedules.ScheduleRun.Outcome;
 import io.nextval.testkit.FreePorts;
+import io.nextval.testkit.Seed;
 import io.nextval.testkit.history.Report;
 
 import org.apache.ratis.util.FileUtils;
@@ -21,7 +22,6 @@ import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -49,8 +49,7 @@ class ScheduleSoak {
     /** A schedule with fewer faults is judged, but not counted. */
     private static final int POINTS_MIN = 2;
 
-    private final long firstSeed =
-            Long.getLong("schedules.seed", new SecureRandom().nextInt(Integer.MAX_VALUE));
+    private final long firstSeed = Seed.next("schedules");
     private final int wanted = Integer.getInteger("schedules.count", 1_000);
     private final long limitNanos =
             TimeUnit.SECONDS.toNanos(Long.getLong("schedules.seconds", 86_400));
@@ -76,7 +75,6 @@ class ScheduleSoak {
         ((Logger) LoggerFactory.getLogger("io.nextval"))
                 .setLevel(Level.toLevel(System.getProperty("nextval.log.level"), Level.ERROR));
         watchAppenders();
-        System.out.println("schedules: from -Dschedules.seed=" + firstSeed);
 
         int parallel =
                 Math.min(
@@ -158,6 +156,11 @@ class ScheduleSoak {
         outcomes.add(outcome);
         if (outcome.report().verdict() != Report.Verdict.HELD) {
             System.out.println("schedule " + outcomes.size() + ", " + outcome);
+            // Its successors run beside it, because a violation may need their load.
+            System.out.println(
+                    "repeat with -Dnextval.seed="
+                            + outcome.plan().seed()
+                            + " -Dschedules.count=16");
         } else if (outcomes.size() % 100 == 0) {
             System.out.println(outcomes.size() + " schedules after " + seconds() + " s");
         }

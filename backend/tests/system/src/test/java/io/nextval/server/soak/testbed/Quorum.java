@@ -25,7 +25,7 @@ public final class Quorum {
      */
     private static final Duration START_ALLOWANCE = Duration.ofSeconds(10);
 
-    private static final int CORES = Runtime.getRuntime().availableProcessors();
+    private static final int CORES = Scale.current().cores();
 
     private final Map<String, Integer> impairments = new ConcurrentHashMap<>();
     private final List<HealthySpan> spans = new ArrayList<>();

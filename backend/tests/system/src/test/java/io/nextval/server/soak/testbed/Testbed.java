@@ -76,6 +76,7 @@ public final class Testbed implements AutoCloseable {
     private final Map<NodeProcess, FaultyMachine> machines = new HashMap<>();
     private final Map<String, LoopDisk> disks = new HashMap<>();
     private final Wire wire = new Wire();
+    private final Starts starts = new Starts(Scale.current().startsMax());
     private final Network network;
     private final TestCluster cluster;
     private final Quorum quorum;
@@ -116,6 +117,11 @@ public final class Testbed implements AutoCloseable {
         awaitWhole();
     }
 
+    /** Starts a node as soon as the machine has a core for it, and does not wait for it. */
+    public void start(NodeProcess node) {
+        starts.start(node);
+    }
+
     private void equip(NodeProcess node) {
         network.attach(node);
         int port =
@@ -146,7 +152,7 @@ public final class Testbed implements AutoCloseable {
         Path empty = directory.resolve(address.id()).resolve("data-" + ++joins);
         NodeProcess node = cluster.prepareJoin(address.withData(empty));
         equip(node);
-        node.start();
+        start(node);
         return node;
     }
 

@@ -1,6 +1,10 @@
+package io.nextval.queue;
+
+import org.jspecify.annotations.Nullable;
 import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.TestTag;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.PostDiscoveryFilter;
@@ -16,32 +20,42 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /**
- * Runs one test method for planted-bugs.sh, without Maven: {@code RunOneTest CLASS METHOD FILE}.
- * Writes two lines to the file: {@code failed}, {@code passed}, {@code timed out} or {@code did not
- * run}, and a message. It stops at the first failure.
+ * Runs tests of one class for the search and the planted bugs: {@code ClassRun CLASS TESTS FILE}.
+ * TESTS is {@code all}, {@code @TAG} or the name of a method. It writes two lines to the file:
+ * {@code failed}, {@code passed}, {@code timed out} or {@code did not run}, and the message of the
+ * first failure. Only a run of all tests continues after that failure.
  */
-@SuppressWarnings("DefaultPackage") // compiled by the script alone
-final class RunOneTest implements TestExecutionListener {
+public final class ClassRun implements TestExecutionListener {
     private static final int MESSAGE_CHARS_MAX = 200;
 
     private final Path file;
+    private final String tests;
     private int passed;
+    private boolean decided;
 
-    private RunOneTest(Path file) {
+    private ClassRun(String tests, Path file) {
+        this.tests = tests;
         this.file = file;
     }
 
     public static void main(String[] args) {
-        RunOneTest run = new RunOneTest(Path.of(args[2]));
-        PostDiscoveryFilter method = test -> FilterResult.includedIf(isMethod(test, args[1]));
+        ClassRun run = new ClassRun(args[1], Path.of(args[2]));
+        PostDiscoveryFilter filter = test -> FilterResult.includedIf(run.includes(test));
         LauncherFactory.create()
                 .execute(
                         LauncherDiscoveryRequestBuilder.request()
                                 .selectors(DiscoverySelectors.selectClass(args[0]))
-                                .filters(method)
+                                .filters(filter)
                                 .build(),
                         run);
-        run.end(run.passed > 0 ? "passed" : "did not run", "");
+        run.decide(run.passed > 0 ? "passed" : "did not run", "");
+        System.exit(0); // tests may have left threads behind
+    }
+
+    private boolean includes(TestDescriptor test) {
+        return tests.startsWith("@")
+                ? test.getTags().contains(TestTag.create(tests.substring(1)))
+                : tests.equals("all") || isMethod(test, tests);
     }
 
     private static boolean isMethod(TestDescriptor test, String name) {
@@ -58,16 +72,19 @@ final class RunOneTest implements TestExecutionListener {
         }
         failure.printStackTrace();
         if (isTimeLimit(failure)) {
-            end("timed out", failure.getMessage());
+            decide("timed out", failure.getMessage());
         }
         boolean failed =
                 test.isTest()
                         && result.getStatus() == TestExecutionResult.Status.FAILED
                         && !(failure instanceof LinkageError)
                         && !inClusterStart(failure);
-        end(
+        decide(
                 failed ? "failed" : "did not run",
                 failure instanceof AssertionError ? failure.getMessage() : failure.toString());
+        if (!tests.equals("all")) {
+            System.exit(0);
+        }
     }
 
     /** The {@code @Timeout} of the whole test expired, which says nothing about the cause. */
@@ -84,7 +101,12 @@ final class RunOneTest implements TestExecutionListener {
                                         && frame.getMethodName().equals("start"));
     }
 
-    private void end(String outcome, String message) {
+    /** Only the first call counts. */
+    private void decide(String outcome, @Nullable String message) {
+        if (decided) {
+            return;
+        }
+        decided = true;
         String line = String.valueOf(message).strip().replaceAll("\\s+", " ");
         try {
             Files.writeString(
@@ -96,6 +118,5 @@ final class RunOneTest implements TestExecutionListener {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        System.exit(0);
     }
 }
