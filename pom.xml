@@ -32,9 +32,9 @@
 
   <!-- What programs use. Examples and modules that only test are in the profiles all and thorough. -->
   <modules>
+    <module>jdbc-driver</module>
     <module>sql/parser</module>
     <module>sql</module>
-    <module>jdbc-driver</module>
     <module>backend/tests/testkit</module>
     <module>backend/state-machine</module>
     <module>backend/server</module>

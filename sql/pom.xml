@@ -16,6 +16,11 @@
       <groupId>io.nextval</groupId>
       <artifactId>nextval-sql-parser</artifactId>
     </dependency>
+    <!-- Only for io.nextval.rules. The driver needs these rules too, and may have no dependency. -->
+    <dependency>
+      <groupId>io.nextval</groupId>
+      <artifactId>nextval-jdbc</artifactId>
+    </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>

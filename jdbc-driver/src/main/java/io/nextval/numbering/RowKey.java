@@ -1,5 +1,7 @@
 package io.nextval.numbering;
 
+import io.nextval.rules.Attempts;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.Locale;
@@ -21,7 +23,7 @@ public record RowKey(String name, String id, int attempt) {
     public static final String KEYED = "row@key";
 
     private static final int MARKS = 1_000_000;
-    private static final String ATTEMPT = " [attempt ";
+
     private static final Pattern DATABASE =
             Pattern.compile("@[\\w.-]{1,63}+(?:/[0-9a-f]{12})?(?:~[0-9]{6,9})?:");
     private static final Pattern GENERATION = Pattern.compile("~([0-9]{6,9})\\z");
@@ -47,12 +49,11 @@ public record RowKey(String name, String id, int attempt) {
             return null;
         }
         String id = key.substring(database.end());
-        int mark = id.endsWith("]") ? id.lastIndexOf(ATTEMPT) : -1;
-        String attempt = mark < 0 ? "" : id.substring(mark + ATTEMPT.length(), id.length() - 1);
-        boolean isLater = !attempt.isEmpty() && attempt.matches("[0-9]{1,9}");
+        String attempt = Attempts.digits(id);
+        boolean isLater = !attempt.isEmpty() && attempt.length() <= 9;
         return new RowKey(
                 key.substring(0, database.end() - 1),
-                (isLater ? id.substring(0, mark) : id).replace("[[", "["),
+                (isLater ? Attempts.withoutSuffix(id) : id).replace("[[", "["),
                 isLater ? Integer.parseInt(attempt) : 1);
     }
 
@@ -64,7 +65,7 @@ public record RowKey(String name, String id, int attempt) {
 
     /** A doubled bracket keeps an id from reading as the mark of a later attempt. */
     public String text() {
-        return name + ':' + id.replace("[", "[[") + (attempt == 1 ? "" : ATTEMPT + attempt + "]");
+        return Attempts.key(name + ':' + id.replace("[", "[["), attempt);
     }
 
     public RowKey next() {

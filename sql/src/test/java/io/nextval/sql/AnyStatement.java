@@ -1,7 +1,7 @@
 package io.nextval.sql;
 
+import io.nextval.rules.Durations;
 import io.nextval.sql.model.DataType;
-import io.nextval.sql.model.Interval;
 import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.model.SequenceOptions;
 import io.nextval.sql.statement.AddHost;
@@ -199,7 +199,7 @@ final class AnyStatement {
                                                 .build());
         return Combinators.combine(
                         older,
-                        Arbitraries.longs().between(1, Interval.SECONDS_MAX).injectNull(0.5),
+                        Arbitraries.longs().between(1, Durations.SECONDS_MAX).injectNull(0.5),
                         FLAGS.injectNull(0.5))
                 .as(
                         (o, keepKeys, accounts) ->

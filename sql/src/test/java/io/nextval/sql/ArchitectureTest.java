@@ -59,7 +59,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void nothingOfNextvalButTheGeneratedParserIsUsed() {
+    void nothingOfNextvalButTheGeneratedParserAndTheRulesIsUsed() {
         classes()
                 .that()
                 .resideInAPackage("io.nextval.sql..")
@@ -73,6 +73,7 @@ class ArchitectureTest {
                         "org.apache.calcite..",
                         "com.google.common.collect..", // types of Calcite's fields
                         "org.jspecify..",
+                        "io.nextval.rules",
                         "io.nextval.sql..")
                 .check(SQL);
     }

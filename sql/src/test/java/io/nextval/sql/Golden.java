@@ -1,7 +1,7 @@
 package io.nextval.sql;
 
+import io.nextval.rules.Durations;
 import io.nextval.sql.error.SqlException;
-import io.nextval.sql.model.Interval;
 import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.sql.statement.CreateSequence;
 import io.nextval.sql.statement.Query;
@@ -134,7 +134,7 @@ final class Golden {
                 + (definition.ordered() ? " ordered" : " unordered")
                 + (definition.keepKeysSeconds() == SequenceDefinition.KEEP_KEYS_SECONDS
                         ? ""
-                        : " keys for " + Interval.text(definition.keepKeysSeconds()))
+                        : " keys for " + Durations.text(definition.keepKeysSeconds()))
                 + (definition.accounts() ? " accounts" : "");
     }
 }

@@ -2,17 +2,16 @@ package io.nextval.hibernate.mapping;
 
 import io.nextval.hibernate.NextvalSequence;
 import io.nextval.hibernate.NextvalSequence.Period;
+import io.nextval.rules.FormatGrammar;
+import io.nextval.rules.Per;
+import io.nextval.rules.PeriodCalendar;
 
 import org.hibernate.MappingException;
 
-import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.Month;
-import java.time.temporal.IsoFields;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.regex.Pattern;
 
 /**
  * The series, period, time zone and format of a sequence, as an annotation or the cluster's catalog
@@ -31,10 +30,6 @@ public record SeriesOptions(
         boolean datesInOrder) {
     public static final SeriesOptions NONE =
             new SeriesOptions(false, Period.NONE, 1, 1, "", "", "", false);
-
-    private static final Pattern DATE_FIELD =
-            Pattern.compile(
-                    "\\{(YY|YYYY|EE|EEEE|CY|CYYY|IY|IYYY|IW|MM|DD)}", Pattern.CASE_INSENSITIVE);
 
     static SeriesOptions of(NextvalSequence annotation, String where) {
         int month = annotation.startingMonth();
@@ -69,7 +64,9 @@ public record SeriesOptions(
 
     /** Whether each draw needs a date. */
     public boolean isDated() {
-        return per != Period.NONE || datesInOrder || DATE_FIELD.matcher(format).find();
+        return per != Period.NONE
+                || datesInOrder
+                || !FormatGrammar.datePartsNamedIn(format).isEmpty();
     }
 
     /** Whether the values come from counters, so that the sequence's own last value is unused. */
@@ -79,15 +76,11 @@ public record SeriesOptions(
 
     /** The first day of a date's period. Requires a period. */
     public LocalDate periodStart(LocalDate date) {
-        return switch (per) {
-            case YEAR -> {
-                LocalDate start = LocalDate.of(date.getYear(), startingMonth, startingDay);
-                yield date.isBefore(start) ? start.minusYears(1) : start;
-            }
-            case WEEK -> date.with(DayOfWeek.MONDAY);
-            case MONTH -> date.withDayOfMonth(1);
-            default -> date;
-        };
+        return calendar().start(date);
+    }
+
+    private PeriodCalendar calendar() {
+        return new PeriodCalendar(Per.valueOf(per.name()), startingMonth, startingDay);
     }
 
     public boolean inOnePeriod(LocalDate one, LocalDate other) {
@@ -99,27 +92,13 @@ public record SeriesOptions(
      * another.
      */
     public boolean contradicts(LocalDate drawn, LocalDate stored, boolean asText) {
-        return !drawn.equals(stored)
-                && (datesInOrder
-                        || (asText
-                                && DATE_FIELD
-                                        .matcher(format + formatChanges)
-                                        .results()
-                                        .anyMatch(
-                                                field ->
-                                                        shown(field.group(1), drawn)
-                                                                != shown(field.group(1), stored))));
+        return !drawn.equals(stored) && (datesInOrder || (asText && textTellsApart(drawn, stored)));
     }
 
-    private int shown(String field, LocalDate date) {
-        return switch (field.toUpperCase(Locale.ROOT)) {
-            case "DD" -> date.getDayOfMonth();
-            case "MM" -> date.getMonthValue();
-            case "IW" -> date.get(IsoFields.WEEK_OF_WEEK_BASED_YEAR);
-            case "IY", "IYYY" -> date.get(IsoFields.WEEK_BASED_YEAR);
-            case "CY", "CYYY" -> date.getYear();
-            default -> (per == Period.YEAR ? periodStart(date) : date).getYear();
-        };
+    private boolean textTellsApart(LocalDate one, LocalDate other) {
+        PeriodCalendar calendar = calendar();
+        return FormatGrammar.datePartsNamedIn(format + formatChanges).stream()
+                .anyMatch(part -> part.of(calendar, one) != part.of(calendar, other));
     }
 
     /** Returns the clauses for CREATE SEQUENCE, each with a leading space. */

@@ -5,6 +5,7 @@ import io.nextval.numbering.ledger.Account;
 import io.nextval.numbering.ledger.AccountCalls;
 import io.nextval.numbering.ledger.Range;
 import io.nextval.numbering.ledger.RangeCalls;
+import io.nextval.rules.Attempts;
 
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +35,7 @@ final class ClusterHistory implements AccountHistory {
                 sequence,
                 series,
                 "",
-                (openOnly ? AccountCalls.OPEN : "") + " AND key LIKE '% [attempt %'");
+                (openOnly ? AccountCalls.OPEN : "") + " AND key LIKE '%" + Attempts.MARK + "%'");
     }
 
     @Override

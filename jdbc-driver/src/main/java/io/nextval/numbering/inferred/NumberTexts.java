@@ -3,13 +3,16 @@ package io.nextval.numbering.inferred;
 import io.nextval.numbering.SequenceName;
 import io.nextval.numbering.ledger.Ledger.Sequence;
 import io.nextval.numbering.ledger.Range;
+import io.nextval.rules.FormatField;
+import io.nextval.rules.FormatGrammar;
+import io.nextval.rules.FormatPart;
+import io.nextval.rules.FormatViolation;
 
 import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -18,8 +21,6 @@ import java.util.regex.Pattern;
  * no texts. Only the cluster can read a scrambled number, with one call for each. Thread-safe.
  */
 final class NumberTexts {
-    private static final Pattern FIELD = Pattern.compile("\\{([^{}:]+)(?::([0-9]{1,2}))?}");
-
     private final AccountHistory accounts;
     private final SequenceName sequence;
     private final String series;
@@ -49,35 +50,33 @@ final class NumberTexts {
         this.needsCluster = formats.size() < all.size();
     }
 
+    /** Returns null for a format whose texts are left to the cluster. */
     private static @Nullable Format format(String text, String series) {
+        List<FormatPart> parts;
+        try {
+            parts = FormatGrammar.parse(text.stripTrailing());
+        } catch (FormatViolation ofLaterRelease) {
+            return null;
+        }
         StringBuilder pattern = new StringBuilder();
         int width = -1;
         boolean hasCheckDigits = false;
-        int end = 0;
-        Matcher field = FIELD.matcher(text);
-        while (field.find()) {
-            pattern.append(Pattern.quote(text.substring(end, field.start())));
-            end = field.end();
-            String name = field.group(1).toUpperCase(Locale.ROOT);
-            hasCheckDigits |= name.matches("LUHN|GS1|BE97|MOD97|RF");
-            switch (name) {
-                case "N" -> {
-                    width = field.group(2) == null ? 0 : Integer.parseInt(field.group(2));
-                    pattern.append("(-?0*[0-9]{1,18})");
-                }
-                case "SERIES" -> pattern.append(Pattern.quote(series));
-                case "LUHN", "GS1" -> pattern.append("[0-9]");
-                case "YYYY", "EEEE", "CYYY", "IYYY" -> pattern.append("[0-9]{4}");
-                case "YY", "EE", "CY", "IY", "IW", "MM", "DD", "BE97", "MOD97", "RF" ->
-                        pattern.append("[0-9]{2}");
-                default -> {
-                    return null;
-                }
+        for (FormatPart part : parts) {
+            FormatField field = part.field();
+            if (field.isScrambled() || part.text().contains("{") || part.text().contains("}")) {
+                return null;
             }
+            hasCheckDigits |= field.isCheckDigits();
+            width = field == FormatField.N ? part.width() : width;
+            pattern.append(
+                    switch (field) {
+                        case LITERAL -> Pattern.quote(part.text());
+                        case SERIES -> Pattern.quote(series);
+                        case N -> "(-?0*[0-9]{1,18})";
+                        default -> "[0-9]{" + field.digits() + "}";
+                    });
         }
-        pattern.append(Pattern.quote(text.substring(end).stripTrailing()));
-        boolean hasOtherBraces = field.replaceAll("").matches("(?s).*[{}].*");
-        return width < 0 || hasOtherBraces
+        return width < 0
                 ? null
                 : new Format(Pattern.compile(pattern.toString()), width, hasCheckDigits);
     }

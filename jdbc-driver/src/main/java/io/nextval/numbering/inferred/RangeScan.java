@@ -8,13 +8,10 @@ import io.nextval.numbering.DocumentTable.Freshness;
 import io.nextval.numbering.RowKey;
 import io.nextval.numbering.inferred.TableNames.Names;
 import io.nextval.numbering.ledger.Range;
+import io.nextval.rules.SummaryHash;
 
 import org.jspecify.annotations.Nullable;
 
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -51,7 +48,6 @@ final class RangeScan {
     /** The waiting rows that had a number when they were read. */
     private final Set<Object> numbered = new HashSet<>();
 
-    private final MessageDigest sha256;
     private @Nullable Object below;
     private boolean isDone;
 
@@ -109,11 +105,6 @@ final class RangeScan {
             periods.computeIfAbsent(range.periodStart(), first -> new TreeMap<>())
                     .put(Math.min(range.first(), range.last()), tally);
             position += range.count();
-        }
-        try {
-            this.sha256 = MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this JVM lacks the required algorithm SHA-256", e);
         }
     }
 
@@ -179,9 +170,9 @@ final class RangeScan {
             leastId = row.id();
             if (!tally.present.get(index)) {
                 tally.present.set(index);
-                tally.dateSum += hash(number, String.valueOf(row.date()));
+                tally.dateSum += SummaryHash.of(number, String.valueOf(row.date()));
                 for (int i = 0; i < names.size(); i++) {
-                    tally.keySums[i] += hash(number, key(i, row).text());
+                    tally.keySums[i] += SummaryHash.ofKey(number, key(i, row).text());
                 }
             }
         }
@@ -215,12 +206,6 @@ final class RangeScan {
         return new RowKey(names.get(name), row.id().toString(), 1);
     }
 
-    /** The cluster's hash: the first eight bytes of the SHA-256 of {@code number,text}. */
-    private long hash(long number, String text) {
-        byte[] bytes = (number + "," + text).getBytes(StandardCharsets.UTF_8);
-        return ByteBuffer.wrap(sha256.digest(bytes)).getLong();
-    }
-
     /** The missing number that a last key or a digest proves to be of this row's id, or null. */
     @Nullable Lost lostBy(Document row) {
         for (Tally tally : tallies) {
@@ -240,7 +225,8 @@ final class RangeScan {
                 for (int i = 0; i < names.size(); i++) {
                     RowKey key = key(i, row);
                     // If the keys of other rows are in the digest too, it also proves the name.
-                    if (tally.keySums[i] + hash(number, key.text()) == range.keyDigest()
+                    if (tally.keySums[i] + SummaryHash.ofKey(number, key.text())
+                                    == range.keyDigest()
                             && (range.count() > 1 || isOwn(key))) {
                         return lost(tally, number, key, row);
                     }
@@ -264,7 +250,7 @@ final class RangeScan {
                         || (date == null
                                 ? table.shape().dates() == DocumentTable.Dates.NONE
                                 : dates.first().equals(dates.last())
-                                        || tally.dateSum + hash(number, date.toString())
+                                        || tally.dateSum + SummaryHash.of(number, date.toString())
                                                 == dates.digest());
         return new Lost(tally.range, number, key, isOfDate);
     }

@@ -7,6 +7,7 @@ import io.nextval.numbering.Batches;
 import io.nextval.numbering.Log;
 import io.nextval.numbering.SequenceName;
 import io.nextval.numbering.SqlStates;
+import io.nextval.rules.Attempts;
 import io.nextval.wire.Execute;
 import io.nextval.wire.Notice;
 
@@ -39,12 +40,12 @@ public final class KeyedDraws {
          * from 1.
          */
         public Call attempt(int attempt) {
-            return attempt == 1 ? this : new Call(key + " [attempt " + attempt + "]", series, date);
+            return attempt == 1 ? this : new Call(Attempts.key(key, attempt), series, date);
         }
 
         /** The key of the first attempt. */
         static String firstKey(String key) {
-            return key.replaceFirst(" \\[attempt [0-9]+]\\z", "");
+            return Attempts.withoutSuffix(key);
         }
 
         /** Whether an account's key is this one, or that of a later attempt. */

@@ -1,5 +1,7 @@
 package io.nextval.sql.model;
 
+import io.nextval.rules.FormatViolation;
+
 /** The check digits that a {@link CodeFormat} can print. Stateless. */
 final class CheckDigits {
     /** Letters and digits in a creditor reference of ISO 11649. */
@@ -24,7 +26,7 @@ final class CheckDigits {
     static String belgian(String text) {
         String digits = digits(text);
         if (digits.length() != BELGIAN_DIGITS) {
-            throw new CodeFormat.Violation(
+            throw new FormatViolation(
                     "{be97} needs exactly "
                             + BELGIAN_DIGITS
                             + " digits before it, but \""
@@ -84,7 +86,7 @@ final class CheckDigits {
     static String rf(String text) {
         String reference = lettersAndDigits(text, "{rf}");
         if (reference.length() > REFERENCE_CHARS_MAX) {
-            throw new CodeFormat.Violation(
+            throw new FormatViolation(
                     "{rf} covers at most "
                             + REFERENCE_CHARS_MAX
                             + " letters and digits, but \""
@@ -114,7 +116,7 @@ final class CheckDigits {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             if (c > 0x7F) {
-                throw new CodeFormat.Violation(
+                throw new FormatViolation(
                         field + " covers only ASCII characters, but \"" + text + "\" has others");
             } else if (Character.isLetterOrDigit(c)) {
                 kept.append(c);

@@ -2,8 +2,9 @@ package io.nextval.sql.model;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nextval.sql.model.CodeFormat.Field;
-import io.nextval.sql.model.CodeFormat.Part;
+import io.nextval.rules.FormatField;
+import io.nextval.rules.FormatPart;
+import io.nextval.rules.FormatViolation;
 
 import org.jspecify.annotations.Nullable;
 
@@ -38,16 +39,16 @@ public record CodeReading(String series, int day, long number, String text) {
     /** So many years have every combination of a week and a date. */
     private static final int CALENDAR_YEARS = 28;
 
-    private static final List<Field> YEARS =
+    private static final List<FormatField> YEARS =
             List.of(
-                    Field.YYYY,
-                    Field.EEEE,
-                    Field.CYYY,
-                    Field.IYYY,
-                    Field.YY,
-                    Field.EE,
-                    Field.CY,
-                    Field.IY);
+                    FormatField.YYYY,
+                    FormatField.EEEE,
+                    FormatField.CYYY,
+                    FormatField.IYYY,
+                    FormatField.YY,
+                    FormatField.EE,
+                    FormatField.CY,
+                    FormatField.IY);
 
     /**
      * The reading whose date is closest to another one.
@@ -106,11 +107,11 @@ public record CodeReading(String series, int day, long number, String text) {
     private static final class Splitter {
         private final Numbering numbering;
         private final String format;
-        private final List<Part> parts;
+        private final List<FormatPart> parts;
         private final String series;
         private final String code;
         private final List<Candidate> found;
-        private final Map<Field, String> fields = new EnumMap<>(Field.class);
+        private final Map<FormatField, String> fields = new EnumMap<>(FormatField.class);
         private int numberAt;
 
         Splitter(
@@ -134,39 +135,40 @@ public record CodeReading(String series, int day, long number, String text) {
                 }
                 return;
             }
-            Part part = parts.get(index);
-            Field field = part.field();
-            if (field == Field.LITERAL || (field == Field.SERIES && !series.isEmpty())) {
-                String text = field == Field.LITERAL ? part.text() : series;
+            FormatPart part = parts.get(index);
+            FormatField field = part.field();
+            if (field == FormatField.LITERAL
+                    || (field == FormatField.SERIES && !series.isEmpty())) {
+                String text = field == FormatField.LITERAL ? part.text() : series;
                 if (code.startsWith(text, at)) {
                     from(index + 1, at + text.length());
                 }
                 return;
             }
-            int shortest = field.digits == 0 ? part.width() : field.digits;
+            int shortest = field.digits() == 0 ? part.width() : field.digits();
             int longest =
-                    field == Field.SERIES
+                    field == FormatField.SERIES
                             ? Numbering.SERIES_BYTES_MAX
-                            : field == Field.N && !CodeFormat.of(format).needsFixedWidth()
+                            : field == FormatField.N && !CodeFormat.of(format).needsFixedWidth()
                                     ? DIGITS_MAX
                                     : shortest;
             numberAt = field.isNumber() ? at : numberAt;
             for (int end = at + shortest; end <= Math.min(at + longest, code.length()); end++) {
                 String text =
-                        field == Field.X32
+                        field == FormatField.X32
                                 ? base32(code.substring(at, end))
                                 : code.substring(at, end);
-                if (field == Field.SERIES || hasOnlyDigits(field, text)) {
+                if (field == FormatField.SERIES || hasOnlyDigits(field, text)) {
                     fields.put(field, text);
                     from(index + 1, end);
                 }
             }
         }
 
-        private static boolean hasOnlyDigits(Field field, String text) {
+        private static boolean hasOnlyDigits(FormatField field, String text) {
             for (int i = 0; i < text.length(); i++) {
                 char c = text.charAt(i);
-                if (field == Field.X32
+                if (field == FormatField.X32
                         ? CodeFormat.BASE32.indexOf(c) < 0
                         : !CheckDigits.isDigit(c)) {
                     return false;
@@ -176,8 +178,8 @@ public record CodeReading(String series, int day, long number, String text) {
         }
 
         /** The most informative field that has a year; null if there is none. */
-        private @Nullable Field yearField() {
-            for (Field year : YEARS) {
+        private @Nullable FormatField yearField() {
+            for (FormatField year : YEARS) {
                 if (fields.containsKey(year)) {
                     return year;
                 }
@@ -200,24 +202,26 @@ public record CodeReading(String series, int day, long number, String text) {
         }
 
         private void addYears() {
-            String base32 = fields.get(Field.X32);
+            String base32 = fields.get(FormatField.X32);
             Split split =
                     new Split(
                             numbering,
                             format,
-                            fields.getOrDefault(Field.SERIES, series),
+                            fields.getOrDefault(FormatField.SERIES, series),
                             new EnumMap<>(fields),
                             base32 == null
                                     ? code
                                     : code.substring(0, numberAt)
                                             + base32
                                             + code.substring(numberAt + base32.length()));
-            Field named = yearField();
+            FormatField named = yearField();
             if (named == null) {
-                for (int i = 0; i < (fields.containsKey(Field.IW) ? CALENDAR_YEARS : 1); i++) {
-                    found.add(new Candidate(split, Field.CYYY, LEAP_YEAR + i));
+                for (int i = 0;
+                        i < (fields.containsKey(FormatField.IW) ? CALENDAR_YEARS : 1);
+                        i++) {
+                    found.add(new Candidate(split, FormatField.CYYY, LEAP_YEAR + i));
                 }
-            } else if (named.digits == 4) {
+            } else if (named.digits() == 4) {
                 found.add(new Candidate(split, named, split.value(named)));
             } else {
                 for (int year = 900 + split.value(named); year <= 9999; year += 100) {
@@ -232,23 +236,24 @@ public record CodeReading(String series, int day, long number, String text) {
             Numbering numbering,
             String format,
             String series,
-            Map<Field, String> fields,
+            Map<FormatField, String> fields,
             String text) {
-        int value(Field field) {
+        int value(FormatField field) {
             return Integer.parseInt(requireNonNull(fields.get(field)));
         }
 
         /** For how many days from this date on a field of the text differs; 0 if none does. */
         int daysToSkip(LocalDate date) {
             int skip = 0;
-            for (Field field : fields.keySet()) {
-                if (field.datePart() != null && field.of(numbering, date) != value(field)) {
+            for (FormatField field : fields.keySet()) {
+                if (field.datePart() != null
+                        && field.of(numbering.calendar(), date) != value(field)) {
                     skip =
                             Math.max(
                                     skip,
-                                    field == Field.MM
+                                    field == FormatField.MM
                                             ? date.lengthOfMonth() - date.getDayOfMonth() + 1
-                                            : field == Field.IW
+                                            : field == FormatField.IW
                                                     ? 8 - date.getDayOfWeek().getValue()
                                                     : 1);
                 }
@@ -257,9 +262,9 @@ public record CodeReading(String series, int day, long number, String text) {
         }
 
         @Nullable Long number(CodeFormat parsed, int day) {
-            Field field = parsed.number().field();
+            FormatField field = parsed.number().field();
             String digits = requireNonNull(fields.get(field));
-            if (field == Field.N) {
+            if (field == FormatField.N) {
                 return CodeReading.number(digits);
             }
             long scrambled = 0;
@@ -273,7 +278,7 @@ public record CodeReading(String series, int day, long number, String text) {
     }
 
     /** A split in one year of the given kind. It holds if the format prints the text again. */
-    private record Candidate(Split split, Field kind, int year) {
+    private record Candidate(Split split, FormatField kind, int year) {
         @Nullable CodeReading read(BiPredicate<String, Integer> wanted) {
             Numbering numbering = split.numbering();
             CodeFormat format = CodeFormat.of(split.format());
@@ -291,7 +296,7 @@ public record CodeReading(String series, int day, long number, String text) {
                                 && format.text(numbering, series, day, number).equals(split.text())
                         ? new CodeReading(series, day, number, split.text())
                         : null;
-            } catch (CodeFormat.Violation e) {
+            } catch (FormatViolation e) {
                 return null;
             }
         }
@@ -312,8 +317,11 @@ public record CodeReading(String series, int day, long number, String text) {
             Numbering numbering = split.numbering();
             return Days.of(
                     switch (kind) {
-                        case YYYY -> numbering.yearStart(ofYear);
-                        case EEEE -> numbering.yearStart(ofYear - (numbering.isFiscal() ? 1 : 0));
+                        case YYYY -> numbering.calendar().yearStart(ofYear);
+                        case EEEE ->
+                                numbering
+                                        .calendar()
+                                        .yearStart(ofYear - (numbering.isFiscal() ? 1 : 0));
                         case IYYY -> LocalDate.of(ofYear, 1, 4).with(DayOfWeek.MONDAY);
                         default -> LocalDate.of(ofYear, 1, 1);
                     });

@@ -1,7 +1,8 @@
 package io.nextval.sql.model;
 
-import io.nextval.sql.model.CodeFormat.Field;
-import io.nextval.sql.model.CodeFormat.Part;
+import io.nextval.rules.FormatField;
+import io.nextval.rules.FormatPart;
+import io.nextval.rules.Per;
 
 import org.jspecify.annotations.Nullable;
 
@@ -45,9 +46,9 @@ final class FormatOverlap {
     /** The least recently used first. Guarded by itself. */
     private static final Map<Question, Boolean> RESULTS = new LinkedHashMap<>(16, 0.75f, true);
 
-    private static final List<Field> DATE_PARTS =
-            Stream.of(Field.values())
-                    .map(Field::datePart)
+    private static final List<FormatField> DATE_PARTS =
+            Stream.of(FormatField.values())
+                    .map(FormatField::datePart)
                     .filter(Objects::nonNull)
                     .distinct()
                     .toList();
@@ -60,7 +61,7 @@ final class FormatOverlap {
      * @param datePart the part of the date whose tens or units it is, or null
      */
     private record Cell(
-            String characters, boolean repeats, @Nullable Field datePart, boolean tens) {
+            String characters, boolean repeats, @Nullable FormatField datePart, boolean tens) {
         Cell(String characters, boolean repeats) {
             this(characters, repeats, null, false);
         }
@@ -126,8 +127,7 @@ final class FormatOverlap {
     }
 
     /** All that a result depends on. */
-    private record Question(
-            String one, String other, Numbering.Per per, int startMonth, int startDay) {}
+    private record Question(String one, String other, Per per, int startMonth, int startDay) {}
 
     private FormatOverlap() {}
 
@@ -155,13 +155,13 @@ final class FormatOverlap {
     }
 
     static boolean exists(CodeFormat one, CodeFormat other, Numbering numbering) {
-        boolean creditor = one.has(Field.RF) && other.has(Field.RF);
+        boolean creditor = one.has(FormatField.RF) && other.has(FormatField.RF);
         UnaryOperator<String> kept = creditor ? CheckDigits::asReference : CheckDigits::digits;
         return search(
                         cells(one, one.parts(), text -> text),
                         cells(other, other.parts(), text -> text),
                         numbering)
-                || ((creditor || (one.has(Field.BE97) && other.has(Field.BE97)))
+                || ((creditor || (one.has(FormatField.BE97) && other.has(FormatField.BE97)))
                         && search(
                                 cells(one, FormatRules.reference(one), kept),
                                 cells(other, FormatRules.reference(other), kept),
@@ -169,33 +169,35 @@ final class FormatOverlap {
     }
 
     private static List<Cell> cells(
-            CodeFormat format, List<Part> parts, UnaryOperator<String> kept) {
+            CodeFormat format, List<FormatPart> parts, UnaryOperator<String> kept) {
         List<Cell> cells = new ArrayList<>();
-        Set<Field> marked = EnumSet.noneOf(Field.class);
-        for (Part part : parts) {
-            Field datePart = part.field().datePart();
-            if (part.field() == Field.LITERAL) {
+        Set<FormatField> marked = EnumSet.noneOf(FormatField.class);
+        for (FormatPart part : parts) {
+            FormatField datePart = part.field().datePart();
+            if (part.field() == FormatField.LITERAL) {
                 kept.apply(part.text())
                         .chars()
                         .forEach(c -> cells.add(new Cell(Character.toString(c), false)));
-            } else if (part.field() == Field.SERIES) {
+            } else if (part.field() == FormatField.SERIES) {
                 cells.add(new Cell(ANY, true));
             } else if (part.field().isNumber()) {
                 cells.addAll(
                         Collections.nCopies(
                                 part.width(),
                                 new Cell(
-                                        part.field() == Field.X32 ? CodeFormat.BASE32 : DIGITS,
+                                        part.field() == FormatField.X32
+                                                ? CodeFormat.BASE32
+                                                : DIGITS,
                                         false)));
-                if (part.field() == Field.N
+                if (part.field() == FormatField.N
                         && !format.needsFixedWidth()
-                        && !format.has(Field.BE97)) {
+                        && !format.has(FormatField.BE97)) {
                     cells.add(new Cell(DIGITS, true));
                 }
             } else {
                 // The last two digits stand for a year, as they do within one format.
                 boolean marks = datePart != null && marked.add(datePart);
-                for (int left = part.field().digits; left > 0; left--) {
+                for (int left = part.field().digits(); left > 0; left--) {
                     cells.add(
                             new Cell(
                                     DIGITS,
@@ -320,7 +322,7 @@ final class FormatOverlap {
         return cells.stream().mapToInt(Cell::dateBit).reduce(0, (some, more) -> some | more);
     }
 
-    private static Set<Field> dateParts(int bits) {
+    private static Set<FormatField> dateParts(int bits) {
         return DATE_PARTS.stream()
                 .filter(part -> (bits & (1 << DATE_PARTS.indexOf(part))) != 0)
                 .collect(Collectors.toSet());

@@ -1,8 +1,8 @@
 package io.nextval.sql.model;
 
-import io.nextval.sql.model.CodeFormat.Field;
-import io.nextval.sql.model.CodeFormat.Part;
-import io.nextval.sql.model.CodeFormat.Violation;
+import io.nextval.rules.FormatField;
+import io.nextval.rules.FormatPart;
+import io.nextval.rules.FormatViolation;
 
 import java.util.List;
 import java.util.Locale;
@@ -39,7 +39,7 @@ final class FormatRules {
      * Checks the format against the other options of its sequence.
      *
      * @param fixedWidths false for the rules of release 0.2.0, which always need a separator
-     * @throws Violation with the first rule that it breaks
+     * @throws FormatViolation with the first rule that it breaks
      */
     void check(boolean fixedWidths) {
         require(
@@ -49,13 +49,13 @@ final class FormatRules {
         require(
                 missing.isEmpty(),
                 "must identify the period of PER " + numbering.per() + ": add " + missing);
-        if (format.has(Field.SERIES)) {
+        if (format.has(FormatField.SERIES)) {
             require(numbering.series(), "has {series}, which requires WITH SERIES");
-            require(count(Field.SERIES) == 1, "has {series} more than once");
+            require(count(FormatField.SERIES) == 1, "has {series} more than once");
             require(fixedWidths || !format.needsFixedWidth(), UNSEPARATED);
             require(
                     !format.needsFixedWidth() || hasFixedWidth(),
-                    format.has(Field.BE97)
+                    format.has(FormatField.BE97)
                             ? "needs " + fixedWidth() + ", because {be97} has only digits"
                             : UNSEPARATED + ", or " + fixedWidth());
         }
@@ -67,21 +67,21 @@ final class FormatRules {
         checkCheckDigits();
         try {
             String series =
-                    format.has(Field.BE97)
+                    format.has(FormatField.BE97)
                             ? "0"
                                     .repeat(
                                             Math.max(
                                                     1,
                                                     CheckDigits.BELGIAN_DIGITS
-                                                            - digitsBefore(Field.BE97)))
+                                                            - digitsBefore(FormatField.BE97)))
                             : "";
             String unused =
                     format.text(
                             numbering.withSecret(new Secret("0".repeat(32))), series, Days.MIN, 0);
-        } catch (Violation e) {
-            throw new Violation(
+        } catch (FormatViolation e) {
+            throw new FormatViolation(
                     "FORMAT cannot print any number: "
-                            + (format.has(Field.BE97)
+                            + (format.has(FormatField.BE97)
                                     ? "{be97} needs exactly 10 digits before it"
                                     : e.getMessage()));
         }
@@ -96,12 +96,12 @@ final class FormatRules {
     }
 
     /** What a text with these parts of a date lacks to identify its period; empty if nothing. */
-    static String missingOfPeriod(Set<Field> shown, Numbering numbering) {
-        boolean ownYear = shown.contains(Field.YYYY) || shown.contains(Field.EEEE);
-        boolean year = ownYear || shown.contains(Field.CYYY);
+    static String missingOfPeriod(Set<FormatField> shown, Numbering numbering) {
+        boolean ownYear = shown.contains(FormatField.YYYY) || shown.contains(FormatField.EEEE);
+        boolean year = ownYear || shown.contains(FormatField.CYYY);
         String ofYear = year ? "" : "a year, such as {YYYY}";
-        String ofMonth = !year || shown.contains(Field.MM) ? ofYear : "{MM}";
-        String ofDay = !ofMonth.isEmpty() || shown.contains(Field.DD) ? ofMonth : "{DD}";
+        String ofMonth = !year || shown.contains(FormatField.MM) ? ofYear : "{MM}";
+        String ofDay = !ofMonth.isEmpty() || shown.contains(FormatField.DD) ? ofMonth : "{DD}";
         return switch (numbering.per()) {
             case NONE -> "";
             case YEAR ->
@@ -116,7 +116,9 @@ final class FormatRules {
             case MONTH -> ofMonth;
             case DAY -> ofDay;
             case WEEK ->
-                    ofDay.isEmpty() || (shown.contains(Field.IYYY) && shown.contains(Field.IW))
+                    ofDay.isEmpty()
+                                    || (shown.contains(FormatField.IYYY)
+                                            && shown.contains(FormatField.IW))
                             ? ""
                             : "the ISO year {IYYY} and the week {IW}";
         };
@@ -124,28 +126,29 @@ final class FormatRules {
 
     private void checkCheckDigits() {
         int number = format.numberIndex();
-        for (Field check : List.of(Field.LUHN, Field.MOD97, Field.GS1, Field.BE97)) {
+        for (FormatField check :
+                List.of(FormatField.LUHN, FormatField.MOD97, FormatField.GS1, FormatField.BE97)) {
             require(
                     !format.has(check) || format.indexOf(check) > number,
                     "must have {" + check.name().toLowerCase(Locale.ROOT) + "} after {N}");
         }
-        int rf = format.indexOf(Field.RF);
+        int rf = format.indexOf(FormatField.RF);
         if (rf >= 0) {
             require(
                     rf > 0
                             && rf < number
-                            && count(Field.RF) == 1
+                            && count(FormatField.RF) == 1
                             && format.parts().get(rf - 1).text().endsWith("RF"),
                     "must have {rf} once, directly after the letters RF and before {N}");
             require(
-                    !format.has(Field.LUHN) && !format.has(Field.MOD97),
+                    !format.has(FormatField.LUHN) && !format.has(FormatField.MOD97),
                     "cannot combine {rf} with {luhn} or {mod97}");
         }
-        boolean ofDigits = format.has(Field.GS1) || format.has(Field.BE97);
+        boolean ofDigits = format.has(FormatField.GS1) || format.has(FormatField.BE97);
         require(
-                !ofDigits || (rf < 0 && !format.has(Field.X32)),
+                !ofDigits || (rf < 0 && !format.has(FormatField.X32)),
                 "cannot combine {gs1} or {be97} with {rf} or base32");
-        if (format.has(Field.BE97)) {
+        if (format.has(FormatField.BE97)) {
             checkInReference("before {be97}");
         }
     }
@@ -155,10 +158,10 @@ final class FormatRules {
      * 0.2.0 has created sequences that break this rule, so it applies only to new formats.
      */
     void checkCreditorReference() {
-        if (format.has(Field.RF)) {
+        if (format.has(FormatField.RF)) {
             checkInReference("after {rf}");
             require(
-                    !format.has(Field.SERIES)
+                    !format.has(FormatField.SERIES)
                             || hasFixedWidth()
                             || format.separates(c -> c <= 0x7F && Character.isLetter(c)),
                     "could give two numbers one creditor reference, which ignores spaces and punctuation: put a letter between {series} and {N}, or specify "
@@ -167,43 +170,43 @@ final class FormatRules {
     }
 
     private void checkInReference(String where) {
-        List<Part> reference = reference(format);
+        List<FormatPart> reference = reference(format);
         require(
                 missingOfPeriod(CodeFormat.dateParts(reference), numbering).isEmpty()
-                        && format.has(Field.SERIES)
+                        && format.has(FormatField.SERIES)
                                 == reference.stream()
-                                        .anyMatch(part -> part.field() == Field.SERIES),
+                                        .anyMatch(part -> part.field() == FormatField.SERIES),
                 "must have the series and the period "
                         + where
                         + ", so that each number has a reference of its own");
     }
 
     /** The parts that a payment reference's check digits cover; empty if the format has none. */
-    static List<Part> reference(CodeFormat format) {
-        List<Part> parts = format.parts();
-        return format.has(Field.RF)
-                ? parts.subList(format.indexOf(Field.RF) + 1, parts.size())
-                : parts.subList(0, Math.max(0, format.indexOf(Field.BE97)));
+    static List<FormatPart> reference(CodeFormat format) {
+        List<FormatPart> parts = format.parts();
+        return format.has(FormatField.RF)
+                ? parts.subList(format.indexOf(FormatField.RF) + 1, parts.size())
+                : parts.subList(0, Math.max(0, format.indexOf(FormatField.BE97)));
     }
 
-    private int digitsBefore(Field field) {
+    private int digitsBefore(FormatField field) {
         return format.parts().subList(0, format.indexOf(field)).stream()
                 .mapToInt(
                         part ->
                                 part.field().isNumber()
                                         ? part.width()
-                                        : part.field().digits
+                                        : part.field().digits()
                                                 + CheckDigits.digits(part.text()).length())
                 .sum();
     }
 
-    private long count(Field field) {
+    private long count(FormatField field) {
         return format.parts().stream().filter(part -> part.field() == field).count();
     }
 
     private static void require(boolean holds, String rule) {
         if (!holds) {
-            throw new Violation("FORMAT " + rule);
+            throw new FormatViolation("FORMAT " + rule);
         }
     }
 }

@@ -1,11 +1,14 @@
 package io.nextval.sql.model;
 
+import io.nextval.rules.FormatField;
+import io.nextval.rules.FormatViolation;
+import io.nextval.rules.Per;
+import io.nextval.rules.PeriodCalendar;
 import io.nextval.sql.error.Errors;
 
 import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
-import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -47,15 +50,6 @@ public record Numbering(
 
     /** Bytes of the name of a time zone. */
     public static final int ZONE_BYTES_MAX = 64;
-
-    /** The length of a period. Logs and snapshots store the position. */
-    public enum Per {
-        NONE,
-        YEAR,
-        MONTH,
-        DAY,
-        WEEK
-    }
 
     /** A format for the periods from a date on. */
     public record Change(int from, String format) {
@@ -115,7 +109,7 @@ public record Numbering(
                         text -> {
                             try {
                                 return Stream.of(CodeFormat.of(text));
-                            } catch (CodeFormat.Violation e) {
+                            } catch (FormatViolation e) {
                                 return Stream.empty();
                             }
                         });
@@ -157,15 +151,15 @@ public record Numbering(
 
     /** Whether the texts contain their series. */
     public boolean printsSeries() {
-        return !format.isEmpty() && parsed().allMatch(each -> each.has(CodeFormat.Field.SERIES));
+        return !format.isEmpty() && parsed().allMatch(each -> each.has(FormatField.SERIES));
     }
 
     /** Whether the text of a date has its series inside a creditor reference. */
     public boolean hasSeriesInReference(int day) {
         return series
                 && !format.isEmpty()
-                && CodeFormat.of(formatOn(day)).has(CodeFormat.Field.RF)
-                && CodeFormat.of(formatOn(day)).has(CodeFormat.Field.SERIES);
+                && CodeFormat.of(formatOn(day)).has(FormatField.RF)
+                && CodeFormat.of(formatOn(day)).has(FormatField.SERIES);
     }
 
     /** What remains of a series in a creditor reference, which ignores case and punctuation. */
@@ -206,44 +200,27 @@ public record Numbering(
 
     /** The first day of a date's period; {@link Days#NONE} without periods. */
     public int periodStart(int day) {
-        return switch (per) {
-            case NONE -> Days.NONE;
-            case YEAR -> Days.of(yearStart(fiscalYear(Days.date(day))));
-            case MONTH -> Days.of(Days.date(day).withDayOfMonth(1));
-            case WEEK -> day - Days.date(day).getDayOfWeek().getValue() + 1;
-            case DAY -> day;
-        };
+        return per == Per.NONE ? Days.NONE : Days.of(calendar().start(Days.date(day)));
     }
 
     /** The last day of the period with this first day; {@link Days#NONE} without periods. */
     public int periodEnd(int start) {
-        return switch (per) {
-            case NONE -> Days.NONE;
-            case YEAR -> Days.of(Days.date(start).plusYears(1)) - 1;
-            case MONTH -> Days.of(Days.date(start).plusMonths(1)) - 1;
-            case WEEK -> start + 6;
-            case DAY -> start;
-        };
+        return per == Per.NONE ? Days.NONE : Days.of(calendar().end(Days.date(start)));
     }
 
-    /** The year in which a date's fiscal year begins. */
-    int fiscalYear(LocalDate date) {
-        return date.getYear() - (date.isBefore(yearStart(date.getYear())) ? 1 : 0);
-    }
-
-    LocalDate yearStart(int fiscalYear) {
-        return LocalDate.of(fiscalYear, startMonth, startDay);
+    PeriodCalendar calendar() {
+        return new PeriodCalendar(per, startMonth, startDay);
     }
 
     /** Whether its year begins on another day than 1 January. */
     public boolean isFiscal() {
-        return startMonth != 1 || startDay != 1;
+        return calendar().isFiscal();
     }
 
     /**
      * The text of a number.
      *
-     * @throws CodeFormat.Violation if its check digits cannot be computed
+     * @throws FormatViolation if its check digits cannot be computed
      */
     public String code(String ofSeries, int day, long number) {
         return format.isEmpty()
@@ -270,7 +247,7 @@ public record Numbering(
         }
         try {
             return code(ofSeries, day == Days.NONE ? periodStart : day, number);
-        } catch (CodeFormat.Violation e) {
+        } catch (FormatViolation e) {
             return null;
         }
     }
@@ -308,7 +285,7 @@ public record Numbering(
                 long largest = i == formats.size() - 1 ? definition.maxValue() : 0;
                 new FormatRules(CodeFormat.of(formats.get(i)), this, largest).check(fixedWidths);
             }
-        } catch (CodeFormat.Violation e) {
+        } catch (FormatViolation e) {
             return e.getMessage();
         }
         return definition.minValue() < 0
@@ -347,7 +324,7 @@ public record Numbering(
             CodeFormat parsed = CodeFormat.of(formats.get(later));
             try {
                 new FormatRules(parsed, this, maxValue).checkCreditorReference();
-            } catch (CodeFormat.Violation e) {
+            } catch (FormatViolation e) {
                 return e.getMessage();
             }
             for (String earlier : formats.subList(0, later)) {
@@ -376,10 +353,8 @@ public record Numbering(
 
     /** Whether the latest format prints a month with a fiscal year, which reads as a wrong date. */
     public boolean joinsFiscalYearToMonth() {
-        Set<CodeFormat.Field> shown = CodeFormat.of(formatOn(Days.MAX)).dateParts();
-        return isFiscal()
-                && shown.contains(CodeFormat.Field.MM)
-                && !shown.contains(CodeFormat.Field.CYYY);
+        Set<FormatField> shown = CodeFormat.of(formatOn(Days.MAX)).dateParts();
+        return isFiscal() && shown.contains(FormatField.MM) && !shown.contains(FormatField.CYYY);
     }
 
     /** Which rule the name of a series breaks; null if it breaks none. */

@@ -1,5 +1,7 @@
 package io.nextval.sql.model;
 
+import io.nextval.rules.Per;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
@@ -23,7 +25,7 @@ import java.util.stream.Stream;
  */
 public record NumberingOptions(
         @Nullable Boolean series,
-        Numbering.@Nullable Per per,
+        @Nullable Per per,
         int startMonth,
         int startDay,
         @Nullable String zone,
@@ -37,7 +39,7 @@ public record NumberingOptions(
     // Not compact: javac 17 would drop the annotation of per from the class file.
     public NumberingOptions(
             @Nullable Boolean series,
-            Numbering.@Nullable Per per,
+            @Nullable Per per,
             int startMonth,
             int startDay,
             @Nullable String zone,
@@ -61,7 +63,7 @@ public record NumberingOptions(
     /** Only the options of release 0.2.0. */
     public NumberingOptions(
             @Nullable Boolean series,
-            Numbering.@Nullable Per per,
+            @Nullable Per per,
             int startMonth,
             @Nullable String zone,
             @Nullable String format) {
@@ -72,7 +74,7 @@ public record NumberingOptions(
     public static NumberingOptions of(Numbering numbering) {
         return new NumberingOptions(
                 numbering.series() ? Boolean.TRUE : null,
-                numbering.per() == Numbering.Per.NONE ? null : numbering.per(),
+                numbering.per() == Per.NONE ? null : numbering.per(),
                 numbering.startMonth(),
                 numbering.startDay(),
                 numbering.zone().isEmpty() ? null : numbering.zone(),
@@ -118,13 +120,13 @@ public record NumberingOptions(
 
     /** Whether release 0.2.0 could not parse these options. */
     public boolean isLater() {
-        return hasLaterClause() || per == Numbering.Per.WEEK || ownFormats().hasLaterField();
+        return hasLaterClause() || per == Per.WEEK || ownFormats().hasLaterField();
     }
 
     private Numbering ownFormats() {
         return new Numbering(
                 false,
-                Numbering.Per.NONE,
+                Per.NONE,
                 1,
                 1,
                 "",
@@ -179,7 +181,7 @@ public record NumberingOptions(
             text.append(series ? " WITH SERIES" : " WITHOUT SERIES");
         }
         if (per != null) {
-            text.append(per == Numbering.Per.NONE ? " NO PERIOD" : " PER " + per);
+            text.append(per == Per.NONE ? " NO PERIOD" : " PER " + per);
             text.append(startMonth == 1 && startDay == 1 ? "" : " STARTING MONTH " + startMonth);
             text.append(startDay == 1 ? "" : " DAY " + startDay);
         }

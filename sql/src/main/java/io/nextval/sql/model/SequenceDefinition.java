@@ -1,5 +1,7 @@
 package io.nextval.sql.model;
 
+import io.nextval.rules.Durations;
+
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,7 +61,7 @@ public record SequenceDefinition(
         return afterSeconds >= keepKeysSeconds
                 ? null
                 : "SUMMARIZE AFTER '%s' is shorter than KEEP KEYS '%s', but a summary keeps no keys: choose a longer age, or a shorter KEEP KEYS"
-                        .formatted(Interval.text(afterSeconds), Interval.text(keepKeysSeconds));
+                        .formatted(Durations.text(afterSeconds), Durations.text(keepKeysSeconds));
     }
 
     /** Whether it has an option that came after the first release. */

@@ -1,5 +1,7 @@
 package io.nextval.sql.reading;
 
+import io.nextval.rules.FormatViolation;
+import io.nextval.rules.Per;
 import io.nextval.sql.error.Errors;
 import io.nextval.sql.error.SqlException;
 import io.nextval.sql.error.SqlState;
@@ -27,7 +29,7 @@ final class NumberingReader {
 
     private final Tokens tokens;
     private @Nullable Boolean series;
-    private Numbering.@Nullable Per per;
+    private @Nullable Per per;
     private int startMonth = 1;
     private @Nullable String zone;
     private @Nullable String format;
@@ -71,7 +73,7 @@ final class NumberingReader {
         } else if (tokens.accept("PER")) {
             per = once(per, period(), position);
         } else if (tokens.accept("NO", "PERIOD")) {
-            per = once(per, Numbering.Per.NONE, position);
+            per = once(per, Per.NONE, position);
         } else if (tokens.accept("TIME", "ZONE") || tokens.accept("TIMEZONE")) {
             zone = once(zone, zone(), position);
         } else if (tokens.accept("NO", "TIME", "ZONE")) {
@@ -99,9 +101,9 @@ final class NumberingReader {
         return value;
     }
 
-    private Numbering.Per period() throws SqlException {
-        Numbering.Per period = Numbering.Per.valueOf(tokens.expect("YEAR", "MONTH", "WEEK", "DAY"));
-        if (period == Numbering.Per.YEAR && tokens.accept("STARTING")) {
+    private Per period() throws SqlException {
+        Per period = Per.valueOf(tokens.expect("YEAR", "MONTH", "WEEK", "DAY"));
+        if (period == Per.YEAR && tokens.accept("STARTING")) {
             tokens.expect("MONTH");
             int position = tokens.position();
             long month = tokens.bigint();
@@ -194,7 +196,7 @@ final class NumberingReader {
         }
         try {
             CodeFormat unused = CodeFormat.of(text);
-        } catch (CodeFormat.Violation e) {
+        } catch (FormatViolation e) {
             throw invalid(String.valueOf(e.getMessage()), "", position);
         }
         return text;

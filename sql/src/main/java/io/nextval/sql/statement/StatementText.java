@@ -1,7 +1,7 @@
 package io.nextval.sql.statement;
 
+import io.nextval.rules.Durations;
 import io.nextval.sql.model.Identifier;
-import io.nextval.sql.model.Interval;
 import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.model.SequenceOptions;
 
@@ -186,7 +186,7 @@ public final class StatementText {
             text.append(options.ordered() ? " ORDER" : " NOORDER");
         }
         if (options.keepKeysSeconds() != null) {
-            text.append(" KEEP KEYS '").append(Interval.text(options.keepKeysSeconds()));
+            text.append(" KEEP KEYS '").append(Durations.text(options.keepKeysSeconds()));
             text.append('\'');
         }
         if (options.accounts() != null) {
@@ -197,7 +197,7 @@ public final class StatementText {
             text.append(
                     summarizeAfter == 0
                             ? " NO SUMMARIZE"
-                            : " SUMMARIZE AFTER '" + Interval.text(summarizeAfter) + "'");
+                            : " SUMMARIZE AFTER '" + Durations.text(summarizeAfter) + "'");
         }
         text.append(options.numbering().toSql());
         if (options.loading() != null) {

@@ -2,6 +2,7 @@ package io.nextval.sql.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.rules.Per;
 import io.nextval.sql.Parser;
 import io.nextval.sql.error.SqlException;
 
@@ -31,8 +32,8 @@ final class CodeFormatTest {
     private static final String SEED = "20260401";
     private static final int DAY = Days.of(LocalDate.of(2026, 4, 1));
 
-    private static Numbering numbering(Numbering.Per per, String format) {
-        return new Numbering(true, per, per == Numbering.Per.YEAR ? 4 : 1, "", format);
+    private static Numbering numbering(Per per, String format) {
+        return new Numbering(true, per, per == Per.YEAR ? 4 : 1, "", format);
     }
 
     private static int mod97(String text) {
@@ -48,18 +49,14 @@ final class CodeFormatTest {
     void checkDigitsVerify(
             @ForAll @LongRange(max = 999_999_999_999L) long number,
             @ForAll @AlphaChars @NumericChars @StringLength(min = 1, max = 8) String series) {
-        assertThat(
-                        mod97(
-                                numbering(Numbering.Per.NONE, "{series}-{N}/{mod97}")
-                                        .code(series, DAY, number)))
+        assertThat(mod97(numbering(Per.NONE, "{series}-{N}/{mod97}").code(series, DAY, number)))
                 .isEqualTo(1);
 
-        String reference =
-                numbering(Numbering.Per.NONE, "RF{rf} {series} {N}").code(series, DAY, number);
+        String reference = numbering(Per.NONE, "RF{rf} {series} {N}").code(series, DAY, number);
         assertThat(mod97(reference.substring(4) + reference.substring(0, 4))).isEqualTo(1);
 
         String digits =
-                numbering(Numbering.Per.NONE, "{series}-{N}{luhn}")
+                numbering(Per.NONE, "{series}-{N}{luhn}")
                         .code(series, DAY, number)
                         .replaceAll("\\D", "");
         int sum = 0;
@@ -97,7 +94,7 @@ final class CodeFormatTest {
 
     @Property(tries = 20_000, seed = SEED)
     void aFormatIsRefusedOrGivesEveryNumberItsOwnText(
-            @ForAll("formats") String format, @ForAll Numbering.Per per) throws SqlException {
+            @ForAll("formats") String format, @ForAll Per per) throws SqlException {
         Numbering numbering = numbering(per, format);
         String problem = numbering.problem(SequenceOptions.NONE.resolve());
         Statistics.collect(problem == null);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nextval.rules.Per;
 import io.nextval.sql.error.SqlException;
 
 import net.jqwik.api.Arbitraries;
@@ -24,14 +25,14 @@ final class CodeReadingTest {
     @Provide
     Arbitrary<Numbering> numberings() {
         return Arbitraries.of(
-                new Numbering(true, Numbering.Per.NONE, 1, "", ""),
-                new Numbering(true, Numbering.Per.NONE, 1, "", "{series}-{N}"),
-                new Numbering(true, Numbering.Per.NONE, 1, "", "RF{rf} {series} {N:4}"),
-                new Numbering(true, Numbering.Per.NONE, 1, "", "{YYYY}{MM}{DD}-{N}/{mod97}"),
-                new Numbering(true, Numbering.Per.YEAR, 4, "", "INV/{YY}-{EE}/{N:6}"),
-                new Numbering(true, Numbering.Per.YEAR, 7, "", "{series}/{EEEE}/{MM}/{N}{luhn}"),
-                new Numbering(true, Numbering.Per.MONTH, 1, "", "{N:3}.{MM}.{YY}.{series}"),
-                new Numbering(true, Numbering.Per.DAY, 1, "", "{YY}{MM}{DD}{N:2}"));
+                new Numbering(true, Per.NONE, 1, "", ""),
+                new Numbering(true, Per.NONE, 1, "", "{series}-{N}"),
+                new Numbering(true, Per.NONE, 1, "", "RF{rf} {series} {N:4}"),
+                new Numbering(true, Per.NONE, 1, "", "{YYYY}{MM}{DD}-{N}/{mod97}"),
+                new Numbering(true, Per.YEAR, 4, "", "INV/{YY}-{EE}/{N:6}"),
+                new Numbering(true, Per.YEAR, 7, "", "{series}/{EEEE}/{MM}/{N}{luhn}"),
+                new Numbering(true, Per.MONTH, 1, "", "{N:3}.{MM}.{YY}.{series}"),
+                new Numbering(true, Per.DAY, 1, "", "{YY}{MM}{DD}{N:2}"));
     }
 
     @Provide

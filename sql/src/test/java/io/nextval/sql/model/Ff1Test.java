@@ -2,6 +2,8 @@ package io.nextval.sql.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.rules.Per;
+
 import org.bouncycastle.crypto.fpe.FPEFF1Engine;
 import org.bouncycastle.crypto.params.FPEParameters;
 import org.bouncycastle.crypto.params.KeyParameter;
@@ -96,7 +98,7 @@ final class Ff1Test {
             Numbering numbering =
                     new Numbering(
                                     true,
-                                    Numbering.Per.YEAR,
+                                    Per.YEAR,
                                     1,
                                     "",
                                     "{YYYY}-{X:" + width + (base32 ? ":base32}" : "}"))

@@ -2,6 +2,8 @@ package io.nextval.sql.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.rules.Per;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -57,7 +59,7 @@ class FormatOverlapTest {
             Numbering numbering =
                     new Numbering(
                             true,
-                            List.of(Numbering.Per.values()).get(1 + random.nextInt(4)),
+                            List.of(Per.values()).get(1 + random.nextInt(4)),
                             1 + 3 * random.nextInt(2),
                             "",
                             one);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nextval.rules.Per;
 import io.nextval.sql.Parser;
 import io.nextval.sql.error.SqlException;
 import io.nextval.sql.error.SqlState;
@@ -133,7 +134,7 @@ final class FormatUniquenessTest {
             SequenceDefinition definition = accepted(options);
             if (definition == null) {
                 continue;
-            } else if (definition.numbering().per() != Numbering.Per.NONE) {
+            } else if (definition.numbering().per() != Per.NONE) {
                 String from = Days.text(definition.numbering().periodStart(DAYS.get(6)));
                 for (int attempt = 0;
                         attempt < 20 && definition.numbering().changes().isEmpty();

@@ -1,9 +1,9 @@
 package io.nextval.server.cluster;
 
+import io.nextval.rules.Durations;
 import io.nextval.server.state.value.Quota;
 import io.nextval.server.state.view.AccountRate;
 import io.nextval.server.state.view.SequenceGrowth;
-import io.nextval.sql.model.Interval;
 import io.nextval.sql.model.SequenceDefinition;
 
 import java.util.List;
@@ -58,7 +58,7 @@ public record CapacityRemedy(SequenceGrowth growth, long freeBytes, long wallMil
         return !definition.accounts()
                         || (growth.summarizes() && age >= definition.summarizeAfterSeconds())
                 ? ""
-                : alter(named) + " SUMMARIZE AFTER '" + Interval.text(age) + "'";
+                : alter(named) + " SUMMARIZE AFTER '" + Durations.text(age) + "'";
     }
 
     String alter(boolean named) {

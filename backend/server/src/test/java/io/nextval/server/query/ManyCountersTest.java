@@ -2,6 +2,7 @@ package io.nextval.server.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.rules.Per;
 import io.nextval.server.command.AdvanceCommand;
 import io.nextval.server.command.AdvanceCountersCommand;
 import io.nextval.server.command.Command;
@@ -37,7 +38,7 @@ final class ManyCountersTest {
     private static final int TENANTS = 30;
     private static final int YEARS = 3;
     private static final Numbering YEARLY =
-            new Numbering(true, Numbering.Per.YEAR, 1, "", "{series}-{YYYY}-{N:3}");
+            new Numbering(true, Per.YEAR, 1, "", "{series}-{YYYY}-{N:3}");
 
     private final CounterSource source = new CounterSource();
     private final CatalogQueries queries = new CatalogQueries(source, Clock.systemUTC());

@@ -2,6 +2,7 @@ package io.nextval.server.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.rules.Per;
 import io.nextval.server.command.AccountBatch;
 import io.nextval.server.command.AccountEntry;
 import io.nextval.server.command.AccountEntry.Kind;
@@ -48,7 +49,7 @@ final class NumberLookupTest {
 
     /** Restores the accounts, because only a restore can still give one key several of them. */
     private void fill(String format, int step) {
-        Numbering plain = new Numbering(true, Numbering.Per.YEAR, 1, "", format);
+        Numbering plain = new Numbering(true, Per.YEAR, 1, "", format);
         SequenceDefinition definition =
                 TestDefinitions.of(
                         DataType.BIGINT,

@@ -1,7 +1,7 @@
 package io.nextval.server.command;
 
+import io.nextval.rules.Durations;
 import io.nextval.sql.model.DataType;
-import io.nextval.sql.model.Interval;
 import io.nextval.sql.model.Numbering;
 import io.nextval.sql.model.NumberingOptions;
 import io.nextval.sql.model.SequenceDefinition;
@@ -94,12 +94,12 @@ public final class DefinitionCodec {
 
     /** Reads the age at which accounts are summarized; 0 is never. */
     static long summarizeAfter(ByteReader in) {
-        return in.readUpTo(Interval.SECONDS_MAX, "age of summarized accounts");
+        return in.readUpTo(Durations.SECONDS_MAX, "age of summarized accounts");
     }
 
     /** Reads the key retention time. */
     static long keepKeys(ByteReader in) {
-        long seconds = in.readUpTo(Interval.SECONDS_MAX, "seconds for which keys are kept");
+        long seconds = in.readUpTo(Durations.SECONDS_MAX, "seconds for which keys are kept");
         in.require(seconds > 0, "keys that are not kept,");
         return seconds;
     }

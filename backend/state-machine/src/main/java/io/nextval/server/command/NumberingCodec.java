@@ -1,5 +1,6 @@
 package io.nextval.server.command;
 
+import io.nextval.rules.Per;
 import io.nextval.sql.model.CodeFormat;
 import io.nextval.sql.model.Days;
 import io.nextval.sql.model.Numbering;
@@ -16,7 +17,7 @@ import java.util.Objects;
 
 /** Encodes and decodes series, periods and formats for log entries and snapshots. Stateless. */
 final class NumberingCodec {
-    private static final List<Numbering.Per> PERIODS = List.of(Numbering.Per.values());
+    private static final List<Per> PERIODS = List.of(Per.values());
 
     /** A flag in the first byte: the clauses that came after release 0.2.0 follow the others. */
     private static final int LATER_CLAUSES = 4;
@@ -55,8 +56,8 @@ final class NumberingCodec {
         int first = in.readByteUpTo(LATER_CLAUSES | 2, "series option");
         int series = first & ~LATER_CLAUSES;
         int period = in.readByteUpTo(PERIODS.size(), "period");
-        Numbering.Per per = period == 0 ? null : PERIODS.get(period - 1);
-        int month = in.readByteUpTo(per == Numbering.Per.YEAR ? 12 : 1, "starting month");
+        Per per = period == 0 ? null : PERIODS.get(period - 1);
+        int month = in.readByteUpTo(per == Per.YEAR ? 12 : 1, "starting month");
         NumberingOptions options =
                 new NumberingOptions(
                         option(series),
@@ -75,9 +76,7 @@ final class NumberingCodec {
     private static NumberingOptions readLaterClauses(ByteReader in, NumberingOptions others) {
         int day =
                 in.readByteUpTo(
-                        others.per() == Numbering.Per.YEAR
-                                ? Days.inEveryYear(others.startMonth())
-                                : 1,
+                        others.per() == Per.YEAR ? Days.inEveryYear(others.startMonth()) : 1,
                         "starting day");
         in.require(day >= 1, "an impossible starting day,");
         List<Numbering.Change> changes = new ArrayList<>();

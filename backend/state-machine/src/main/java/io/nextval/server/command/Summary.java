@@ -1,25 +1,23 @@
 package io.nextval.server.command;
 
+import io.nextval.rules.SummaryHash;
 import io.nextval.sql.model.Days;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
 
 import org.jspecify.annotations.Nullable;
 
-import java.nio.ByteBuffer;
-
 /**
  * What remains of the dates and keys of a range of settled numbers. Immutable. Either all numbers
  * of a range have a date or none has, and the same holds for keys.
  *
- * <p>A digest is the sum, modulo 2^64, of one {@link #hash} for each number. So the digests of two
- * ranges add up to that of both, and an audit can read the documents in any order.
+ * <p>A digest is the sum of one {@link SummaryHash} for each number.
  *
  * @param firstDay the earliest date of a document, see {@link Days}; none if they have no dates
  * @param lastDay the latest one
  * @param dateDigest of the texts {@code 42,2026-04-01}; 0 if the documents have no dates
- * @param keyDigest of the texts {@code 42,key}, see {@link #hashOfKey}; null if the numbers had no
- *     keys
+ * @param keyDigest of the texts {@code 42,key}, see {@link SummaryHash#ofKey}; null if the numbers
+ *     had no keys
  * @param lastKey the key of the last number, which shows to which table the range belongs; empty if
  *     there is none, or if a later range shows one
  */
@@ -27,8 +25,6 @@ public record Summary(
         int firstDay, int lastDay, long dateDigest, @Nullable Long keyDigest, String lastKey) {
     /** The limit on the numbers of one range, which keeps a changed document easy to find. */
     public static final int NUMBERS_MAX = 10_000;
-
-    private static final String ATTEMPT = " [attempt ";
 
     public Summary {
         Texts.check("the key", lastKey, CommandLimits.KEY_BYTES_MAX);
@@ -50,45 +46,13 @@ public record Summary(
                 day,
                 day,
                 day == Days.NONE ? 0 : hashOfDate(number, day),
-                key == null ? null : hashOfKey(number, key),
+                key == null ? null : SummaryHash.ofKey(number, key),
                 key == null ? "" : key);
     }
 
     /** What a number with this date adds to {@link #dateDigest}. */
     public static long hashOfDate(long number, int day) {
-        return hash(number, Days.text(day));
-    }
-
-    /**
-     * What a number with this key adds to {@link #keyDigest}. A number that replaces a void one is
-     * drawn with a key such as {@code order 7 [attempt 2]}, while its document has {@code order 7}.
-     * So the digest leaves out that suffix.
-     */
-    public static long hashOfKey(long number, String key) {
-        String text = key;
-        for (int at = attemptAt(text); at >= 0; at = attemptAt(text)) {
-            text = text.substring(0, at);
-        }
-        return hash(number, text);
-    }
-
-    /** Where the suffix of a later attempt begins; -1 if the key has none. */
-    private static int attemptAt(String key) {
-        if (!key.endsWith("]")) {
-            return -1;
-        }
-        int end = key.length() - 1;
-        int digits = end;
-        while (digits > 0 && key.charAt(digits - 1) >= '0' && key.charAt(digits - 1) <= '9') {
-            digits--;
-        }
-        int at = digits - ATTEMPT.length();
-        return digits < end && key.startsWith(ATTEMPT, at) ? at : -1;
-    }
-
-    /** The first eight bytes of the SHA-256 of the number, a comma and the text, in UTF-8. */
-    public static long hash(long number, String text) {
-        return ByteBuffer.wrap(Sha256.of(number + "," + text)).getLong();
+        return SummaryHash.of(number, Days.text(day));
     }
 
     public boolean hasDates() {

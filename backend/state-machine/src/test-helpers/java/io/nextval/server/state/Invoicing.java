@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nextval.rules.Per;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.BatchCodec;
 import io.nextval.server.command.ClusterVersion;
@@ -57,7 +58,7 @@ public final class Invoicing {
         nowMillis += state.logTimeMillis();
         apply(new SetClusterVersionCommand(ClusterVersion.CURRENT));
         setBudget(budgetBytes);
-        Numbering numbering = new Numbering(true, Numbering.Per.YEAR, 1, "", "INV-{YYYY}-{N}");
+        Numbering numbering = new Numbering(true, Per.YEAR, 1, "", "INV-{YYYY}-{N}");
         SequenceDefinition definition =
                 new SequenceDefinition(
                         DataType.BIGINT,

@@ -4,6 +4,7 @@ import static io.nextval.server.state.Requests.one;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.rules.Per;
 import io.nextval.server.command.EndDocumentsCommand.By;
 import io.nextval.server.command.EndDocumentsCommand.Document;
 import io.nextval.server.state.GroupState;
@@ -397,15 +398,7 @@ class LargestCommandsTest {
                                         Days.of(LocalDate.of(2030 + i, 1, 1)), format.apply(i)));
         Numbering numbering =
                 new Numbering(
-                        true,
-                        Numbering.Per.DAY,
-                        1,
-                        1,
-                        "",
-                        format.apply(0),
-                        changes,
-                        Secret.NONE,
-                        false);
+                        true, Per.DAY, 1, 1, "", format.apply(0), changes, Secret.NONE, false);
         return TestDefinitions.of(
                 DataType.BIGINT, 1, 1, 1, Long.MAX_VALUE, false, 1, true, 60, true, numbering);
     }

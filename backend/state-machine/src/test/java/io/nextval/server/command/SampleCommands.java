@@ -1,9 +1,10 @@
 package io.nextval.server.command;
 
+import io.nextval.rules.Durations;
+import io.nextval.rules.Per;
 import io.nextval.server.state.TestDefinitions;
 import io.nextval.sql.model.DataType;
 import io.nextval.sql.model.Days;
-import io.nextval.sql.model.Interval;
 import io.nextval.sql.model.Numbering;
 import io.nextval.sql.model.NumberingOptions;
 import io.nextval.sql.model.Secret;
@@ -132,7 +133,7 @@ final class SampleCommands {
         NumberingOptions later =
                 new NumberingOptions(
                         null,
-                        Numbering.Per.YEAR,
+                        Per.YEAR,
                         4,
                         6,
                         null,
@@ -176,10 +177,9 @@ final class SampleCommands {
 
     /** The commands for series, periods and formats. */
     static List<Command> counters() {
-        Numbering numbering =
-                new Numbering(true, Numbering.Per.YEAR, 4, "Asia/Kolkata", "ü/{YY}/{N:6}");
+        Numbering numbering = new Numbering(true, Per.YEAR, 4, "Asia/Kolkata", "ü/{YY}/{N:6}");
         CounterChoice choice = new CounterChoice("数列", Days.MAX, "UTC");
-        NumberingOptions plain = new NumberingOptions(false, Numbering.Per.NONE, 1, "", "");
+        NumberingOptions plain = new NumberingOptions(false, Per.NONE, 1, "", "");
         return List.of(
                 new CreateSequenceCommand(
                         FIRST,
@@ -226,7 +226,7 @@ final class SampleCommands {
     static List<Command> keys() {
         SequenceDefinition kept =
                 TestDefinitions.of(
-                        DataType.BIGINT, 1, 1, 1, 99, false, 1, true, Interval.SECONDS_MAX, true);
+                        DataType.BIGINT, 1, 1, 1, 99, false, 1, true, Durations.SECONDS_MAX, true);
         SequenceOptions options =
                 SequenceOptions.builder().start(5L).keepKeysSeconds(1L).accounts(false).build();
         return List.of(

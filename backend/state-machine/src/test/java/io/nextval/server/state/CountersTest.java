@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nextval.rules.Per;
 import io.nextval.server.command.AdvanceCommand;
 import io.nextval.server.command.AlterCountersCommand;
 import io.nextval.server.command.AlterSequenceCommand;
@@ -57,7 +58,7 @@ class CountersTest {
     private static final int APRIL = MARCH + 1;
     private static final long DAY_MILLIS = 86_400_000;
     private static final Numbering MONTHLY =
-            new Numbering(true, Numbering.Per.MONTH, 1, "", "{series}/{YYYY}-{MM}-{DD}/{N}");
+            new Numbering(true, Per.MONTH, 1, "", "{series}/{YYYY}-{MM}-{DD}/{N}");
 
     // Two series with the same hash.
     private static final String FIRST = "t65913";

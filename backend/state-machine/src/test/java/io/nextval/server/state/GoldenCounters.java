@@ -2,6 +2,7 @@ package io.nextval.server.state;
 
 import static io.nextval.server.state.Requests.call;
 
+import io.nextval.rules.Per;
 import io.nextval.server.command.AdoptSlotsCommand;
 import io.nextval.server.command.AdvanceCountersCommand;
 import io.nextval.server.command.AlterCountersCommand;
@@ -31,7 +32,7 @@ final class GoldenCounters {
 
     static List<Batch> sequencer() {
         Numbering numbering =
-                new Numbering(true, Numbering.Per.YEAR, 4, "UTC", "{series}/{YY}-{EE}/{N:3}{luhn}");
+                new Numbering(true, Per.YEAR, 4, "UTC", "{series}/{YY}-{EE}/{N:3}{luhn}");
         SequenceDefinition definition =
                 TestDefinitions.of(
                         DataType.BIGINT, 1, 1, 1, 999, false, 1, true, 60, true, numbering);

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nextval.rules.SummaryHash;
 import io.nextval.server.command.AccountBatch;
 import io.nextval.server.command.AccountEntry;
 import io.nextval.server.command.AlterCountersCommand;
@@ -114,7 +115,7 @@ final class SummariesTest {
                         before.stream()
                                 .mapToLong(
                                         one ->
-                                                Summary.hash(
+                                                SummaryHash.of(
                                                         one.number(), requireNonNull(one.key())))
                                 .sum());
         assertThat(group.state().keyCount()).isZero();

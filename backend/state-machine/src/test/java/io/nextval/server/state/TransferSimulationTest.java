@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nextval.rules.Per;
 import io.nextval.server.command.AdoptSlotsCommand;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CommentSequenceCommand;
@@ -69,7 +70,7 @@ class TransferSimulationTest {
     private static final int NAMES = 12;
     private static final int DAY = Days.of(LocalDate.of(2026, 3, 31));
     private static final Numbering MONTHLY =
-            new Numbering(true, Numbering.Per.MONTH, 1, "", "{series}/{YYYY}-{MM}-{DD}/{N}");
+            new Numbering(true, Per.MONTH, 1, "", "{series}/{YYYY}-{MM}-{DD}/{N}");
 
     private TransferWorld world = new TransferWorld(0);
     private final List<TransferClient> clients = new ArrayList<>();

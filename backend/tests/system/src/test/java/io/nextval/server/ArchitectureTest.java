@@ -35,6 +35,8 @@ import java.util.stream.Stream;
 final class ArchitectureTest {
     private static final String SERVER = "io.nextval.server.";
 
+    private static final String RULES = "io.nextval.rules";
+
     private static final String[] DRIVER = {
         "io.nextval.jdbc..", "io.nextval.wire..", "io.nextval.client.."
     };
@@ -179,14 +181,25 @@ final class ArchitectureTest {
                         .noneMatch(type -> type.isEquivalentTo(Executor.class));
     }
 
+    /** The rules are in the driver's jar, which may have no dependency. */
     @Test
     void sqlDependsOnNothingElseOfNextval() {
         noClasses()
                 .that()
-                .resideInAPackage("io.nextval.sql..")
+                .resideInAnyPackage("io.nextval.sql..")
                 .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage("io.nextval.server..", DRIVER[0], DRIVER[1], DRIVER[2])
+                .dependOnClassesThat(
+                        JavaClass.Predicates.resideInAPackage("io.nextval..")
+                                .and(
+                                        JavaClass.Predicates.resideOutsideOfPackages(
+                                                "io.nextval.sql..", RULES)))
+                .check(CLASSES);
+        classes()
+                .that()
+                .resideInAPackage(RULES)
+                .should()
+                .onlyDependOnClassesThat()
+                .resideInAnyPackage("java..", "org.jspecify..", RULES)
                 .check(CLASSES);
     }
 
@@ -217,6 +230,7 @@ final class ArchitectureTest {
                         "java..",
                         "javax.crypto..",
                         "org.jspecify..",
+                        RULES,
                         "io.nextval.sql.model",
                         "io.nextval.sql.error")
                 .check(CLASSES);
@@ -347,6 +361,46 @@ final class ArchitectureTest {
                 .callMethod(UUID.class, "randomUUID")
                 .orShould()
                 .callMethod(System.class, "identityHashCode", Object.class)
+                .check(CLASSES);
+    }
+
+    /**
+     * These packages may calculate with dates, but not read a clock, a time zone or the default
+     * locale. Only a leader generates a secret, before it writes the command.
+     */
+    @ParameterizedTest
+    @ValueSource(strings = {RULES, "io.nextval.sql.model", "io.nextval.sql.error"})
+    void whatTheStateMachineCallsIsPureToo(String pure) {
+        noClasses()
+                .that()
+                .resideInAPackage(pure)
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching(
+                        "java\\.io\\.(?!ByteArrayOutputStream$).*"
+                                + "|java\\.time\\.(?!(LocalDate|Month|DayOfWeek|DateTimeException|chrono\\.ChronoLocalDate|temporal\\..*)$).*"
+                                + "|java\\.(net|nio\\.channels|nio\\.file|util\\.concurrent)\\..*"
+                                + "|java\\.util\\.(Random|SplittableRandom|Timer|Date|Calendar|TimeZone)"
+                                + "|java\\.lang\\.(Thread|ThreadLocal|Process|Runtime)")
+                .orShould()
+                .callMethodWhere(
+                        DescribedPredicate.describe(
+                                "its result depends on the machine or the moment",
+                                call ->
+                                        call.getTarget()
+                                                .getFullName()
+                                                .matches(
+                                                        "java\\..*\\.(now|currentTimeMillis|nanoTime|getenv|getProperty|getDefault|random|randomUUID|identityHashCode)\\(.*"
+                                                                + "|java\\.lang\\.String\\.to(Lower|Upper)Case\\(\\)")))
+                .check(CLASSES);
+        noClasses()
+                .that()
+                .resideInAPackage(pure)
+                .and()
+                .doNotHaveSimpleName("Secret")
+                .should()
+                .dependOnClassesThat()
+                .haveSimpleName("SecureRandom")
                 .check(CLASSES);
     }
 

@@ -1,5 +1,6 @@
 package io.nextval.jdbc.functions.time;
 
+import io.nextval.rules.DurationUnit;
 import io.nextval.wire.IntervalValue;
 
 import org.jspecify.annotations.Nullable;
@@ -12,14 +13,14 @@ import java.util.Map;
 enum TimeField {
     MICROSECOND("us usec usecs usecond useconds microsecond microseconds"),
     MILLISECOND("ms msec msecs msecond mseconds millisecond milliseconds"),
-    SECOND("s sec secs second seconds"),
-    MINUTE("m min mins minute minutes"),
-    HOUR("h hr hrs hour hours"),
-    DAY("d day days"),
-    WEEK("w week weeks"),
-    MONTH("mon mons month months"),
+    SECOND(DurationUnit.SECOND.spellings()),
+    MINUTE(DurationUnit.MINUTE.spellings()),
+    HOUR(DurationUnit.HOUR.spellings()),
+    DAY(DurationUnit.DAY.spellings()),
+    WEEK(DurationUnit.WEEK.spellings()),
+    MONTH(DurationUnit.MONTH.spellings()),
     QUARTER("qtr quarter"),
-    YEAR("y yr yrs year years"),
+    YEAR(DurationUnit.YEAR.spellings()),
     DECADE("dec decs decade decades"),
     CENTURY("c cent century centuries"),
     MILLENNIUM("mil mils millennium millennia"),

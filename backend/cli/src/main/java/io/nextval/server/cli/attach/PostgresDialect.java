@@ -2,6 +2,7 @@ package io.nextval.server.cli.attach;
 
 import io.nextval.numbering.sql.catalog.TableCatalog.Field;
 import io.nextval.numbering.sql.catalog.TableCatalog.Relation;
+import io.nextval.rules.Per;
 import io.nextval.sql.model.Numbering;
 
 import org.jspecify.annotations.Nullable;
@@ -255,7 +256,7 @@ final class PostgresDialect implements Dialect {
                                             ? stored
                                             : ZoneId.of(numbering.zone()));
         }
-        if (numbering.per() == Numbering.Per.YEAR && numbering.isFiscal()) {
+        if (numbering.per() == Per.YEAR && numbering.isFiscal()) {
             local =
                     "(%s) - interval '%s days' - interval '%s months'"
                             .formatted(local, numbering.startDay() - 1, numbering.startMonth() - 1);

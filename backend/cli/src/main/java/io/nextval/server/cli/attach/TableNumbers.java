@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.nextval.numbering.Document;
 import io.nextval.numbering.sql.SqlTable;
+import io.nextval.rules.Per;
 import io.nextval.server.cli.attach.Counters.Position;
 import io.nextval.server.cli.spill.Codec;
 import io.nextval.server.cli.spill.SortedSpill;
@@ -157,7 +158,7 @@ final class TableNumbers implements Iterable<TableNumbers.Item>, AutoCloseable {
                                 && numbering.periodStart(stated)
                                         == numbering.periodStart(reading.day()));
         int day = fitsDate ? stated : reading.day();
-        if (day == Days.NONE && numbering.per() != Numbering.Per.NONE) {
+        if (day == Days.NONE && numbering.per() != Per.NONE) {
             return null;
         }
         return new Item(

@@ -4,6 +4,7 @@ import io.nextval.numbering.sql.catalog.TableCatalog.Field;
 import io.nextval.numbering.sql.catalog.TableCatalog.Index;
 import io.nextval.numbering.sql.columns.TableDescription;
 import io.nextval.numbering.sql.database.JdbcColumns;
+import io.nextval.rules.Per;
 import io.nextval.sql.model.Numbering;
 
 import org.jspecify.annotations.Nullable;
@@ -36,7 +37,7 @@ record UniqueNumbers(Subject subject, Numbering numbering, Findings findings) {
     }
 
     private boolean needsPeriod() {
-        return isBare() && numbering.per() != Numbering.Per.NONE;
+        return isBare() && numbering.per() != Per.NONE;
     }
 
     /** Whether a unique index refuses numbers that the sequence gives. */

@@ -1,6 +1,7 @@
 package io.nextval.server.cli.documents;
 
 import io.nextval.numbering.RowKey;
+import io.nextval.rules.Per;
 import io.nextval.server.command.AccountEntry;
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.command.Summary;
@@ -209,7 +210,7 @@ public final class FirstAccounts {
             return ids.beginsAfter(document.id());
         } else if (earliestDay == NEVER) {
             int today = Days.of(LocalDate.now(ZoneOffset.UTC));
-            return numbering.per() != Numbering.Per.NONE
+            return numbering.per() != Per.NONE
                     && numbering.periodEnd(numbering.periodStart(day)) < today - BACKDATED_DAYS_MAX;
         }
         return day < earliestDay && !ids.endsBefore(document.id());
@@ -274,7 +275,7 @@ public final class FirstAccounts {
 
     /** A new format begins only after the last period that has a counter, and after a takeover. */
     public boolean mayHaveNewerFormat(int day) {
-        return numbering.per() != Numbering.Per.NONE
+        return numbering.per() != Per.NONE
                 && (day == Days.NONE
                         || (numbering.periodStart(day) > latestPeriod
                                 && (takeoverDay == NEVER || day >= takeoverDay)));

@@ -4,9 +4,9 @@ import io.nextval.numbering.SequenceName;
 import io.nextval.numbering.ledger.Account;
 import io.nextval.numbering.ledger.Connector;
 import io.nextval.numbering.ledger.KeyedDraws.Call;
+import io.nextval.rules.FormatViolation;
 import io.nextval.server.cli.backup.live.Definitions;
 import io.nextval.server.monitoring.report.Periods;
-import io.nextval.sql.model.CodeFormat;
 import io.nextval.sql.model.Days;
 import io.nextval.sql.model.Numbering;
 import io.nextval.sql.model.QualifiedName;
@@ -139,7 +139,7 @@ final class Forecast {
             throws SQLException {
         try {
             return numbering.lacksSecret() ? "" : numbering.code(series, day, number);
-        } catch (CodeFormat.Violation e) {
+        } catch (FormatViolation e) {
             throw new SQLException(e.getMessage(), "22023", e);
         }
     }

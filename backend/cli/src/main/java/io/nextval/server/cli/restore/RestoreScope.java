@@ -1,5 +1,6 @@
 package io.nextval.server.cli.restore;
 
+import io.nextval.rules.Per;
 import io.nextval.server.cli.backup.live.Definitions;
 import io.nextval.server.cli.backup.live.DumpPages;
 import io.nextval.server.cli.backup.live.LivePositions;
@@ -122,7 +123,7 @@ public record RestoreScope(Predicate<QualifiedName> selected, Set<QualifiedName>
         @Override
         public boolean foreignCode(String where, String series, int day, String code, String key) {
             found |=
-                    numbering.per() != Numbering.Per.NONE
+                    numbering.per() != Per.NONE
                             && (day == Days.NONE || numbering.periodStart(day) > periods.getMax());
             return true;
         }

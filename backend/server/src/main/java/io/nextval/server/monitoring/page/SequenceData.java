@@ -2,6 +2,7 @@ package io.nextval.server.monitoring.page;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 
+import io.nextval.rules.Per;
 import io.nextval.server.endpoint.http.AuthorizedRequest;
 import io.nextval.server.endpoint.http.HttpReply;
 import io.nextval.server.endpoint.http.Json;
@@ -154,7 +155,7 @@ final class SequenceData {
         if (numbering.series()) {
             parts.add("series");
         }
-        if (numbering.per() != Numbering.Per.NONE) {
+        if (numbering.per() != Per.NONE) {
             String start =
                     Month.of(numbering.startMonth()).getDisplayName(TextStyle.FULL, Locale.ENGLISH);
             parts.add(

@@ -1,5 +1,6 @@
 package io.nextval.server.monitoring.report;
 
+import io.nextval.rules.Per;
 import io.nextval.sql.model.Days;
 import io.nextval.sql.model.Numbering;
 
@@ -19,7 +20,7 @@ public final class Periods {
     /** As in 2026, 2026/27, March 2026, 2026-W09 or 2026-03-02; empty for {@link Days#NONE}. */
     public static String name(Numbering numbering, int start) {
         LocalDate date = Days.date(start);
-        return switch (start == Days.NONE ? Numbering.Per.NONE : numbering.per()) {
+        return switch (start == Days.NONE ? Per.NONE : numbering.per()) {
             case NONE -> "";
             case YEAR ->
                     date.getYear()

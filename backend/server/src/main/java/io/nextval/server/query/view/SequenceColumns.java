@@ -1,12 +1,13 @@
 package io.nextval.server.query.view;
 
+import io.nextval.rules.Durations;
+import io.nextval.rules.Per;
 import io.nextval.server.query.run.Execution;
 import io.nextval.server.query.run.SequenceRow;
 import io.nextval.server.state.estimate.TimeLeft;
 import io.nextval.server.state.value.Slots;
 import io.nextval.server.state.view.CounterSummary;
 import io.nextval.server.state.view.SequenceInfo;
-import io.nextval.sql.model.Interval;
 import io.nextval.sql.model.Numbering;
 import io.nextval.sql.model.SequenceDefinition;
 
@@ -61,7 +62,7 @@ final class SequenceColumns {
             case 37 ->
                     d.summarizeAfterSeconds() == 0
                             ? null
-                            : Interval.text(d.summarizeAfterSeconds());
+                            : Durations.text(d.summarizeAfterSeconds());
             case 24, 25, 26, 27, 28, 29, 30, 33, 34, 35 ->
                     ofNumbering(column, d.numbering(), s.info().counters());
             default -> CatalogRows.mayRead(s, run) ? ofUse(column, s) : null;
@@ -70,16 +71,16 @@ final class SequenceColumns {
 
     private static @Nullable Object ofNumbering(
             int column, Numbering numbering, @Nullable CounterSummary counters) {
-        Numbering.Per per = numbering.per();
+        Per per = numbering.per();
         return switch (column) {
             case 24 -> numbering.series();
-            case 25 -> per == Numbering.Per.NONE ? null : per.name().toLowerCase(Locale.ROOT);
-            case 26 -> per == Numbering.Per.YEAR ? (Long) (long) numbering.startMonth() : null;
+            case 25 -> per == Per.NONE ? null : per.name().toLowerCase(Locale.ROOT);
+            case 26 -> per == Per.YEAR ? (Long) (long) numbering.startMonth() : null;
             case 27 -> CatalogRows.known(numbering.zone());
             case 28 -> CatalogRows.known(numbering.format());
             case 29 -> counters == null ? null : SeriesRows.date(counters.closedBefore());
             case 30 -> counters == null ? null : (Long) counters.newCountersSkip();
-            case 33 -> per == Numbering.Per.YEAR ? (Long) (long) numbering.startDay() : null;
+            case 33 -> per == Per.YEAR ? (Long) (long) numbering.startDay() : null;
             case 34 ->
                     CatalogRows.known(
                             numbering.changes().stream()
@@ -103,7 +104,7 @@ final class SequenceColumns {
             case 20 -> counters == null ? info.secondsLeftByHour() : null;
             case 21 -> counters == null ? info.secondsLeftByDay() : null;
             case 22 -> counters == null ? TimeLeft.text(info) : null;
-            case 23 -> Interval.text(info.definition().keepKeysSeconds());
+            case 23 -> Durations.text(info.definition().keepKeysSeconds());
             case 31 -> counters == null ? null : (Long) counters.count();
             default -> throw new IllegalArgumentException("column " + column);
         };

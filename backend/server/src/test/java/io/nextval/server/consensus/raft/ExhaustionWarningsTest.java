@@ -9,6 +9,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 
+import io.nextval.rules.Per;
 import io.nextval.server.state.TestDefinitions;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.SequenceUsage;
@@ -71,7 +72,7 @@ class ExhaustionWarningsTest {
 
     @Test
     void givesACounterNoForecastAndDoesNotSuggestCycle() {
-        Numbering tenants = new Numbering(true, Numbering.Per.NONE, 1, "", "");
+        Numbering tenants = new Numbering(true, Per.NONE, 1, "", "");
         SequenceDefinition definition =
                 TestDefinitions.of(
                         DataType.INTEGER,

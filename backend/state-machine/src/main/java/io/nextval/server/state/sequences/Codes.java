@@ -1,9 +1,9 @@
 package io.nextval.server.state.sequences;
 
+import io.nextval.rules.FormatViolation;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Grid;
 import io.nextval.server.state.value.NoticeText;
-import io.nextval.sql.model.CodeFormat;
 
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +38,7 @@ final class Codes {
         try {
             String code = sequence.definition().numbering().code(series, day, granted.first());
             return new Answer.Coded(granted, code, warning);
-        } catch (CodeFormat.Violation e) {
+        } catch (FormatViolation e) {
             return CounterRefusals.unformatted(sequence, granted.first(), e);
         }
     }

@@ -1,5 +1,6 @@
 package io.nextval.server.state.sequences;
 
+import io.nextval.rules.Per;
 import io.nextval.server.command.AdvanceCountersCommand;
 import io.nextval.server.command.AlterCountersCommand;
 import io.nextval.server.command.Command;
@@ -309,7 +310,7 @@ public final class CounterCommands {
                     "SERIES, PER and FORMAT of " + shown + " cannot change after its first use",
                     enforced
                                     && now.countsLike(to)
-                                    && now.per() != Numbering.Per.NONE
+                                    && now.per() != Per.NONE
                                     && !now.format().isEmpty()
                             ? "A new FORMAT can begin with a period that has no numbers yet: add FROM and the first day of that period."
                             : "Create another sequence, and set its position with setval or ADVANCE COUNTERS.");

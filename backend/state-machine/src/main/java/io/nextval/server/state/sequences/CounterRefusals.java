@@ -1,10 +1,10 @@
 package io.nextval.server.state.sequences;
 
+import io.nextval.rules.FormatViolation;
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Refusals;
 import io.nextval.sql.error.SqlState;
-import io.nextval.sql.model.CodeFormat;
 import io.nextval.sql.model.Days;
 import io.nextval.sql.model.Numbering;
 
@@ -91,7 +91,7 @@ final class CounterRefusals {
                         "A creditor reference ignores case and punctuation. Use a series that differs in a letter or a digit.");
     }
 
-    static Answer unformatted(Sequence sequence, long number, CodeFormat.Violation e) {
+    static Answer unformatted(Sequence sequence, long number, FormatViolation e) {
         return invalid(
                 "number "
                         + number

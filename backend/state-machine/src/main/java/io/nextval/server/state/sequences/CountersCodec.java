@@ -1,5 +1,6 @@
 package io.nextval.server.state.sequences;
 
+import io.nextval.rules.Per;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.accounts.AccountsCodec;
 import io.nextval.server.state.value.CounterKeys;
@@ -103,7 +104,7 @@ public final class CountersCodec {
         Numbering numbering = definition.numbering();
         return (numbering.series() ? Numbering.problemOfSeries(series) == null : series.isEmpty())
                 && (period == Days.NONE
-                        ? numbering.per() == Numbering.Per.NONE
+                        ? numbering.per() == Per.NONE
                         : numbering.periodStart(period) == period);
     }
 }

@@ -1,5 +1,6 @@
 package io.nextval.server.state.sequences;
 
+import io.nextval.rules.Per;
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.command.EndDocumentsCommand;
 import io.nextval.server.command.EndDocumentsCommand.Document;
@@ -139,7 +140,7 @@ final class DocumentNumbers {
                             + " has no account in "
                             + CounterRefusals.shown(sequence),
                     "It was not drawn, or its account was forgotten; nextval.numbers shows the accounts.");
-        } else if (drawn.size() > 1 && numbering.per() != Numbering.Per.NONE) {
+        } else if (drawn.size() > 1 && numbering.per() != Per.NONE) {
             return CounterRefusals.invalid(
                     "the code " + shown(document) + " was drawn in several centuries",
                     "Pass the bare number and on_date instead.");
@@ -173,7 +174,7 @@ final class DocumentNumbers {
     }
 
     private @Nullable Answer addNumber(CounterChoice choice, long number) {
-        if (numbering.per() != Numbering.Per.NONE && choice.day() == Days.NONE) {
+        if (numbering.per() != Per.NONE && choice.day() == Days.NONE) {
             return CounterRefusals.invalid(
                     "number "
                             + number

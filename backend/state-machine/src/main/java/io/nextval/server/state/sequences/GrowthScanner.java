@@ -1,5 +1,6 @@
 package io.nextval.server.state.sequences;
 
+import io.nextval.rules.Per;
 import io.nextval.server.state.accounts.AccountRateMeter;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.collection.PagedTable;
@@ -9,7 +10,6 @@ import io.nextval.server.state.view.AccountRate;
 import io.nextval.server.state.view.GroupGrowth;
 import io.nextval.server.state.view.SequenceGrowth;
 import io.nextval.server.state.view.SequenceGrowth.Limit;
-import io.nextval.sql.model.Numbering;
 
 import org.jspecify.annotations.Nullable;
 
@@ -131,7 +131,7 @@ public final class GrowthScanner {
         Accounts own = sequence.accounts();
         if (counters != null) {
             // Yearly counters all begin in the same quarter, which must not stand for the year.
-            int quarters = sequence.definition().numbering().per() == Numbering.Per.YEAR ? 4 : 1;
+            int quarters = sequence.definition().numbering().per() == Per.YEAR ? 4 : 1;
             for (Counter counter : counters.all()) {
                 Accounts accounts = counter.accounts();
                 if (accounts != null) {

@@ -1,6 +1,6 @@
 package io.nextval.server.state.value;
 
-import io.nextval.server.command.Sha256;
+import io.nextval.rules.Sha256;
 
 /**
  * Identifies an idempotency key within a group: half of the key's SHA-256, XORed with a mask

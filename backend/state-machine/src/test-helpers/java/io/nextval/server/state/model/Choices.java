@@ -1,5 +1,6 @@
 package io.nextval.server.state.model;
 
+import io.nextval.rules.Per;
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.model.DataType;
@@ -28,27 +29,26 @@ final class Choices {
                     Numbering.NONE,
                     Numbering.NONE,
                     Numbering.NONE,
-                    new Numbering(false, Numbering.Per.NONE, 1, "", "A{N:3}"),
-                    new Numbering(true, Numbering.Per.NONE, 1, "", ""),
-                    new Numbering(true, Numbering.Per.NONE, 1, "", "{series}-{N}"),
-                    new Numbering(false, Numbering.Per.YEAR, 1, "UTC", "{YYYY}-{MM}/{N:4}"),
-                    new Numbering(true, Numbering.Per.YEAR, 4, "", "{series}/{YY}-{EE}/{N}{luhn}"),
-                    new Numbering(true, Numbering.Per.MONTH, 1, "", ""),
-                    new Numbering(false, Numbering.Per.DAY, 1, "", ""),
-                    new Numbering(false, Numbering.Per.NONE, 1, "", "{YYYY}{MM}{DD}-{N}"));
+                    new Numbering(false, Per.NONE, 1, "", "A{N:3}"),
+                    new Numbering(true, Per.NONE, 1, "", ""),
+                    new Numbering(true, Per.NONE, 1, "", "{series}-{N}"),
+                    new Numbering(false, Per.YEAR, 1, "UTC", "{YYYY}-{MM}/{N:4}"),
+                    new Numbering(true, Per.YEAR, 4, "", "{series}/{YY}-{EE}/{N}{luhn}"),
+                    new Numbering(true, Per.MONTH, 1, "", ""),
+                    new Numbering(false, Per.DAY, 1, "", ""),
+                    new Numbering(false, Per.NONE, 1, "", "{YYYY}{MM}{DD}-{N}"));
 
     private static final Secret SECRET = new Secret("5a".repeat(16));
 
     /** The numberings that release 0.2.0 lacks. */
     private static final List<Numbering> LATER_NUMBERINGS =
             List.of(
-                    new Numbering(false, Numbering.Per.NONE, 1, "", "T{X:6}{gs1}")
-                            .withSecret(SECRET),
-                    new Numbering(true, Numbering.Per.WEEK, 1, "", "{series}{IY}{IW}{X:4:base32}")
+                    new Numbering(false, Per.NONE, 1, "", "T{X:6}{gs1}").withSecret(SECRET),
+                    new Numbering(true, Per.WEEK, 1, "", "{series}{IY}{IW}{X:4:base32}")
                             .withSecret(SECRET),
                     new Numbering(
                             true,
-                            Numbering.Per.YEAR,
+                            Per.YEAR,
                             4,
                             6,
                             "",
@@ -56,9 +56,8 @@ final class Choices {
                             List.of(),
                             Secret.NONE,
                             true),
-                    new Numbering(true, Numbering.Per.YEAR, 1, "", "{series}{YYYY}{N:6}"),
-                    new Numbering(
-                            false, Numbering.Per.NONE, 1, 1, "", "", List.of(), Secret.NONE, true));
+                    new Numbering(true, Per.YEAR, 1, "", "{series}{YYYY}{N:6}"),
+                    new Numbering(false, Per.NONE, 1, 1, "", "", List.of(), Secret.NONE, true));
 
     private static final List<String> LATER_FORMATS =
             List.of("L{YYYY}{MM}{DD}:{N}", "S{YYYY}{MM}{DD}={X:6}");
@@ -136,7 +135,7 @@ final class Choices {
         if (!later || !now.needsDate() || !oneIn(3)) {
             return oneIn(12) ? NumberingOptions.of(numbering()) : NumberingOptions.NONE;
         }
-        boolean changes = now.per() != Numbering.Per.NONE && oneIn(2);
+        boolean changes = now.per() != Per.NONE && oneIn(2);
         return new NumberingOptions(
                 null,
                 null,

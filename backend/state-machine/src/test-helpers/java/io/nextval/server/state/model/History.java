@@ -2,6 +2,8 @@ package io.nextval.server.state.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.rules.Durations;
+import io.nextval.rules.Per;
 import io.nextval.server.command.AdvanceCountersCommand;
 import io.nextval.server.command.AlterSequenceCommand;
 import io.nextval.server.command.AsUserCommand;
@@ -24,7 +26,6 @@ import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.model.DataType;
 import io.nextval.sql.model.Days;
-import io.nextval.sql.model.Interval;
 import io.nextval.sql.model.Numbering;
 import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.sql.model.SequenceOptions;
@@ -107,7 +108,7 @@ public final class History {
      * then put back to 5.
      */
     public void putCounterBehindAccounts(String name) {
-        Numbering series = new Numbering(true, Numbering.Per.NONE, 1, "", "");
+        Numbering series = new Numbering(true, Per.NONE, 1, "", "");
         CounterChoice x = new CounterChoice("x", Days.NONE);
         cluster.run(
                 name,
@@ -265,7 +266,7 @@ public final class History {
             keepDetail(
                     name,
                     SequenceDefinition.KEEP_KEYS_SECONDS,
-                    choose.oneIn(2) ? 0 : Interval.SECONDS_MAX);
+                    choose.oneIn(2) ? 0 : Durations.SECONDS_MAX);
         }
     }
 

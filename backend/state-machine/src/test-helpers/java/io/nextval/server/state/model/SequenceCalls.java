@@ -2,6 +2,7 @@ package io.nextval.server.state.model;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nextval.rules.Per;
 import io.nextval.server.command.AccountBatch;
 import io.nextval.server.command.AccountEntry;
 import io.nextval.server.command.AddKeysCommand;
@@ -122,7 +123,7 @@ final class SequenceCalls {
             counter =
                     new CounterChoice(
                             known.series(),
-                            inPeriod || numbering.per() == Numbering.Per.NONE
+                            inPeriod || numbering.per() == Per.NONE
                                     ? counter.day()
                                     : known.periodStart());
             position = known.lastValue();

@@ -11,6 +11,7 @@ import static io.nextval.server.state.Requests.register;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.rules.Per;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.BatchCodec;
 import io.nextval.server.command.Command;
@@ -104,7 +105,7 @@ class HeapBytesTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void counters(boolean withAccounts) {
-        Numbering numbering = new Numbering(true, Numbering.Per.NONE, 1, "", "");
+        Numbering numbering = new Numbering(true, Per.NONE, 1, "", "");
         apply(
                 createSequence(
                         ticket(),

@@ -9,6 +9,7 @@ import io.nextval.numbering.ledger.Account;
 import io.nextval.numbering.ledger.KeyedDraws.Call;
 import io.nextval.numbering.ledger.KeyedDraws.Drawn;
 import io.nextval.numbering.ledger.Range;
+import io.nextval.rules.Per;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CounterChoice;
@@ -47,8 +48,7 @@ final class StateMachine {
     static final String FORMAT = "{series}-{YY}-{N}";
 
     private static final String NAME = StateMachineLedger.SEQUENCE.name();
-    private static final Numbering NUMBERING =
-            new Numbering(true, Numbering.Per.YEAR, 1, "", FORMAT);
+    private static final Numbering NUMBERING = new Numbering(true, Per.YEAR, 1, "", FORMAT);
     private static final long START_MILLIS = 1_800_000_000_000L;
 
     private final GroupState state = Requests.readyGroup();

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.documents.merge;
 
+import io.nextval.rules.Per;
 import io.nextval.server.cli.backup.position.PositionRule;
 import io.nextval.server.cli.documents.Document;
 import io.nextval.server.cli.documents.Doubt;
@@ -64,7 +65,7 @@ record Evidence(PositionRule rule, int today) {
      */
     boolean isArchived(CounterChoice choice, CounterFacts counter, int firstDay) {
         return counter.lastDocument == null
-                && numbering().per() != Numbering.Per.NONE
+                && numbering().per() != Per.NONE
                 && numbering().periodEnd(numbering().periodStart(choice.day()))
                         < today - ARCHIVED_AFTER_DAYS
                 && (choice.day() < firstDay
@@ -208,7 +209,7 @@ record Evidence(PositionRule rule, int today) {
     }
 
     boolean dateSelectsPeriod(Document document) {
-        return numbering().per() != Numbering.Per.NONE
+        return numbering().per() != Per.NONE
                 && (document.code().isEmpty() || numbering().format().isEmpty());
     }
 

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.documents.ranges;
 
+import io.nextval.rules.SummaryHash;
 import io.nextval.server.cli.documents.Document;
 import io.nextval.server.command.Summary;
 import io.nextval.sql.model.CodeReading;
@@ -207,7 +208,7 @@ public final class RangeDates {
         for (int i = 0; i < days.length; i++) {
             long wanted = rest + term(i, days[i]);
             for (int candidate = 0; candidate < tried; candidate++) {
-                if (Summary.hash(range.number(i), texts.get(candidate)) == wanted) {
+                if (SummaryHash.of(range.number(i), texts.get(candidate)) == wanted) {
                     days[i] = candidates.get(candidate);
                     return true;
                 }

@@ -1,6 +1,7 @@
 package io.nextval.server.cli.documents.ranges;
 
 import io.nextval.numbering.RowKey;
+import io.nextval.rules.SummaryHash;
 import io.nextval.server.cli.documents.Document;
 import io.nextval.server.cli.documents.KnownNames;
 import io.nextval.server.command.Summary;
@@ -68,7 +69,7 @@ public final class RangeKeys {
         int count = range.size();
         long rest = digest;
         if (!summary.lastKey().isEmpty()) {
-            rest -= Summary.hashOfKey(range.number(--count), summary.lastKey());
+            rest -= SummaryHash.ofKey(range.number(--count), summary.lastKey());
         }
         Map<String, List<Document>> bySource = new LinkedHashMap<>();
         for (int i = 0; i < count; i++) {
@@ -133,7 +134,7 @@ public final class RangeKeys {
         for (List<String> keys : spellings) {
             long[] ofKeys = new long[keys.size()];
             for (int i = 0; i < ofKeys.length; i++) {
-                ofKeys[i] = Summary.hashOfKey(documents.get(i).number(), keys.get(i));
+                ofKeys[i] = SummaryHash.ofKey(documents.get(i).number(), keys.get(i));
             }
             terms.add(ofKeys);
         }

@@ -1,5 +1,7 @@
 package io.nextval.server.endpoint.http.api;
 
+import io.nextval.rules.Durations;
+import io.nextval.rules.Per;
 import io.nextval.server.endpoint.http.HttpReply;
 import io.nextval.server.endpoint.http.Json;
 import io.nextval.sql.Parser;
@@ -119,7 +121,7 @@ final class CreateOperation {
             return null;
         }
         try {
-            return text.equals("forever") ? Interval.SECONDS_MAX : Interval.seconds(text, 0);
+            return text.equals("forever") ? Durations.SECONDS_MAX : Interval.seconds(text, 0);
         } catch (SqlException e) {
             throw ApiErrors.of(e);
         }
@@ -137,7 +139,7 @@ final class CreateOperation {
         Bound max = requested.maxValue();
         Long keepKeys = requested.keepKeysSeconds();
         NumberingOptions numbering = requested.numbering();
-        Numbering.Per per = numbering.per();
+        Per per = numbering.per();
         Numbering has = existing.numbering();
         return Stream.of(
                         new Option("type", type == null ? null : type.sqlName(), existing.type()),
@@ -151,7 +153,7 @@ final class CreateOperation {
                         new Option("cache", requested.cache(), existing.cache()),
                         new Option(
                                 SequenceDescription.KEEP_KEYS,
-                                keepKeys == null ? null : Interval.text(keepKeys),
+                                keepKeys == null ? null : Durations.text(keepKeys),
                                 existing.keepKeys()),
                         new Option(NumberingFields.WITH_SERIES, numbering.series(), has.series()),
                         new Option(

@@ -2,6 +2,7 @@ package io.nextval.server.endpoint.http.api;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 
+import io.nextval.rules.Per;
 import io.nextval.sql.model.Numbering;
 import io.nextval.sql.model.NumberingOptions;
 import io.nextval.sql.model.Secret;
@@ -39,9 +40,9 @@ final class NumberingFields {
     private NumberingFields() {}
 
     static NumberingOptions options(Parameters parameters) throws SQLException {
-        Numbering.Per per = per(parameters.text(PER));
+        Per per = per(parameters.text(PER));
         Long month = parameters.number(STARTING_MONTH);
-        if (month != null && per != Numbering.Per.YEAR) {
+        if (month != null && per != Per.YEAR) {
             throw Parameters.invalid("starting_month requires per=year");
         } else if (month != null && (month < 1 || month > 12)) {
             throw Parameters.invalid("starting_month must be between 1 and 12, not " + month);
@@ -49,7 +50,7 @@ final class NumberingFields {
         int startMonth = month == null ? 1 : month.intValue();
         Long day = parameters.number(STARTING_DAY);
         int lastDay = Month.of(startMonth).minLength();
-        if (day != null && per != Numbering.Per.YEAR) {
+        if (day != null && per != Per.YEAR) {
             throw Parameters.invalid("starting_day requires per=year");
         } else if (day != null && (day < 1 || day > lastDay)) {
             throw Parameters.invalid(
@@ -68,22 +69,22 @@ final class NumberingFields {
                 parameters.flag(DATES_IN_ORDER));
     }
 
-    private static Numbering.@Nullable Per per(@Nullable String text) throws SQLException {
+    private static @Nullable Per per(@Nullable String text) throws SQLException {
         if (text == null) {
             return null;
         }
         return switch (text) {
-            case "year" -> Numbering.Per.YEAR;
-            case "month" -> Numbering.Per.MONTH;
-            case "week" -> Numbering.Per.WEEK;
-            case "day" -> Numbering.Per.DAY;
+            case "year" -> Per.YEAR;
+            case "month" -> Per.MONTH;
+            case "week" -> Per.WEEK;
+            case "day" -> Per.DAY;
             default ->
                     throw Parameters.invalid(
                             "per must be year, month, week or day, not \"" + text + '"');
         };
     }
 
-    static String text(Numbering.Per per) {
+    static String text(Per per) {
         return per.name().toLowerCase(Locale.ROOT);
     }
 
@@ -95,7 +96,7 @@ final class NumberingFields {
     static Numbering read(ResultSet row, boolean later) throws SQLException {
         return new Numbering(
                 row.getBoolean(WITH_SERIES),
-                Objects.requireNonNullElse(per(row.getString(PER)), Numbering.Per.NONE),
+                Objects.requireNonNullElse(per(row.getString(PER)), Per.NONE),
                 Math.max(1, row.getInt(STARTING_MONTH)),
                 later ? Math.max(1, row.getInt(STARTING_DAY)) : 1,
                 Objects.requireNonNullElse(row.getString(TIME_ZONE), ""),
@@ -110,10 +111,10 @@ final class NumberingFields {
         if (numbering.series()) {
             json.writeBooleanField(WITH_SERIES, true);
         }
-        if (numbering.per() != Numbering.Per.NONE) {
+        if (numbering.per() != Per.NONE) {
             json.writeStringField(PER, text(numbering.per()));
         }
-        if (numbering.per() == Numbering.Per.YEAR) {
+        if (numbering.per() == Per.YEAR) {
             json.writeNumberField(STARTING_MONTH, numbering.startMonth());
         }
         if (numbering.startDay() != 1) {

@@ -2,6 +2,7 @@ package io.nextval.server.endpoint.http.api;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 
+import io.nextval.rules.Durations;
 import io.nextval.sql.model.Interval;
 import io.nextval.sql.model.Numbering;
 import io.nextval.sql.model.QualifiedName;
@@ -46,7 +47,7 @@ record SequenceDescription(
     static final String KEEP_KEYS = "keep_keys";
 
     private static final String KEEP_KEYS_DEFAULT =
-            Interval.text(SequenceDefinition.KEEP_KEYS_SECONDS);
+            Durations.text(SequenceDefinition.KEEP_KEYS_SECONDS);
 
     /** The columns of {@code nextval.sequences} that {@link #read} requires. */
     private static final String COLUMNS =
@@ -80,7 +81,7 @@ record SequenceDescription(
                 definition.maxValue(),
                 definition.cycle(),
                 definition.cache(),
-                Interval.text(definition.keepKeysSeconds()),
+                Durations.text(definition.keepKeysSeconds()),
                 null,
                 definition.numbering(),
                 null,

@@ -2,6 +2,7 @@ package io.nextval.server.cli.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.rules.Per;
 import io.nextval.server.command.CreateSequenceCommand;
 import io.nextval.server.command.RegisterClientCommand;
 import io.nextval.server.consensus.raft.GroupReplica;
@@ -55,8 +56,8 @@ final class UnknownZoneIT {
 
     @Test
     void onlyCallsThatNeedTodaysDateFail() throws Exception {
-        create("yearly", Numbering.Per.YEAR);
-        create("undated", Numbering.Per.NONE);
+        create("yearly", Per.YEAR);
+        create("undated", Per.NONE);
         for (String call :
                 List.of(
                         "nextval('yearly')",
@@ -79,7 +80,7 @@ final class UnknownZoneIT {
 
     @Test
     void dumpKeepsTheZoneAndImportRefusesOnlyItsSequence() throws Exception {
-        create("dumped", Numbering.Per.YEAR);
+        create("dumped", Per.YEAR);
         Sql.execute(url, "CREATE SEQUENCE dumped_too");
         Path dump = directory.resolve("dump.sql");
         Run.of("dump", url, "-o", dump.toString()).done();
@@ -105,7 +106,7 @@ final class UnknownZoneIT {
     }
 
     /** Proposes the command that a node with newer time zone data would propose. */
-    private void create(String name, Numbering.Per per) throws Exception {
+    private void create(String name, Per per) throws Exception {
         SequenceDefinition plain =
                 ((CreateSequence) Parser.parse("CREATE SEQUENCE s")).options().resolve();
         SequenceDefinition zoned =

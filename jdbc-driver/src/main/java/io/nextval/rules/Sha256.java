@@ -1,4 +1,4 @@
-package io.nextval.server.command;
+package io.nextval.rules;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
