@@ -166,8 +166,9 @@ public final class InferredKeys implements KeySource {
         }
         Drawing drawing =
                 new Drawing(sources, knownKeys, summarizedKeys, sequence, names, passNanos);
-        Draws draws = drawing.run(rows, listed);
-        drawing.withdrawn.forEach(draw -> unstored.failed(unstored.attempt(draw, passNanos)));
+        Drawing.Result result = drawing.run(rows, listed);
+        Draws draws = result.draws();
+        result.withdrawn().forEach(draw -> unstored.failed(unstored.attempt(draw, passNanos)));
         if (!draws.held.isEmpty() && !names.isProven()) {
             identity.expire(); // the numbers may show that the name belongs to another table
             List<Document> held = List.copyOf(draws.held.keySet());
