@@ -48,12 +48,12 @@ final class BlockedCaller extends WaitingCaller {
     }
 
     @Override
-    boolean isWaiting() {
+    protected boolean isWaiting() {
         return value == null && failure == null;
     }
 
     @Override
-    void complete(Granted granted, long from, int size, List<Notice> warnings) {
+    protected void complete(Granted granted, long from, int size, List<Notice> warnings) {
         if (isWaiting()) {
             value =
                     new Granted(
@@ -67,19 +67,19 @@ final class BlockedCaller extends WaitingCaller {
     }
 
     @Override
-    void fail(ClientException cause) {
+    protected void fail(ClientException cause) {
         if (isWaiting()) {
             failure = cause;
         }
     }
 
     @Override
-    void wake(WakeList wakes) {
+    protected void wake(WakeList wakes) {
         wakes.add(thread);
     }
 
     @Override
-    void wakeToDrive(WakeList wakes) {
+    protected void wakeToDrive(WakeList wakes) {
         drives = true;
         wakes.add(thread);
     }

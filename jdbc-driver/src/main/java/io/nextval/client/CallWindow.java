@@ -142,7 +142,7 @@ final class CallWindow {
 
     /** Returns the error of a call that was never sent. It has {@link Retry#SAFE}. */
     static ClientException timedOut(Deadline deadline) {
-        return Client.noAnswer(
+        return ClientException.noAnswer(
                 deadline,
                 "the call was queued behind earlier calls of this JVM",
                 ClientException.NOTHING_DONE);

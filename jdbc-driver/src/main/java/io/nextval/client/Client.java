@@ -396,7 +396,7 @@ public final class Client {
         }
         throw refusal != null
                 ? refusal
-                : noAnswer(deadline, call.reason(), ClientException.NOTHING_DONE);
+                : ClientException.noAnswer(deadline, call.reason(), ClientException.NOTHING_DONE);
     }
 
     private Frame askAnyNode(Frame request, Deadline deadline) throws ClientException {
@@ -428,21 +428,10 @@ public final class Client {
             Failure refusal = call.refusal();
             throw refusal != null
                     ? new ClientException(refusal)
-                    : noAnswer(deadline, call.reason(), ClientException.NOTHING_DONE);
+                    : ClientException.noAnswer(
+                            deadline, call.reason(), ClientException.NOTHING_DONE);
         }
         return reply;
-    }
-
-    static ClientException noAnswer(Deadline deadline, String reason, String outcome) {
-        return new ClientException(
-                ClientException.NO_ANSWER,
-                Retry.SAFE,
-                "no answer within "
-                        + deadline.timeoutNanos() / 1_000_000
-                        + " ms ("
-                        + reason
-                        + "); "
-                        + outcome);
     }
 
     private static void checkTexts(List<@Nullable Object> parameters) throws ClientException {

@@ -161,6 +161,18 @@ public final class ClientException extends Exception {
         return position;
     }
 
+    static ClientException noAnswer(Deadline deadline, String reason, String outcome) {
+        return new ClientException(
+                NO_ANSWER,
+                Retry.SAFE,
+                "no answer within "
+                        + deadline.timeoutNanos() / 1_000_000
+                        + " ms ("
+                        + reason
+                        + "); "
+                        + outcome);
+    }
+
     /** Converts a failure or an unexpected response to an exception. */
     static ClientException of(Frame answer) {
         return answer instanceof Failure failure

@@ -359,7 +359,7 @@ public final class KeyCall {
 
     private ClientException timedOut(String reason, boolean unknown) {
         ClientException e =
-                Client.noAnswer(
+                ClientException.noAnswer(
                         deadline, reason, unknown ? SAME_NUMBER : ClientException.NOTHING_DRAWN);
         return unknown
                 ? new ClientException(e.sqlState(), Retry.UNKNOWN, String.valueOf(e.getMessage()))

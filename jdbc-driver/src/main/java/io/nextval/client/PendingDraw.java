@@ -117,15 +117,15 @@ public final class PendingDraw extends WaitingCaller {
     }
 
     @Override
-    void wake(WakeList wakes) {}
+    protected void wake(WakeList wakes) {}
 
     @Override
-    void wakeToDrive(WakeList wakes) {
+    protected void wakeToDrive(WakeList wakes) {
         onThread(() -> sequence.draws().drive(this));
     }
 
     @Override
-    void mayWaitLong() {
+    protected void mayWaitLong() {
         if (timer == null && !over.get()) {
             timer =
                     Threads.later(
@@ -135,7 +135,7 @@ public final class PendingDraw extends WaitingCaller {
     }
 
     @Override
-    boolean isWaiting() {
+    protected boolean isWaiting() {
         return !over.get();
     }
 
@@ -148,7 +148,7 @@ public final class PendingDraw extends WaitingCaller {
     }
 
     @Override
-    void complete(Granted granted, long from, int size, List<Notice> warnings) {
+    protected void complete(Granted granted, long from, int size, List<Notice> warnings) {
         if (end()) {
             long[] values = new long[size];
             for (int i = 0; i < size; i++) {
@@ -159,7 +159,7 @@ public final class PendingDraw extends WaitingCaller {
     }
 
     @Override
-    void fail(ClientException failure) {
+    protected void fail(ClientException failure) {
         if (end()) {
             listener.fail(new ClientException(failure));
         }

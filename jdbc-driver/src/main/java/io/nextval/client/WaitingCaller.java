@@ -26,19 +26,19 @@ abstract class WaitingCaller {
     }
 
     /** False once it has values or an error. Later ones are ignored. */
-    abstract boolean isWaiting();
+    protected abstract boolean isWaiting();
 
     /** Gives it {@code size} values of a grant. */
-    abstract void complete(Granted granted, long from, int size, List<Notice> warnings);
+    protected abstract void complete(Granted granted, long from, int size, List<Notice> warnings);
 
-    abstract void fail(ClientException failure);
+    protected abstract void fail(ClientException failure);
 
     /** Lets it notice its outcome. */
-    abstract void wake(WakeList wakes);
+    protected abstract void wake(WakeList wakes);
 
     /** Makes it call {@link DrawQueue#drive}. */
-    abstract void wakeToDrive(WakeList wakes);
+    protected abstract void wakeToDrive(WakeList wakes);
 
     /** Signals that it waits for another caller's retries, so it must watch its own deadline. */
-    void mayWaitLong() {}
+    protected void mayWaitLong() {}
 }
