@@ -12,19 +12,20 @@ public final class ClientException extends Exception {
     public static final String NO_ANSWER = "NV001";
 
     /** A call that changes state other than by drawing got no response; its outcome is unknown. */
-    static final String MAYBE_DONE = "08007";
+    public static final String MAYBE_DONE = "08007";
 
     /** The end of the message for an unanswered call that may have drawn numbers. */
-    static final String PERHAPS_DRAWN = "outcome unknown: numbers may have been consumed";
+    public static final String PERHAPS_DRAWN = "outcome unknown: numbers may have been consumed";
 
     /** The end of the message for any other unanswered call that may have been executed. */
-    static final String PERHAPS_EXECUTED = "outcome unknown: the statement may have been executed";
+    public static final String PERHAPS_EXECUTED =
+            "outcome unknown: the statement may have been executed";
 
     /** The end of the message for an unanswered call that drew no number. */
-    static final String NOTHING_DRAWN = "no number was consumed";
+    public static final String NOTHING_DRAWN = "no number was consumed";
 
     /** The end of the message for any other unanswered call that was not executed. */
-    static final String NOTHING_DONE = "nothing was executed";
+    public static final String NOTHING_DONE = "nothing was executed";
 
     private final String sqlState;
     private final Retry retry;
@@ -64,7 +65,7 @@ public final class ClientException extends Exception {
     }
 
     /** Returns this error with the detail and the hint of the refusal that has caused it. */
-    ClientException causedBy(Failure refusal) {
+    public ClientException causedBy(Failure refusal) {
         String text = String.valueOf(getMessage());
         ClientException whole =
                 new ClientException(
@@ -134,7 +135,7 @@ public final class ClientException extends Exception {
     }
 
     /** Returns the message without its outcome, for a call whose own outcome is unknown. */
-    String problem() {
+    public String problem() {
         return String.valueOf(getMessage()).replace("; " + NOTHING_DONE, "");
     }
 
@@ -161,7 +162,7 @@ public final class ClientException extends Exception {
         return position;
     }
 
-    static ClientException noAnswer(Deadline deadline, String reason, String outcome) {
+    public static ClientException noAnswer(Deadline deadline, String reason, String outcome) {
         return new ClientException(
                 NO_ANSWER,
                 Retry.SAFE,
@@ -174,14 +175,14 @@ public final class ClientException extends Exception {
     }
 
     /** Converts a failure or an unexpected response to an exception. */
-    static ClientException of(Frame answer) {
+    public static ClientException of(Frame answer) {
         return answer instanceof Failure failure
                 ? new ClientException(failure)
                 : new ClientException(
                         "08P01", Retry.UNKNOWN, "a server answered with an unexpected " + answer);
     }
 
-    static ClientException internal(Throwable bug) {
+    public static ClientException internal(Throwable bug) {
         return new ClientException("XX000", Retry.UNKNOWN, "internal driver error: " + bug, bug);
     }
 }

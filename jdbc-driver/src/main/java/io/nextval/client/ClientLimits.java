@@ -12,49 +12,49 @@ public final class ClientLimits {
     public static final int SQL_CHARS_MAX = 65_536;
 
     /** Longest SQL text whose plan is cached, including the sequence names bound in it. */
-    static final int CACHED_SQL_CHARS_MAX = 8_192;
+    public static final int CACHED_SQL_CHARS_MAX = 8_192;
 
     /** Plans cached per client, apart from the following. */
-    static final int CACHED_PROGRAMS_MAX = 1_024;
+    public static final int CACHED_PROGRAMS_MAX = 1_024;
 
     /** Plans cached per client for short statements with a sequence name as a parameter. */
-    static final int CACHED_BOUND_PROGRAMS_MAX = 8_192;
+    public static final int CACHED_BOUND_PROGRAMS_MAX = 8_192;
 
     /** Longest such statement, including the names. */
-    static final int CACHED_BOUND_CHARS_MAX = 256;
+    public static final int CACHED_BOUND_CHARS_MAX = 256;
 
     /** Sequence handles that a client keeps even if no plan or statement uses them. */
-    static final int SEQUENCES_MAX = 100_000;
+    public static final int SEQUENCES_MAX = 100_000;
 
     /** Outstanding calls of one client session, counted from the lowest unsettled one. */
-    static final int OUTSTANDING_CALLS_MAX = 256;
+    public static final int OUTSTANDING_CALLS_MAX = 256;
 
     /** Client sessions that a client uses with one group at a time. */
-    static final int SESSIONS_MAX = 16;
+    public static final int SESSIONS_MAX = 16;
 
     /** How long a call waits for a free request id before it replaces a client session. */
-    static final int TICKET_PATIENCE_MILLIS = 20;
+    public static final int TICKET_PATIENCE_MILLIS = 20;
 
     /** Requests in flight on one link; a power of two. */
     public static final int EXCHANGES_MAX = 16_384;
 
     /**
-     * Places in the {@link CallWindow} of a group, of which one sequence gets half. They fill the
+     * Places in the {@code CallWindow} of a group, of which one sequence gets half. They fill the
      * log entries that a leader has in flight, and are fewer than the request ids of all sessions.
      */
-    static final int GROUP_CALLS_MAX = 3_072;
+    public static final int GROUP_CALLS_MAX = 3_072;
 
     /** Places for queries, and as many for compilations and pings. One text gets half. */
-    static final int READS_MAX = 512;
+    public static final int READS_MAX = 512;
 
     /** The interval between the retries of all calls for a group that gives no response. */
-    static final long RETRY_INTERVAL_NANOS = 20_000_000L;
+    public static final long RETRY_INTERVAL_NANOS = 20_000_000L;
 
     /** How long a client outlives its last connection. */
-    static final int LINGER_MILLIS = 1_000;
+    public static final int LINGER_MILLIS = 1_000;
 
     /** How long a waiting call may take to notice that it was cancelled. */
-    static final int CANCEL_MILLIS = 100;
+    public static final int CANCEL_MILLIS = 100;
 
     /** Addresses of one host that are tried, and asked for their cluster. */
     public static final int ADDRESSES_MAX = 256;
@@ -71,14 +71,14 @@ public final class ClientLimits {
     /** How long the client waits for one connection attempt before it also tries another host. */
     public static final long CONNECTING_PATIENCE_NANOS = 250_000_000L;
 
-    /** How long a {@link ClusterComparison} takes at most. */
-    static final int COMPARISON_MILLIS = 5_000;
+    /** How long a {@code ClusterComparison} takes at most. */
+    public static final int COMPARISON_MILLIS = 5_000;
 
     /** How long calls with a key rely on a sequence's id before they look it up again. */
-    static final long RECENT_ID_NANOS = 60_000_000_000L;
+    public static final long RECENT_ID_NANOS = 60_000_000_000L;
 
     /** The interval at which the client polls the topology. */
-    static final int TOPOLOGY_MILLIS = 30_000;
+    public static final int TOPOLOGY_MILLIS = 30_000;
 
     private ClientLimits() {}
 }

@@ -53,7 +53,7 @@ public final class Deadline {
     }
 
     /** Starts the timeout, unless it is already running. */
-    void count() {
+    public void count() {
         if (!counting) {
             counting = true;
             nanos = System.nanoTime() + timeoutNanos;
@@ -136,7 +136,7 @@ public final class Deadline {
         }
     }
 
-    long timeoutNanos() {
+    public long timeoutNanos() {
         return timeoutNanos;
     }
 }

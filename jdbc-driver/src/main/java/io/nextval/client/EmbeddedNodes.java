@@ -2,7 +2,7 @@ package io.nextval.client;
 
 /**
  * Starts a node inside this JVM. Found by {@link java.util.ServiceLoader}; the server jar provides
- * it. Called by {@link Clients} once for each open name, never twice at the same time for one name.
+ * it. Called by {@code Clients} once for each open name, never twice at the same time for one name.
  */
 public interface EmbeddedNodes {
     /**

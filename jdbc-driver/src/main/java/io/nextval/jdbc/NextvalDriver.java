@@ -1,8 +1,8 @@
 package io.nextval.jdbc;
 
 import io.nextval.client.ClientException;
-import io.nextval.client.Clients;
 import io.nextval.client.DriverVersion;
+import io.nextval.client.calls.Clients;
 import io.nextval.jdbc.connection.NextvalConnection;
 import io.nextval.jdbc.metadata.NextvalDatabaseMetaData;
 import io.nextval.jdbc.values.Errors;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.nextval.client.ScriptedNode.Ignore;
-import io.nextval.client.ScriptedNode.Obey;
+import io.nextval.client.calls.ScriptedNode.Ignore;
+import io.nextval.client.calls.ScriptedNode.Obey;
 import io.nextval.wire.Compile;
 import io.nextval.wire.Execute;
 import io.nextval.wire.Frame;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nextval.client.EmbeddedNodes;
-import io.nextval.client.ScriptedCluster;
+import io.nextval.client.calls.ScriptedCluster;
 
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;

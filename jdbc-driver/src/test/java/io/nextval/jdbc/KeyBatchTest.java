@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static java.sql.Statement.EXECUTE_FAILED;
 import static java.sql.Statement.SUCCESS_NO_INFO;
 
-import io.nextval.client.ScriptedNode.Ignore;
-import io.nextval.client.ScriptedNode.Obey;
-import io.nextval.client.ScriptedNode.Say;
+import io.nextval.client.calls.ScriptedNode.Ignore;
+import io.nextval.client.calls.ScriptedNode.Obey;
+import io.nextval.client.calls.ScriptedNode.Say;
 import io.nextval.routing.url.RoutingErrors;
 import io.nextval.wire.Failure;
 import io.nextval.wire.NumberFor;

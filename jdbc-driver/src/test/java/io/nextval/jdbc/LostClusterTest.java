@@ -2,7 +2,7 @@ package io.nextval.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.client.ScriptedCluster;
+import io.nextval.client.calls.ScriptedCluster;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -3,8 +3,8 @@ package io.nextval.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.nextval.client.ScriptedCluster;
-import io.nextval.client.ScriptedNode.Obey;
+import io.nextval.client.calls.ScriptedCluster;
+import io.nextval.client.calls.ScriptedNode.Obey;
 import io.nextval.jdbc.connection.NextvalConnection;
 import io.nextval.wire.Ping;
 

@@ -2,9 +2,9 @@ package io.nextval.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.client.ScriptedCluster;
-import io.nextval.client.ScriptedNode.Drop;
-import io.nextval.client.ScriptedNode.Say;
+import io.nextval.client.calls.ScriptedCluster;
+import io.nextval.client.calls.ScriptedNode.Drop;
+import io.nextval.client.calls.ScriptedNode.Say;
 import io.nextval.wire.Execute;
 import io.nextval.wire.Failure;
 import io.nextval.wire.Granted;

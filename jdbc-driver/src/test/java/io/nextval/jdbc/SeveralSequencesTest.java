@@ -3,9 +3,9 @@ package io.nextval.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.client.ClientException;
-import io.nextval.client.ScriptedNode.Ignore;
-import io.nextval.client.ScriptedNode.Obey;
-import io.nextval.client.ScriptedNode.Say;
+import io.nextval.client.calls.ScriptedNode.Ignore;
+import io.nextval.client.calls.ScriptedNode.Obey;
+import io.nextval.client.calls.ScriptedNode.Say;
 import io.nextval.wire.Execute;
 import io.nextval.wire.Failure;
 import io.nextval.wire.Frame;

@@ -2,8 +2,8 @@ package io.nextval.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.client.ScriptedNode.Drop;
-import io.nextval.client.ScriptedNode.Obey;
+import io.nextval.client.calls.ScriptedNode.Drop;
+import io.nextval.client.calls.ScriptedNode.Obey;
 import io.nextval.wire.Execute;
 import io.nextval.wire.Next;
 

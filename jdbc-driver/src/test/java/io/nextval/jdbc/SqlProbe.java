@@ -2,7 +2,7 @@ package io.nextval.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.nextval.client.ScriptedCluster;
+import io.nextval.client.calls.ScriptedCluster;
 
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.assertj.core.api.Assertions;

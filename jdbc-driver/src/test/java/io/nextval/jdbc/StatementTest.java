@@ -3,7 +3,7 @@ package io.nextval.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.nextval.client.ScriptedCluster;
+import io.nextval.client.calls.ScriptedCluster;
 import io.nextval.wire.Compile;
 import io.nextval.wire.Next;
 import io.nextval.wire.NextByName;

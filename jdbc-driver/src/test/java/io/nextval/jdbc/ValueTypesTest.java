@@ -2,7 +2,7 @@ package io.nextval.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.client.ScriptedNode.Say;
+import io.nextval.client.calls.ScriptedNode.Say;
 import io.nextval.wire.Execute;
 import io.nextval.wire.Result;
 import io.nextval.wire.ValueText;

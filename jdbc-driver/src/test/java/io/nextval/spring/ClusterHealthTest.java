@@ -3,10 +3,10 @@ package io.nextval.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.nextval.client.ScriptedCluster;
-import io.nextval.client.ScriptedNode;
-import io.nextval.client.ScriptedNode.Obey;
-import io.nextval.client.ScriptedNode.Say;
+import io.nextval.client.calls.ScriptedCluster;
+import io.nextval.client.calls.ScriptedNode;
+import io.nextval.client.calls.ScriptedNode.Obey;
+import io.nextval.client.calls.ScriptedNode.Say;
 import io.nextval.wire.Compile;
 import io.nextval.wire.Failure;
 import io.nextval.wire.Retry;

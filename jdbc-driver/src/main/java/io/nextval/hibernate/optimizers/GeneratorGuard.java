@@ -1,6 +1,6 @@
 package io.nextval.hibernate.optimizers;
 
-import io.nextval.client.IncrementProbe;
+import io.nextval.client.sequences.IncrementProbe;
 import io.nextval.hibernate.cluster.OptimizerClaim;
 import io.nextval.numbering.SequenceName;
 import io.nextval.routing.text.NameText;

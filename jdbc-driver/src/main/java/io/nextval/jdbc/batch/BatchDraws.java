@@ -4,11 +4,11 @@ import static java.sql.Statement.EXECUTE_FAILED;
 import static java.sql.Statement.SUCCESS_NO_INFO;
 import static java.util.Objects.requireNonNull;
 
-import io.nextval.client.Client;
 import io.nextval.client.ClientException;
 import io.nextval.client.Deadline;
-import io.nextval.client.PreparedProgram;
-import io.nextval.client.SequenceHandle;
+import io.nextval.client.calls.Client;
+import io.nextval.client.calls.PreparedProgram;
+import io.nextval.client.sequences.SequenceHandle;
 import io.nextval.jdbc.rows.ComputedRows;
 import io.nextval.jdbc.rows.Evaluation;
 import io.nextval.jdbc.rows.GrantedRows;

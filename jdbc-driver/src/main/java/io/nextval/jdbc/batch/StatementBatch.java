@@ -1,6 +1,6 @@
 package io.nextval.jdbc.batch;
 
-import io.nextval.client.PreparedProgram;
+import io.nextval.client.calls.PreparedProgram;
 import io.nextval.jdbc.values.Errors;
 import io.nextval.routing.Statements;
 import io.nextval.wire.program.ColumnSource;

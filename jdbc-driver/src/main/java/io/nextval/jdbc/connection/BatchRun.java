@@ -4,8 +4,8 @@ import static java.sql.Statement.SUCCESS_NO_INFO;
 import static java.util.Objects.requireNonNull;
 
 import io.nextval.client.ClientException;
-import io.nextval.client.KeyOutcome;
-import io.nextval.client.PreparedProgram;
+import io.nextval.client.calls.KeyOutcome;
+import io.nextval.client.calls.PreparedProgram;
 import io.nextval.jdbc.batch.BatchDraws;
 import io.nextval.jdbc.batch.BatchFailures;
 import io.nextval.jdbc.batch.CreationRows;

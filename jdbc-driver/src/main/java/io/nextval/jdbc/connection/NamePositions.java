@@ -1,7 +1,7 @@
 package io.nextval.jdbc.connection;
 
 import io.nextval.client.ClientException;
-import io.nextval.client.PreparedProgram;
+import io.nextval.client.calls.PreparedProgram;
 import io.nextval.jdbc.values.Errors;
 import io.nextval.routing.text.SqlText;
 import io.nextval.routing.text.Token;

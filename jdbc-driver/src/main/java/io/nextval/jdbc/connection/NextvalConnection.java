@@ -1,7 +1,7 @@
 package io.nextval.jdbc.connection;
 
-import io.nextval.client.Client;
 import io.nextval.client.ClientException;
+import io.nextval.client.calls.Client;
 import io.nextval.jdbc.rows.Session;
 import io.nextval.jdbc.values.Errors;
 import io.nextval.jdbc.values.Texts;

@@ -1,6 +1,6 @@
 package io.nextval.jdbc.connection;
 
-import io.nextval.client.Clients;
+import io.nextval.client.calls.Clients;
 import io.nextval.jdbc.values.Errors;
 
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.nextval.jdbc.connection;
 
-import io.nextval.client.KeyOutcome;
-import io.nextval.client.KeyedStatement;
-import io.nextval.client.PreparedProgram;
+import io.nextval.client.calls.KeyOutcome;
+import io.nextval.client.calls.KeyedStatement;
+import io.nextval.client.calls.PreparedProgram;
 import io.nextval.jdbc.batch.StatementBatch;
 import io.nextval.jdbc.results.NextvalResultSetMetaData;
 import io.nextval.jdbc.values.Errors;

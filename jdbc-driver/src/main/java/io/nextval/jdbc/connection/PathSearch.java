@@ -3,7 +3,7 @@ package io.nextval.jdbc.connection;
 import static java.util.Objects.requireNonNull;
 
 import io.nextval.client.ClientException;
-import io.nextval.client.PreparedProgram;
+import io.nextval.client.calls.PreparedProgram;
 import io.nextval.jdbc.rows.Session;
 import io.nextval.jdbc.values.Errors;
 import io.nextval.jdbc.values.Names;

@@ -2,7 +2,7 @@ package io.nextval.jdbc.connection;
 
 import io.nextval.client.ClientException;
 import io.nextval.client.Deadline;
-import io.nextval.client.PreparedProgram;
+import io.nextval.client.calls.PreparedProgram;
 import io.nextval.jdbc.rows.Evaluation;
 import io.nextval.jdbc.rows.Session;
 import io.nextval.jdbc.values.Errors;

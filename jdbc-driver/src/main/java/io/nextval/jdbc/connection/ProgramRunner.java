@@ -1,10 +1,10 @@
 package io.nextval.jdbc.connection;
 
 import io.nextval.client.ClientException;
-import io.nextval.client.DatabaseUse;
 import io.nextval.client.Deadline;
-import io.nextval.client.IncrementProbe;
-import io.nextval.client.PreparedProgram;
+import io.nextval.client.calls.DatabaseUse;
+import io.nextval.client.calls.PreparedProgram;
+import io.nextval.client.sequences.IncrementProbe;
 import io.nextval.jdbc.results.NextvalResultSet;
 import io.nextval.jdbc.rows.Evaluation;
 import io.nextval.jdbc.rows.GrantedRows;
@@ -173,7 +173,9 @@ final class ProgramRunner {
         return !session.readOnly() && !session.searches() && session.database() == null;
     }
 
-    /** Executes CREATE SEQUENCE statements, see {@link io.nextval.client.Client#createEach}. */
+    /**
+     * Executes CREATE SEQUENCE statements, see {@link io.nextval.client.calls.Client#createEach}.
+     */
     int createEach(List<@Nullable Object> statements) throws SQLException, ClientException {
         String schema = connection.session().schema();
         int count = connection.client().createEach(schema, statements, deadline);

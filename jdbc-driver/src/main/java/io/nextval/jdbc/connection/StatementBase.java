@@ -1,10 +1,10 @@
 package io.nextval.jdbc.connection;
 
 import io.nextval.client.CallMetrics;
-import io.nextval.client.Client;
 import io.nextval.client.ClientException;
 import io.nextval.client.Deadline;
-import io.nextval.client.PreparedProgram;
+import io.nextval.client.calls.Client;
+import io.nextval.client.calls.PreparedProgram;
 import io.nextval.jdbc.batch.StatementBatch;
 import io.nextval.jdbc.results.NextvalResultSet;
 import io.nextval.jdbc.rows.KeyRows;

@@ -1,6 +1,6 @@
 package io.nextval.jdbc.metadata;
 
-import io.nextval.client.Client;
+import io.nextval.client.calls.Client;
 import io.nextval.jdbc.connection.NextvalConnection;
 
 import org.jspecify.annotations.Nullable;

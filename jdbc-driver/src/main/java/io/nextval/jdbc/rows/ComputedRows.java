@@ -2,7 +2,7 @@ package io.nextval.jdbc.rows;
 
 import io.nextval.client.ClientException;
 import io.nextval.client.Deadline;
-import io.nextval.client.PreparedProgram;
+import io.nextval.client.calls.PreparedProgram;
 import io.nextval.jdbc.functions.value.ValueException;
 import io.nextval.jdbc.values.Errors;
 

@@ -1,13 +1,13 @@
 package io.nextval.jdbc.rows;
 
-import io.nextval.client.Client;
 import io.nextval.client.ClientException;
-import io.nextval.client.DatabaseUse;
 import io.nextval.client.Deadline;
-import io.nextval.client.PreparedProgram;
-import io.nextval.client.SequenceHandle;
-import io.nextval.client.SequenceIdentity;
-import io.nextval.client.SetOutcome;
+import io.nextval.client.calls.Client;
+import io.nextval.client.calls.DatabaseUse;
+import io.nextval.client.calls.PreparedProgram;
+import io.nextval.client.sequences.SequenceHandle;
+import io.nextval.client.sequences.SequenceIdentity;
+import io.nextval.client.sequences.SetOutcome;
 import io.nextval.jdbc.functions.Calculator;
 import io.nextval.jdbc.functions.time.SessionClock;
 import io.nextval.jdbc.functions.value.ValueException;

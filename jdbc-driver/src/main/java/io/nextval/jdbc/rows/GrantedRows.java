@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.nextval.client.ClientException;
 import io.nextval.client.Deadline;
-import io.nextval.client.PreparedProgram;
+import io.nextval.client.calls.PreparedProgram;
 import io.nextval.jdbc.values.Casts;
 import io.nextval.jdbc.values.Errors;
 import io.nextval.wire.Granted;

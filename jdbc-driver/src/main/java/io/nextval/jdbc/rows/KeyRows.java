@@ -1,6 +1,6 @@
 package io.nextval.jdbc.rows;
 
-import io.nextval.client.PreparedProgram;
+import io.nextval.client.calls.PreparedProgram;
 import io.nextval.jdbc.values.Casts;
 import io.nextval.wire.program.ColumnSource;
 import io.nextval.wire.program.ProgramColumn;

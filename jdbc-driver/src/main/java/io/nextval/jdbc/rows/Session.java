@@ -1,6 +1,6 @@
 package io.nextval.jdbc.rows;
 
-import io.nextval.client.DatabaseUse;
+import io.nextval.client.calls.DatabaseUse;
 import io.nextval.jdbc.values.Errors;
 import io.nextval.jdbc.values.Names;
 import io.nextval.wire.program.SessionVariable;

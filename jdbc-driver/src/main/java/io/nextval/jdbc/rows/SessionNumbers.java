@@ -1,12 +1,12 @@
 package io.nextval.jdbc.rows;
 
-import static io.nextval.client.SequenceIdentity.UNKNOWN;
+import static io.nextval.client.sequences.SequenceIdentity.UNKNOWN;
 
 import io.nextval.client.ClientException;
 import io.nextval.client.Deadline;
-import io.nextval.client.IdentityLookup;
-import io.nextval.client.PreparedProgram;
-import io.nextval.client.SequenceIdentity;
+import io.nextval.client.calls.IdentityLookup;
+import io.nextval.client.calls.PreparedProgram;
+import io.nextval.client.sequences.SequenceIdentity;
 import io.nextval.wire.SequenceRef;
 
 import org.jspecify.annotations.Nullable;

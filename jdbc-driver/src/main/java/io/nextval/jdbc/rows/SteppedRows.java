@@ -2,7 +2,7 @@ package io.nextval.jdbc.rows;
 
 import io.nextval.client.ClientException;
 import io.nextval.client.Deadline;
-import io.nextval.client.PreparedProgram;
+import io.nextval.client.calls.PreparedProgram;
 import io.nextval.wire.Granted;
 import io.nextval.wire.Notice;
 import io.nextval.wire.program.ColumnSource;

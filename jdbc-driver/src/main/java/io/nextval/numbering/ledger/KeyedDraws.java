@@ -1,8 +1,8 @@
 package io.nextval.numbering.ledger;
 
 import io.nextval.client.ClientException;
-import io.nextval.client.KeyOutcome;
-import io.nextval.client.KeyedStatement;
+import io.nextval.client.calls.KeyOutcome;
+import io.nextval.client.calls.KeyedStatement;
 import io.nextval.numbering.Batches;
 import io.nextval.numbering.Log;
 import io.nextval.numbering.SequenceName;

@@ -245,7 +245,7 @@ final class PackagedJarIT {
         assertThat(DriverJar.files(DriverJar.beside("sources")))
                 .contains(
                         "io/nextval/jdbc/NextvalDriver.java",
-                        "io/nextval/client/Clients.java",
+                        "io/nextval/client/calls/Clients.java",
                         "io/nextval/wire/codec/FrameCodec.java");
         assertThat(DriverJar.files(DriverJar.beside("javadoc")))
                 .contains("index.html", "io/nextval/jdbc/NextvalDriver.html")

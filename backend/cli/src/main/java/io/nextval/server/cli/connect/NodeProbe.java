@@ -1,7 +1,7 @@
 package io.nextval.server.cli.connect;
 
 import io.nextval.client.ClientException;
-import io.nextval.client.NodeInspection;
+import io.nextval.client.calls.NodeInspection;
 import io.nextval.client.settings.ClientSettings;
 import io.nextval.client.settings.Endpoint;
 import io.nextval.server.config.HostPort;

@@ -2,10 +2,10 @@ package io.nextval.server.endpoint.gateway;
 
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.nextval.client.ClientException;
-import io.nextval.client.Clients;
-import io.nextval.client.DrawListener;
-import io.nextval.client.PendingDraw;
-import io.nextval.client.PreparedProgram;
+import io.nextval.client.calls.Clients;
+import io.nextval.client.calls.DrawListener;
+import io.nextval.client.calls.PendingDraw;
+import io.nextval.client.calls.PreparedProgram;
 import io.nextval.client.settings.ChannelBindingMode;
 import io.nextval.client.settings.ClientSettings;
 import io.nextval.client.settings.Endpoint;

@@ -1,11 +1,11 @@
 package io.nextval.server.endpoint.postgres;
 
 import io.netty.channel.Channel;
-import io.nextval.client.Client;
 import io.nextval.client.ClientException;
-import io.nextval.client.DrawListener;
-import io.nextval.client.PendingDraw;
-import io.nextval.client.PreparedProgram;
+import io.nextval.client.calls.Client;
+import io.nextval.client.calls.DrawListener;
+import io.nextval.client.calls.PendingDraw;
+import io.nextval.client.calls.PreparedProgram;
 import io.nextval.jdbc.connection.NamePositions;
 import io.nextval.jdbc.connection.NextvalConnection;
 import io.nextval.jdbc.rows.Session;

@@ -1,6 +1,6 @@
 package io.nextval.server.endpoint.postgres;
 
-import io.nextval.client.PreparedProgram;
+import io.nextval.client.calls.PreparedProgram;
 import io.nextval.server.endpoint.postgres.protocol.ProtocolErrors;
 import io.nextval.server.endpoint.postgres.protocol.ValueType;
 import io.nextval.sql.error.SqlState;

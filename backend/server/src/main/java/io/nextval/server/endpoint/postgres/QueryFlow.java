@@ -1,7 +1,7 @@
 package io.nextval.server.endpoint.postgres;
 
 import io.netty.buffer.ByteBuf;
-import io.nextval.client.PreparedProgram;
+import io.nextval.client.calls.PreparedProgram;
 import io.nextval.jdbc.SqlErrorDetail;
 import io.nextval.jdbc.connection.NextvalConnection;
 import io.nextval.jdbc.rows.Session;

@@ -3,7 +3,7 @@ package io.nextval.server.endpoint.postgres;
 import io.netty.buffer.ByteBuf;
 import io.nextval.client.ClientException;
 import io.nextval.client.Deadline;
-import io.nextval.client.PreparedProgram;
+import io.nextval.client.calls.PreparedProgram;
 import io.nextval.jdbc.SqlErrorDetail;
 import io.nextval.jdbc.connection.ConnectionOwner;
 import io.nextval.jdbc.connection.NextvalConnection;

@@ -1,10 +1,10 @@
 package io.nextval.server.endpoint.http.api;
 
 import io.nextval.client.ClientException;
-import io.nextval.client.Clients;
 import io.nextval.client.Deadline;
-import io.nextval.client.DrawListener;
-import io.nextval.client.PreparedProgram;
+import io.nextval.client.calls.Clients;
+import io.nextval.client.calls.DrawListener;
+import io.nextval.client.calls.PreparedProgram;
 import io.nextval.jdbc.connection.NamePositions;
 import io.nextval.jdbc.values.Errors;
 import io.nextval.server.config.ServerLimits;

@@ -1,0 +1,119 @@
+package io.nextval.client.calls;
+
+import io.nextval.client.ClientException;
+import io.nextval.client.Deadline;
+import io.nextval.client.cluster.Cluster;
+import io.nextval.client.cluster.RetryingCall;
+import io.nextval.client.sequences.SequenceIdentity;
+import io.nextval.wire.Execute;
+import io.nextval.wire.Failure;
+import io.nextval.wire.Frame;
+import io.nextval.wire.Result;
+import io.nextval.wire.SequenceRef;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+
+/** Asks the cluster which sequence has a name. Thread-safe. */
+public final class IdentityLookup {
+    /** How long the client sends no lookup after an older node has rejected one. */
+    private static final long OLDER_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private final Cluster cluster;
+    private volatile long asksFromNanos = System.nanoTime();
+
+    /** A source of identities, with the results and errors of {@link #of}. */
+    interface Names {
+        @Nullable SequenceIdentity of(SequenceRef name) throws ClientException;
+    }
+
+    IdentityLookup(Cluster cluster) {
+        this.cluster = cluster;
+    }
+
+    /**
+     * Returns the identity at some moment during this call, or null if the cluster has nodes of a
+     * release that cannot report it.
+     */
+    public @Nullable SequenceIdentity of(SequenceRef name, Deadline deadline)
+            throws ClientException {
+        return answer(call(name), deadline);
+    }
+
+    /**
+     * Looks up all names now, and returns the outcomes. The first lookup goes alone, because it may
+     * have to wait for an election. The others are pipelined.
+     */
+    Names ofEach(List<SequenceRef> names, Deadline deadline) {
+        Map<SequenceRef, Names> outcomes = new HashMap<>();
+        int first = Math.min(1, names.size());
+        lookUp(names.subList(0, first), deadline, outcomes);
+        lookUp(names.subList(first, names.size()), deadline, outcomes);
+        return name -> Objects.requireNonNull(outcomes.get(name)).of(name);
+    }
+
+    private void lookUp(List<SequenceRef> names, Deadline deadline, Map<SequenceRef, Names> into) {
+        List<@Nullable RetryingCall> calls = new ArrayList<>();
+        for (SequenceRef name : names) {
+            RetryingCall call = call(name);
+            calls.add(call);
+            try {
+                if (call != null && !deadline.isOver()) {
+                    call.enqueue(deadline);
+                }
+            } catch (ClientException e) {
+                // The call reports a lasting failure when it is awaited.
+            }
+        }
+        calls.stream().filter(Objects::nonNull).forEach(RetryingCall::flush);
+        for (int i = 0; i < names.size(); i++) {
+            into.put(names.get(i), outcome(calls.get(i), deadline));
+        }
+    }
+
+    private Names outcome(@Nullable RetryingCall call, Deadline deadline) {
+        try {
+            SequenceIdentity found = answer(call, deadline);
+            return name -> found;
+        } catch (ClientException e) {
+            return name -> {
+                throw e;
+            };
+        }
+    }
+
+    /** Returns null while the cluster is known to have older nodes. */
+    private @Nullable RetryingCall call(SequenceRef name) {
+        if (System.nanoTime() - asksFromNanos < 0) {
+            return null;
+        }
+        Execute request =
+                new Execute(-1, null, name.schema(), Execute.IDENTIFY, List.of(name.name()));
+        return RetryingCall.ofRead(cluster, cluster.groupOf(name.slot()), request);
+    }
+
+    private @Nullable SequenceIdentity answer(@Nullable RetryingCall call, Deadline deadline)
+            throws ClientException {
+        if (call == null) {
+            return null;
+        }
+        Frame reply = Client.answer(call, deadline);
+        if (reply instanceof Result result
+                && result.rows().size() == 1
+                && result.rows().get(0).size() == 2
+                && result.rows().get(0).get(0) instanceof Long id
+                && result.rows().get(0).get(1) instanceof Long assigned) {
+            return new SequenceIdentity(id, assigned);
+        } else if (reply instanceof Failure failure && DatabaseUse.isOlder(failure.sqlState())) {
+            asksFromNanos = System.nanoTime() + OLDER_NANOS;
+            return null;
+        }
+        throw ClientException.of(reply);
+    }
+}
