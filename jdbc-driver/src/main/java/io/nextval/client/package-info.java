@@ -2,12 +2,13 @@
  * The cluster client under the JDBC API: routing, request combining, retries and exactly-once
  * execution.
  *
- * <p>{@link Clients#lease} returns the {@link Client} that all connections of the JVM to one
- * cluster share. It is thread-safe, and each call blocks until it has a response or times out. An
- * interrupt never aborts a call: the interrupt stays pending and the caller gets its value.
+ * <p>This package has what all layers share, such as {@link Deadline} and {@link ClientException}.
+ * From top to bottom, the layers are {@code calls}, {@code sequences}, {@code writes}, {@code
+ * cluster} and {@code connection}. Start at {@code calls.Client}. It is thread-safe, and each call
+ * blocks until it has a response or times out. An interrupt never aborts a call: the interrupt
+ * stays pending and the caller gets its value.
  *
- * <p>A request for the next value of a {@link SequenceHandle} passes through these layers, from top
- * to bottom:
+ * <p>A request for the next value of a sequence passes through these steps:
  *
  * <ol>
  *   <li>The sequence's {@code DrawQueue} lets its {@code WaitingCaller}s share one request.
@@ -22,13 +23,9 @@
  *   <li>{@link io.nextval.client.connection.Exchange} is one attempt on one connection.
  * </ol>
  *
- * <p>A {@code CallWindow} limits how many calls are below layer 1, and queues the others. Draws
- * with a key, a series or several values start at layer 2, and other writes at layer 3. Queries
- * need no request id and start at layer 5.
- *
- * <p>{@code Cluster} tracks the nodes, the groups and their leaders, and {@code Discovery} fetches
- * that topology. {@code SharedBlocks}, {@code ClusterComparison} and {@code ClusterIdentity} decide
- * which clients may share reserved values.
+ * <p>A {@code CallWindow} limits how many calls are beyond step 1, and queues the others. Draws
+ * with a key, a series or several values start at step 2, and other writes at step 3. Queries need
+ * no request id and start at step 5.
  *
  * <p>Take care when changing the states of {@code DrawQueue}, or the rules by which {@code
  * RetryingCall} treats an outcome as unknown: a retry with a different request id draws another
