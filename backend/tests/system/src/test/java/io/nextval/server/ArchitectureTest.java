@@ -96,6 +96,32 @@ final class ArchitectureTest {
                 .check(CLASSES);
     }
 
+    /**
+     * One cycle is part of the released API: {@code NextvalSequence} names its generators, and they
+     * use the internal packages, which read the annotation.
+     */
+    @Test
+    void driverPackagesHaveNoCycles() {
+        JavaClasses driver =
+                CLASSES.that(
+                        JavaClass.Predicates.resideOutsideOfPackages(
+                                "io.nextval.server..", "io.nextval.sql..", "..shaded.."));
+        assertThat(driver.containPackage("io.nextval.hibernate.mapping")).isTrue();
+        slices().matching("io.nextval.(**)")
+                .should()
+                .beFreeOfCycles()
+                .ignoreDependency(
+                        JavaClass.Predicates.resideInAPackage("io.nextval.hibernate.*"),
+                        DescribedPredicate.<JavaClass>describe(
+                                "the annotation or its Period",
+                                type ->
+                                        type.getBaseComponentType()
+                                                .getName()
+                                                .matches(
+                                                        "io\\.nextval\\.hibernate\\.NextvalSequence(\\$Period)?")))
+                .check(driver);
+    }
+
     /** It may start a thread for each task; {@code Background} reuses its threads. */
     @Test
     void serverDoesNotUseTheDefaultExecutorOfFutures() {
