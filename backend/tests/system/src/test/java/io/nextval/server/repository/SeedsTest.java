@@ -1,8 +1,7 @@
-package io.nextval.server.fault;
+package io.nextval.server.repository;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.repository.TestsOfCi;
 import io.nextval.testkit.SourceTree;
 
 import org.junit.jupiter.api.Test;
