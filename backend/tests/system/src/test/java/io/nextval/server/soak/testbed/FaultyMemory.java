@@ -6,6 +6,7 @@ import com.sun.tools.attach.AttachNotSupportedException;
 import com.sun.tools.attach.VirtualMachine;
 
 import io.nextval.server.consensus.raft.GroupReplica;
+import io.nextval.server.consensus.timing.RatisTimers;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.sequences.Sequence;
 import io.nextval.server.state.value.SequenceName;
@@ -77,8 +78,8 @@ public final class FaultyMemory {
 
         /** Finds the replicas through the only static field that leads to them. */
         public static void agentmain(String sequence) throws ReflectiveOperationException {
-            Class<?> timers = Class.forName(GroupReplica.class.getPackageName() + ".RatisTimers");
-            for (Object times : ((Map<?, ?>) Internals.field(timers, "LOGS").get(null)).values()) {
+            for (Object times :
+                    ((Map<?, ?>) Internals.field(RatisTimers.class, "LOGS").get(null)).values()) {
                 Object committed = Internals.get(times, "lastCommitted");
                 String receiver = committed.getClass().getDeclaredFields()[0].getName();
                 GroupReplica replica = (GroupReplica) Internals.get(committed, receiver);
