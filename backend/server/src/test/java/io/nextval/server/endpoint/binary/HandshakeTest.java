@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
-import io.nextval.server.fixtures.AuditLines;
+import io.nextval.server.instruments.AuditLines;
 import io.nextval.server.security.auth.SessionUser;
 import io.nextval.testkit.ScramTalk;
 import io.nextval.wire.Authenticate;

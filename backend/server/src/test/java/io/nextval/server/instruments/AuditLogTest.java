@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.server.config.ServerLimits;
-import io.nextval.server.fixtures.AuditLines;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

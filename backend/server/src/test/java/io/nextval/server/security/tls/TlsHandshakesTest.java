@@ -9,9 +9,13 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.nextval.authority.TestAuthority;
 import io.nextval.server.config.Auth;
+import io.nextval.server.config.HostPort;
+import io.nextval.server.config.NodeConfig;
+import io.nextval.server.config.SecurityConfig;
 import io.nextval.server.config.ServerLimits;
 import io.nextval.server.config.TlsConfig;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 
@@ -56,12 +61,7 @@ final class TlsHandshakesTest {
     @Test
     void handshakesOfNodesDoNotWaitForThoseOfClients() throws Exception {
         TestAuthority authority = new TestAuthority(directory, "ca");
-        TlsConfig config =
-                TlsNode.tls(
-                        TlsConfig.Mode.REQUIRE,
-                        authority.issue("node", "DNS:localhost"),
-                        authority.cert());
-        ServerTls tls = ServerTls.of(TlsNode.config(directory, Auth.TRUST, config));
+        ServerTls tls = required(authority.issue("node", "DNS:localhost"), authority.cert());
         CountDownLatch until = new CountDownLatch(1);
         EmbeddedChannel node = new EmbeddedChannel(tls.fromPeer());
         try {
@@ -84,9 +84,7 @@ final class TlsHandshakesTest {
     @Test
     void endsAConnectionBeyondTheHandshakesThatMayWait() throws Exception {
         TestAuthority authority = new TestAuthority(directory, "ca");
-        TlsConfig config =
-                TlsNode.tls(TlsConfig.Mode.REQUIRE, authority.issue("node", "DNS:localhost"), null);
-        ServerTls tls = ServerTls.of(TlsNode.config(directory, Auth.TRUST, config));
+        ServerTls tls = required(authority.issue("node", "DNS:localhost"), null);
         CountDownLatch until = new CountDownLatch(1);
         int waiting = ServerLimits.TLS_HANDSHAKES_WAITING.asInt();
         EmbeddedChannel last = new EmbeddedChannel(tls.clientHandler());
@@ -111,5 +109,15 @@ final class TlsHandshakesTest {
                         });
         last.finishAndReleaseAll();
         tooLate.finishAndReleaseAll();
+    }
+
+    private ServerTls required(TestAuthority.Issued own, @Nullable Path ca) {
+        HostPort any = new HostPort("127.0.0.1", 0);
+        TlsConfig tls = new TlsConfig(TlsConfig.Mode.REQUIRE, own.cert(), own.key(), ca);
+        return ServerTls.of(
+                new NodeConfig("n1", directory, any, null, any, any, Map.of())
+                        .with(
+                                new SecurityConfig(
+                                        Auth.TRUST, SecurityConfig.SUPERUSER, null, false, tls)));
     }
 }
