@@ -51,8 +51,8 @@ public record AccountEntry(
         boolean range = kind == Kind.SKIPPED || kind == Kind.MARGIN;
         boolean sound =
                 Days.isValid(day)
-                        && Batch.isWallTime(drawnMillis)
-                        && Batch.isWallTime(endedMillis)
+                        && CommandLimits.isWallTime(drawnMillis)
+                        && CommandLimits.isWallTime(endedMillis)
                         && reason.isEmpty() != (range || kind == Kind.VOID)
                         && (key.isEmpty() ? kind != Kind.STORED : !range)
                         && (kind != Kind.OPEN || (endedMillis == 0 && ender.isEmpty()))

@@ -11,9 +11,6 @@ import java.util.List;
  * @param commands at most {@link CommandLimits#BATCH_COMMANDS_MAX}
  */
 public record Batch(long logTimeMillis, long wallMillis, List<Command> commands) {
-    /** The end of the year 9999. */
-    public static final long WALL_MILLIS_MAX = 253_402_300_799_999L;
-
     /**
      * Copies the list.
      *
@@ -21,7 +18,7 @@ public record Batch(long logTimeMillis, long wallMillis, List<Command> commands)
      */
     public Batch {
         commands = List.copyOf(commands);
-        if (!isWallTime(wallMillis)) {
+        if (!CommandLimits.isWallTime(wallMillis)) {
             throw new CommandFormatException("the time " + wallMillis + " is out of range");
         }
         if (commands.size() > CommandLimits.BATCH_COMMANDS_MAX) {
@@ -37,13 +34,8 @@ public record Batch(long logTimeMillis, long wallMillis, List<Command> commands)
         this(logTimeMillis, 0, commands);
     }
 
-    /** Whether this is a wall-clock time, or 0 for an unknown one. */
-    public static boolean isWallTime(long millis) {
-        return millis >= 0 && millis <= WALL_MILLIS_MAX;
-    }
-
     /** Clamps a clock reading to the range of {@link #wallMillis}. */
     public static long stamp(long clockMillis) {
-        return Math.max(1, Math.min(clockMillis, WALL_MILLIS_MAX));
+        return Math.max(1, Math.min(clockMillis, CommandLimits.WALL_MILLIS_MAX));
     }
 }

@@ -54,7 +54,9 @@ public final class BatchCodec {
         }
         long logTimeMillis = in.readSigned("log time");
         long wallMillis =
-                version == PLAIN ? 0 : in.readUpTo(Batch.WALL_MILLIS_MAX, "wall-clock time");
+                version == PLAIN
+                        ? 0
+                        : in.readUpTo(CommandLimits.WALL_MILLIS_MAX, "wall-clock time");
         in.require(version == PLAIN || wallMillis != 0, "a stamp without a time");
         int count = in.readCount(CommandLimits.BATCH_COMMANDS_MAX, 2, "command count");
         Command[] commands = new Command[count];

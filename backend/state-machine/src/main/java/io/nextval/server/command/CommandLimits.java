@@ -51,5 +51,13 @@ public final class CommandLimits {
     public static final long HELD_MILLIS_MAX =
             BLOCK_VALIDITY_MILLIS_MAX + BLOCK_VALIDITY_MILLIS_MAX / 100 + 50;
 
+    /** The latest wall-clock time: the end of the year 9999. */
+    public static final long WALL_MILLIS_MAX = 253_402_300_799_999L;
+
     private CommandLimits() {}
+
+    /** Whether this is a wall-clock time, or 0 for an unknown one. */
+    public static boolean isWallTime(long millis) {
+        return millis >= 0 && millis <= WALL_MILLIS_MAX;
+    }
 }

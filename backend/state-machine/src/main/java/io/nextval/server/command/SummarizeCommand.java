@@ -23,7 +23,7 @@ public record SummarizeCommand(long sequenceId, long asOfMillis, List<Page> page
 
     public SummarizeCommand {
         pages = List.copyOf(pages);
-        if (pages.size() > PAGES_MAX || !Batch.isWallTime(asOfMillis)) {
+        if (pages.size() > PAGES_MAX || !CommandLimits.isWallTime(asOfMillis)) {
             throw new CommandFormatException(
                     "a summary of too many pages, or at an impossible time");
         }

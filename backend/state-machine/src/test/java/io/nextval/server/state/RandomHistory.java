@@ -8,6 +8,7 @@ import io.nextval.server.command.AssignSlotsCommand;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.BeginTaskCommand;
 import io.nextval.server.command.Command;
+import io.nextval.server.command.CommandLimits;
 import io.nextval.server.command.CommentSequenceCommand;
 import io.nextval.server.command.CompleteTaskCommand;
 import io.nextval.server.command.CreateSchemaCommand;
@@ -96,7 +97,9 @@ final class RandomHistory {
             commands.add(command());
         }
         return new Batch(
-                timeMillis, stamped() ? random.nextLong(1, Batch.WALL_MILLIS_MAX) : 0, commands);
+                timeMillis,
+                stamped() ? random.nextLong(1, CommandLimits.WALL_MILLIS_MAX) : 0,
+                commands);
     }
 
     /** As after an upgrade: a history with budgets begins with entries of the older format. */

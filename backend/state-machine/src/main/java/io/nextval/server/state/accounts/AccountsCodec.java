@@ -1,6 +1,5 @@
 package io.nextval.server.state.accounts;
 
-import io.nextval.server.command.Batch;
 import io.nextval.server.command.CommandLimits;
 import io.nextval.server.state.snapshot.SnapshotFormat;
 import io.nextval.server.state.view.Account;
@@ -85,8 +84,8 @@ public final class AccountsCodec {
             Account.Span span = account.span();
 
             in.require(
-                    Batch.isWallTime(account.drawnMillis())
-                            && Batch.isWallTime(account.endedMillis())
+                    CommandLimits.isWallTime(account.drawnMillis())
+                            && CommandLimits.isWallTime(account.endedMillis())
                             && Math.min(account.drawer(), account.ender())
                                     >= -accounts.restoredUsers().size()
                             && !"".equals(account.reason())

@@ -59,31 +59,12 @@ public final class AccountCommands {
                     ? Quotas.refusal(table, sequence, 0, count, bytes)
                     : AccountAnswers.full();
         }
-        return noRoom(
+        return Quotas.noRoom(
                 table,
                 sequence,
                 key == null ? 0 : 1,
                 count,
                 bytes + count * HeapBytes.PREPAID_REASON);
-    }
-
-    /** The refusal if these keys and accounts would exceed a limit or quota; otherwise null. */
-    static @Nullable Answer noRoom(
-            SequenceTable table, Sequence sequence, int keys, long accounts, long bytes) {
-        Answer refusal = beyondLimits(table, keys, bytes);
-        return refusal != null ? refusal : Quotas.refusal(table, sequence, keys, accounts, bytes);
-    }
-
-    /** Like {@link #noRoom}, but ignores the quota. */
-    static @Nullable Answer beyondLimits(SequenceTable table, int keys, long bytes) {
-        if (bytes > 0 && table.accountBook().heapBytes() + bytes > table.limits().accountBytes()) {
-            return AccountAnswers.full();
-        } else if (table.keys().isFull(keys)) {
-            return SequenceRefusals.tooManyKeys();
-        }
-        return table.memory().hasRoom(bytes + (long) keys * HeapBytes.KEY)
-                ? null
-                : Refusals.noMemory("more accounts");
     }
 
     /** Opens accounts for the numbers in the answer. */
@@ -234,7 +215,7 @@ public final class AccountCommands {
         @Nullable Answer noRoom(Sequence sequence) {
             Answer refusal = reason == null ? null : noRoomForReasons(sequence, reason);
             return refusal == null && splits > 0
-                    ? AccountCommands.noRoom(table, sequence, 0, 2 * splits, splitBytes)
+                    ? Quotas.noRoom(table, sequence, 0, 2 * splits, splitBytes)
                     : refusal;
         }
 

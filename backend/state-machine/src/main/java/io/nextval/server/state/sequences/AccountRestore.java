@@ -400,7 +400,7 @@ final class AccountRestore {
                     "");
         }
         long more = bytes + newUsers.stream().mapToLong(HeapBytes::text).sum();
-        Answer refusal = AccountCommands.beyondLimits(table, newKeys.size(), more);
+        Answer refusal = Quotas.beyondLimits(table, newKeys.size(), more);
         if (refusal != null) {
             return refusal;
         }

@@ -44,6 +44,25 @@ final class Quotas {
                 });
     }
 
+    /** The refusal if these keys and accounts would exceed a limit or quota; otherwise null. */
+    static @Nullable Answer noRoom(
+            SequenceTable table, Sequence sequence, int keys, long accounts, long bytes) {
+        Answer refusal = beyondLimits(table, keys, bytes);
+        return refusal != null ? refusal : refusal(table, sequence, keys, accounts, bytes);
+    }
+
+    /** Like {@link #noRoom}, but ignores the quota. */
+    static @Nullable Answer beyondLimits(SequenceTable table, int keys, long bytes) {
+        if (bytes > 0 && table.accountBook().heapBytes() + bytes > table.limits().accountBytes()) {
+            return AccountAnswers.full();
+        } else if (table.keys().isFull(keys)) {
+            return SequenceRefusals.tooManyKeys();
+        }
+        return table.memory().hasRoom(bytes + (long) keys * HeapBytes.KEY)
+                ? null
+                : Refusals.noMemory("more accounts");
+    }
+
     /** The refusal if these keys and accounts would exceed the sequence's quota; otherwise null. */
     static @Nullable Answer refusal(
             SequenceTable table, Sequence sequence, long keys, long accounts, long accountBytes) {

@@ -1,7 +1,5 @@
 package io.nextval.server.state.sequences;
 
-import io.nextval.server.state.GroupState;
-
 /**
  * Counts the recent draws of one sequence, per hour and day of log time. A CACHE block counts when
  * it is reserved. The applying thread only.
@@ -11,8 +9,8 @@ import io.nextval.server.state.GroupState;
  * current hour, plus the fraction of the previous hour that is less than an hour ago; likewise for
  * days. Counters saturate at 2^63 − 1.
  *
- * <p>Reading changes nothing, so replicas with the same log have identical snapshots, see {@link
- * GroupState#snapshot}.
+ * <p>Reading changes nothing, so replicas with the same log have identical snapshots, see {@code
+ * GroupState.snapshot}.
  */
 final class RecentDraws {
     private static final long HOUR_MILLIS = 3_600_000;

@@ -1,6 +1,5 @@
 package io.nextval.server.state.sequences;
 
-import io.nextval.server.state.GroupState;
 import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.value.StateLimits;
 import io.nextval.server.state.view.SequenceInfo;
@@ -36,7 +35,7 @@ public final class SequenceListing {
         return infos;
     }
 
-    /** See {@link GroupState#nearestName}; of names that are equally near, the first. */
+    /** See {@code GroupState.nearestName}; of names that are equally near, the first. */
     public static @Nullable String nearestName(SequenceTable table, String schema, String name) {
         String nearest = inOtherCase(table, schema, name);
         if (nearest != null

@@ -52,7 +52,7 @@ final class Skips {
         if (range == null) {
             return null;
         }
-        Answer refusal = AccountCommands.noRoom(table, sequence, 0, 1, Accounts.heapBytesOf(range));
+        Answer refusal = Quotas.noRoom(table, sequence, 0, 1, Accounts.heapBytesOf(range));
         if (refusal == null) {
             Objects.requireNonNull(sequence.accounts()).put(range, table.accountBook());
         }
