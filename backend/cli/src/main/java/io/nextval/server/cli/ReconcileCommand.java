@@ -19,7 +19,7 @@ import io.nextval.server.cli.options.DocumentOptions;
 import io.nextval.server.cli.options.IdFileOption;
 import io.nextval.server.cli.options.PasswordOptions;
 import io.nextval.server.cli.terminal.Streams;
-import io.nextval.server.command.AccountBatch;
+import io.nextval.server.command.value.AccountBatch;
 import io.nextval.server.config.StartupException;
 import io.nextval.sql.error.SqlState;
 import io.nextval.sql.model.QualifiedName;

@@ -7,7 +7,7 @@ import io.nextval.server.cluster.health.ClusterHealth;
 import io.nextval.server.cluster.peers.PeerStatusExchange;
 import io.nextval.server.cluster.planner.Action;
 import io.nextval.server.cluster.transaction.TwoPhaseCommitCoordinator;
-import io.nextval.server.command.NodeRecord;
+import io.nextval.server.command.value.NodeRecord;
 import io.nextval.server.config.HeapPlan;
 import io.nextval.server.config.NodeConfig;
 import io.nextval.server.consensus.raft.GroupReplica;

@@ -1,6 +1,6 @@
 package io.nextval.server.cluster;
 
-import io.nextval.server.command.Task;
+import io.nextval.server.command.value.Task;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.SlotPlan;
 import io.nextval.server.state.value.SlotRuns;

@@ -22,7 +22,7 @@ import io.nextval.server.cluster.peers.PeerStatusExchange;
 import io.nextval.server.cluster.transaction.ExportPoll;
 import io.nextval.server.cluster.transaction.TwoPhaseCommitCoordinator;
 import io.nextval.server.command.ClusterVersion;
-import io.nextval.server.command.NodeRecord;
+import io.nextval.server.command.value.NodeRecord;
 import io.nextval.server.config.HeapPlan;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;

@@ -13,7 +13,7 @@ import io.nextval.server.command.NextByNameCommand;
 import io.nextval.server.command.NextCommand;
 import io.nextval.server.command.OnCounterCommand;
 import io.nextval.server.command.RestoreAccountsCommand;
-import io.nextval.server.command.Task;
+import io.nextval.server.command.value.Task;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.view.SequenceInfo;
 

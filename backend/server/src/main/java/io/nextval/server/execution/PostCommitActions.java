@@ -5,7 +5,7 @@ import io.nextval.server.cluster.transaction.TwoPhaseCommitCoordinator;
 import io.nextval.server.command.BeginTaskCommand;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.RemoveNodeCommand;
-import io.nextval.server.command.Target;
+import io.nextval.server.command.value.Target;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.execution.errors.NearestNames;
 import io.nextval.server.execution.statements.select.Today;

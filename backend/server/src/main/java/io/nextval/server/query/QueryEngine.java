@@ -5,7 +5,7 @@ import io.nextval.jdbc.functions.time.TimeCasts;
 import io.nextval.jdbc.functions.value.Texts;
 import io.nextval.jdbc.functions.value.ValueException;
 import io.nextval.server.clusterstatus.ClusterReport;
-import io.nextval.server.command.Privileges;
+import io.nextval.server.command.value.Privileges;
 import io.nextval.server.instruments.Events.Event;
 import io.nextval.server.query.run.CatalogState;
 import io.nextval.server.query.run.Execution;

@@ -7,7 +7,7 @@ import io.nextval.server.clusterstatus.ClusterReport.GroupReport;
 import io.nextval.server.clusterstatus.ClusterReport.NodeReport;
 import io.nextval.server.clusterstatus.NodeStatus.Follower;
 import io.nextval.server.clusterstatus.NodeStatus.Membership;
-import io.nextval.server.command.NodeRecord;
+import io.nextval.server.command.value.NodeRecord;
 import io.nextval.server.state.view.KnownNode;
 
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package io.nextval.server.execution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.command.NodeRecord;
+import io.nextval.server.command.value.NodeRecord;
 import io.nextval.server.consensus.proposal.GroupUnavailableException;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.view.KnownNode;

@@ -1,7 +1,7 @@
 package io.nextval.server.query;
 
 import io.nextval.server.clusterstatus.ClusterReport;
-import io.nextval.server.command.NodeRecord;
+import io.nextval.server.command.value.NodeRecord;
 import io.nextval.server.instruments.Events.Event;
 import io.nextval.server.query.run.CatalogState;
 import io.nextval.server.query.run.NodeRow;

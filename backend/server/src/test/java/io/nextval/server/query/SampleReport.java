@@ -9,7 +9,7 @@ import io.nextval.server.clusterstatus.ClusterReport.NodeReport;
 import io.nextval.server.clusterstatus.NodeStatus;
 import io.nextval.server.clusterstatus.NodeStatus.Follower;
 import io.nextval.server.clusterstatus.Problem;
-import io.nextval.server.command.NodeRecord;
+import io.nextval.server.command.value.NodeRecord;
 import io.nextval.server.instruments.ClientActivity;
 import io.nextval.server.instruments.DurationHistogram;
 import io.nextval.server.state.view.KnownNode;

@@ -1,5 +1,8 @@
 package io.nextval.server.command;
 
+import io.nextval.server.command.value.CommandLimits;
+import io.nextval.server.command.value.NodeRecord;
+import io.nextval.server.command.value.Texts;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
 

@@ -1,5 +1,8 @@
 package io.nextval.server.command;
 
+import io.nextval.server.command.value.CommandFormatException;
+import io.nextval.server.command.value.CounterChoice;
+import io.nextval.server.command.value.Texts;
 import io.nextval.sql.model.Days;
 import io.nextval.sql.model.Numbering;
 import io.nextval.sql.statement.AdvanceCounters;

@@ -1,5 +1,7 @@
 package io.nextval.server.command;
 
+import io.nextval.server.command.value.CommandFormatException;
+import io.nextval.server.command.value.Texts;
 import io.nextval.sql.model.Days;
 import io.nextval.sql.statement.AlterCounters;
 import io.nextval.sql.statement.AlterSequenceQuota;

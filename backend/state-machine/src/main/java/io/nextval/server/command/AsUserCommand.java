@@ -2,6 +2,9 @@ package io.nextval.server.command;
 
 import static io.nextval.server.command.CommandFields.readUser;
 
+import io.nextval.server.command.value.CommandFormatException;
+import io.nextval.server.command.value.Privileges;
+import io.nextval.server.command.value.Target;
 import io.nextval.wire.Ticket;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;

@@ -1,5 +1,8 @@
 package io.nextval.server.command;
 
+import io.nextval.server.command.value.CommandFormatException;
+import io.nextval.server.command.value.CommandLimits;
+
 import java.util.List;
 
 /**

@@ -1,5 +1,6 @@
 package io.nextval.server.command;
 
+import io.nextval.server.command.value.CommandFormatException;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
 

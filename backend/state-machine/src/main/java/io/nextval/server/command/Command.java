@@ -1,5 +1,6 @@
 package io.nextval.server.command;
 
+import io.nextval.server.command.value.Target;
 import io.nextval.wire.Ticket;
 import io.nextval.wire.codec.ByteWriter;
 
@@ -9,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * A request to the replicated state of a group. Each command is one immutable record, with a row in
  * {@link CommandTag}.
  *
- * <p>A constructor throws {@link CommandFormatException} for a value that a log entry cannot carry,
+ * <p>A constructor throws {@code CommandFormatException} for a value that a log entry cannot carry,
  * so that one bad request never spoils the entry that it would share with others.
  */
 public interface Command {

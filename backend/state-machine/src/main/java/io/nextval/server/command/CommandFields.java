@@ -1,5 +1,8 @@
 package io.nextval.server.command;
 
+import io.nextval.server.command.value.CommandLimits;
+import io.nextval.server.command.value.GrantChange;
+import io.nextval.server.command.value.Privileges;
 import io.nextval.wire.Ticket;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;

@@ -6,6 +6,7 @@ import static io.nextval.server.command.CommandFields.readTicket;
 import static io.nextval.server.command.CommandFields.writeName;
 import static io.nextval.server.command.CommandFields.writeTicket;
 
+import io.nextval.server.command.value.Texts;
 import io.nextval.sql.model.NumberingOptions;
 import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.wire.Ticket;

@@ -2,6 +2,10 @@ package io.nextval.server.command;
 
 import static io.nextval.server.command.CommandFields.readTask;
 
+import io.nextval.server.command.value.CommandFormatException;
+import io.nextval.server.command.value.CommandLimits;
+import io.nextval.server.command.value.NewSequence;
+import io.nextval.server.command.value.Privileges;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
 

@@ -2,6 +2,9 @@ package io.nextval.server.command;
 
 import static io.nextval.server.command.CommandFields.readTask;
 
+import io.nextval.server.command.value.CommandFormatException;
+import io.nextval.server.command.value.CommandLimits;
+import io.nextval.server.command.value.Finding;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
 

@@ -4,6 +4,7 @@ import static io.nextval.server.command.CommandFields.readTicket;
 import static io.nextval.server.command.CommandFields.readUserNames;
 import static io.nextval.server.command.CommandFields.writeTicket;
 
+import io.nextval.server.command.value.Task;
 import io.nextval.wire.Ticket;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;

@@ -8,6 +8,10 @@ import static io.nextval.server.command.CommandFields.writeName;
 import static io.nextval.server.command.CommandFields.writeOptional;
 import static io.nextval.server.command.CommandFields.writeTicket;
 
+import io.nextval.server.command.value.CommandFormatException;
+import io.nextval.server.command.value.CommandLimits;
+import io.nextval.server.command.value.CounterChoice;
+import io.nextval.server.command.value.Texts;
 import io.nextval.sql.model.CodeReading;
 import io.nextval.sql.model.Days;
 import io.nextval.sql.model.Numbering;

@@ -3,6 +3,8 @@ package io.nextval.server.command;
 import static io.nextval.server.command.CommandFields.readTicket;
 import static io.nextval.server.command.CommandFields.writeTicket;
 
+import io.nextval.server.command.value.CommandLimits;
+import io.nextval.server.command.value.Texts;
 import io.nextval.wire.Ticket;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;

@@ -2,6 +2,10 @@ package io.nextval.server.command;
 
 import static io.nextval.server.command.CommandFields.readDatabase;
 
+import io.nextval.server.command.value.CommandFormatException;
+import io.nextval.server.command.value.CommandLimits;
+import io.nextval.server.command.value.Target;
+import io.nextval.server.command.value.Texts;
 import io.nextval.wire.Ticket;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;

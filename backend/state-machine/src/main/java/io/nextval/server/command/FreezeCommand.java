@@ -1,5 +1,7 @@
 package io.nextval.server.command;
 
+import io.nextval.server.command.value.Privileges;
+import io.nextval.server.command.value.Task;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
 

@@ -5,6 +5,9 @@ import static io.nextval.server.command.CommandFields.readTicket;
 import static io.nextval.server.command.CommandFields.writeGrant;
 import static io.nextval.server.command.CommandFields.writeTicket;
 
+import io.nextval.server.command.value.GrantChange;
+import io.nextval.server.command.value.Privileges;
+import io.nextval.server.command.value.Task;
 import io.nextval.wire.Ticket;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;

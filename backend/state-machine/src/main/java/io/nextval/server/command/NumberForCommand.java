@@ -4,6 +4,10 @@ import static io.nextval.server.command.CommandFields.readSchema;
 import static io.nextval.server.command.CommandFields.readSequence;
 import static io.nextval.server.command.CommandFields.writeName;
 
+import io.nextval.server.command.value.CommandFormatException;
+import io.nextval.server.command.value.CommandLimits;
+import io.nextval.server.command.value.Privileges;
+import io.nextval.server.command.value.Texts;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
 

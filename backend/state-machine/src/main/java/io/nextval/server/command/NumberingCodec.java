@@ -1,6 +1,8 @@
 package io.nextval.server.command;
 
 import io.nextval.rules.Per;
+import io.nextval.server.command.value.CommandFormatException;
+import io.nextval.server.command.value.Texts;
 import io.nextval.sql.model.CodeFormat;
 import io.nextval.sql.model.Days;
 import io.nextval.sql.model.Numbering;

@@ -3,6 +3,12 @@ package io.nextval.server.command;
 import static io.nextval.server.command.CommandFields.readTask;
 import static io.nextval.server.command.CommandFields.readUser;
 
+import io.nextval.server.command.value.CommandFormatException;
+import io.nextval.server.command.value.CommandLimits;
+import io.nextval.server.command.value.GrantChange;
+import io.nextval.server.command.value.Privileges;
+import io.nextval.server.command.value.SchemaRef;
+import io.nextval.server.command.value.Target;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
 

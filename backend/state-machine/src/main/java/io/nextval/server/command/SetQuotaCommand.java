@@ -6,6 +6,8 @@ import static io.nextval.server.command.CommandFields.readTicket;
 import static io.nextval.server.command.CommandFields.writeName;
 import static io.nextval.server.command.CommandFields.writeTicket;
 
+import io.nextval.server.command.value.CommandFormatException;
+import io.nextval.server.command.value.Texts;
 import io.nextval.wire.Ticket;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;

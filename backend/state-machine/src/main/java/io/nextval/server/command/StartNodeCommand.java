@@ -2,6 +2,8 @@ package io.nextval.server.command;
 
 import static io.nextval.server.command.CommandFields.readNodeId;
 
+import io.nextval.server.command.value.CommandLimits;
+import io.nextval.server.command.value.Texts;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
 

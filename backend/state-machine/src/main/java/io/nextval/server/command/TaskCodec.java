@@ -1,5 +1,14 @@
 package io.nextval.server.command;
 
+import io.nextval.server.command.value.CommandFormatException;
+import io.nextval.server.command.value.CommandLimits;
+import io.nextval.server.command.value.Finding;
+import io.nextval.server.command.value.GrantChange;
+import io.nextval.server.command.value.NewSequence;
+import io.nextval.server.command.value.Privileges;
+import io.nextval.server.command.value.SchemaRef;
+import io.nextval.server.command.value.Target;
+import io.nextval.server.command.value.Task;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
 

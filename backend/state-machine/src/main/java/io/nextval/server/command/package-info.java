@@ -3,7 +3,8 @@
  *
  * <p>A {@link Batch} is one log entry: the {@link Command}s that a leader combined, and its time.
  * {@link BatchCodec} encodes and decodes it. Constructors check strings and limits, so that a bad
- * request is refused before it can spoil the entry of others.
+ * request is refused before it can spoil the entry of others. The package {@code value} has the
+ * values that commands carry.
  *
  * <p>To add a command, write one record that implements {@link Command} and holds its format, and
  * give it a row in {@link CommandTag}. The compiler then asks for the code that applies it.

@@ -8,10 +8,10 @@ import io.nextval.server.state.memory.HeapBytes;
 import io.nextval.server.state.memory.MemoryBudget;
 import io.nextval.server.state.memory.MemoryUsage;
 import io.nextval.server.state.memory.MemoryUsage.Kind;
-import io.nextval.server.state.sequences.DueSummaries;
-import io.nextval.server.state.sequences.GrowthScanner;
-import io.nextval.server.state.sequences.LargestSequences;
 import io.nextval.server.state.sequences.SequenceTable;
+import io.nextval.server.state.sequences.commands.DueSummaries;
+import io.nextval.server.state.sequences.reads.GrowthScanner;
+import io.nextval.server.state.sequences.reads.LargestSequences;
 import io.nextval.server.state.view.GroupGrowth;
 import io.nextval.server.state.view.SequenceMemory;
 

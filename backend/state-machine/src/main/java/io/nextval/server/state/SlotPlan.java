@@ -1,6 +1,6 @@
 package io.nextval.server.state;
 
-import io.nextval.server.command.Task;
+import io.nextval.server.command.value.Task;
 import io.nextval.server.state.value.Slots;
 import io.nextval.wire.SlotRun;
 

@@ -1,8 +1,8 @@
 package io.nextval.server.state;
 
-import io.nextval.server.command.CommandFormatException;
-import io.nextval.server.command.Finding;
 import io.nextval.server.command.TaskCodec;
+import io.nextval.server.command.value.CommandFormatException;
+import io.nextval.server.command.value.Finding;
 import io.nextval.server.state.snapshot.AnswerCodec;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Answers;

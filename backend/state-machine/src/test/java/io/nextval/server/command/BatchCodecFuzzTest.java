@@ -2,6 +2,8 @@ package io.nextval.server.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.server.command.value.CommandFormatException;
+
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Tag;

@@ -3,6 +3,9 @@ package io.nextval.server.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nextval.server.command.value.CommandFormatException;
+import io.nextval.server.command.value.CommandLimits;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 

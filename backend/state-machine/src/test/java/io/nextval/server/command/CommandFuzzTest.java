@@ -7,6 +7,7 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 
 import io.nextval.fuzz.Allocation;
 import io.nextval.fuzz.FuzzSeeds;
+import io.nextval.server.command.value.CommandFormatException;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

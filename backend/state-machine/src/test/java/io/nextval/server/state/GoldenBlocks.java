@@ -9,14 +9,14 @@ import io.nextval.server.command.CreateSchemaCommand;
 import io.nextval.server.command.CreateSequenceCommand;
 import io.nextval.server.command.DecideTaskCommand;
 import io.nextval.server.command.DropSequenceCommand;
-import io.nextval.server.command.Finding;
 import io.nextval.server.command.FinishTaskCommand;
 import io.nextval.server.command.PrepareTaskCommand;
 import io.nextval.server.command.ReserveCommand;
-import io.nextval.server.command.SchemaRef;
 import io.nextval.server.command.SetSequenceOwnerCommand;
-import io.nextval.server.command.Target;
-import io.nextval.server.command.Task;
+import io.nextval.server.command.value.Finding;
+import io.nextval.server.command.value.SchemaRef;
+import io.nextval.server.command.value.Target;
+import io.nextval.server.command.value.Task;
 import io.nextval.wire.Ticket;
 
 import java.util.List;

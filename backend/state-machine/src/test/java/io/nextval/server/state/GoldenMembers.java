@@ -5,11 +5,11 @@ import io.nextval.server.command.Batch;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.ExpectHostCommand;
 import io.nextval.server.command.ForgetNodeCommand;
-import io.nextval.server.command.NodeRecord;
 import io.nextval.server.command.RecordNodeCommand;
 import io.nextval.server.command.RemoveNodeCommand;
 import io.nextval.server.command.SetReplicasCommand;
 import io.nextval.server.command.StartNodeCommand;
+import io.nextval.server.command.value.NodeRecord;
 import io.nextval.wire.Ticket;
 
 import java.util.List;

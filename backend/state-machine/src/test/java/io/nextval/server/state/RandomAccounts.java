@@ -1,13 +1,13 @@
 package io.nextval.server.state;
 
-import io.nextval.server.command.AccountBatch;
-import io.nextval.server.command.AccountEntry;
 import io.nextval.server.command.AdvanceCommand;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.EndNumbersCommand;
 import io.nextval.server.command.ForgetNumbersCommand;
 import io.nextval.server.command.RestoreAccountsCommand;
 import io.nextval.server.command.SetQuotaCommand;
+import io.nextval.server.command.value.AccountBatch;
+import io.nextval.server.command.value.AccountEntry;
 import io.nextval.sql.model.DataType;
 import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.wire.Ticket;

@@ -4,12 +4,12 @@ import io.nextval.server.command.AdmitNodeCommand;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.ExpectHostCommand;
 import io.nextval.server.command.ForgetNodeCommand;
-import io.nextval.server.command.NodeRecord;
 import io.nextval.server.command.RecordNodeCommand;
 import io.nextval.server.command.RemoveNodeCommand;
-import io.nextval.server.command.Replicas;
 import io.nextval.server.command.SetReplicasCommand;
 import io.nextval.server.command.StartNodeCommand;
+import io.nextval.server.command.value.NodeRecord;
+import io.nextval.server.command.value.Replicas;
 import io.nextval.wire.Ticket;
 
 import java.util.SplittableRandom;

@@ -12,8 +12,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.command.Command;
 import io.nextval.server.command.GrantOnSequenceCommand;
-import io.nextval.server.command.Privileges;
 import io.nextval.server.command.SetValueCommand;
+import io.nextval.server.command.value.Privileges;
 import io.nextval.server.state.value.Answer;
 import io.nextval.wire.Ticket;
 

@@ -5,13 +5,13 @@ import static io.nextval.server.state.Requests.sqlStateOf;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.command.AccountBatch;
-import io.nextval.server.command.AccountEntry;
 import io.nextval.server.command.AddKeysCommand;
 import io.nextval.server.command.AdvanceCountersCommand;
-import io.nextval.server.command.CounterChoice;
 import io.nextval.server.command.RestoreAccountsCommand;
-import io.nextval.server.command.Summary;
+import io.nextval.server.command.value.AccountBatch;
+import io.nextval.server.command.value.AccountEntry;
+import io.nextval.server.command.value.CounterChoice;
+import io.nextval.server.command.value.Summary;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Answers;
 import io.nextval.server.state.view.DumpedKeys;

@@ -2,14 +2,14 @@ package io.nextval.server.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.command.CommandLimits;
 import io.nextval.server.command.CreateUserCommand;
-import io.nextval.server.command.GrantChange;
 import io.nextval.server.command.GrantOnSequenceCommand;
 import io.nextval.server.command.NextByNameCommand;
-import io.nextval.server.command.Privileges;
-import io.nextval.server.command.Target;
-import io.nextval.server.command.Task;
+import io.nextval.server.command.value.CommandLimits;
+import io.nextval.server.command.value.GrantChange;
+import io.nextval.server.command.value.Privileges;
+import io.nextval.server.command.value.Target;
+import io.nextval.server.command.value.Task;
 import io.nextval.server.state.access.AccessRefusals;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Answers;

@@ -2,8 +2,8 @@ package io.nextval.server.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.command.Target;
-import io.nextval.server.command.Task;
+import io.nextval.server.command.value.Target;
+import io.nextval.server.command.value.Task;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Answers;
 import io.nextval.server.state.view.SchemaInfo;

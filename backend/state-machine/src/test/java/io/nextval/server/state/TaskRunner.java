@@ -3,9 +3,9 @@ package io.nextval.server.state;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CompleteTaskCommand;
 import io.nextval.server.command.DecideTaskCommand;
-import io.nextval.server.command.Finding;
 import io.nextval.server.command.FinishTaskCommand;
 import io.nextval.server.command.PrepareTaskCommand;
+import io.nextval.server.command.value.Finding;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.view.TaskInfo;
 

@@ -16,7 +16,7 @@ import io.nextval.server.command.FinishTaskCommand;
 import io.nextval.server.command.FreezeCommand;
 import io.nextval.server.command.RegisterClientCommand;
 import io.nextval.server.command.RememberDropsCommand;
-import io.nextval.server.command.Task;
+import io.nextval.server.command.value.Task;
 import io.nextval.server.state.memory.MemoryUsage;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.SlotRuns;

@@ -342,7 +342,7 @@ final class ArchitectureTest {
                                 call ->
                                         call.getTargetOwner()
                                                         .getName()
-                                                        .equals(SERVER + "command.Finding")
+                                                        .equals(SERVER + "command.value.Finding")
                                                 && call.getName()
                                                         .matches(
                                                                 "<init>|count|names|notOwned|passedOver|limit")))

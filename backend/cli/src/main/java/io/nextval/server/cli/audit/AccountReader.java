@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.nextval.server.cli.backup.live.DumpPages;
 import io.nextval.server.cli.documents.FirstAccounts;
-import io.nextval.server.command.Summary;
+import io.nextval.server.command.value.Summary;
 import io.nextval.server.monitoring.report.ReportScope;
 import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.server.state.value.Grid;

@@ -7,7 +7,7 @@ import io.nextval.server.cli.documents.FirstAccounts;
 import io.nextval.server.cli.documents.FirstAccounts.Age;
 import io.nextval.server.cli.documents.ForeignRow;
 import io.nextval.server.cli.documents.Takeover;
-import io.nextval.server.command.Summary;
+import io.nextval.server.command.value.Summary;
 import io.nextval.server.instruments.LogText;
 import io.nextval.server.monitoring.report.AuditReport;
 import io.nextval.server.monitoring.report.AuditReport.Finding;

@@ -3,7 +3,7 @@ package io.nextval.server.cli.audit;
 import io.nextval.server.cli.documents.Document;
 import io.nextval.server.cli.documents.ranges.RangeDates;
 import io.nextval.server.cli.documents.ranges.SummarizedRange;
-import io.nextval.server.command.Summary;
+import io.nextval.server.command.value.Summary;
 import io.nextval.server.monitoring.report.AuditReport;
 import io.nextval.server.monitoring.report.AuditReport.Finding;
 import io.nextval.server.monitoring.report.ReportScope;

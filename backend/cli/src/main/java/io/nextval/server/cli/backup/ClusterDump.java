@@ -11,7 +11,7 @@ import io.nextval.server.cli.backup.position.PositionRule;
 import io.nextval.server.cli.backup.position.Rate;
 import io.nextval.server.cli.backup.records.RecordSink;
 import io.nextval.server.cli.backup.records.RecordSpool;
-import io.nextval.server.command.PackedKeys;
+import io.nextval.server.command.value.PackedKeys;
 import io.nextval.server.state.value.Grid;
 import io.nextval.server.text.PlainText;
 import io.nextval.sql.Parser;

@@ -3,7 +3,7 @@ package io.nextval.server.cli.documents;
 import io.nextval.numbering.RowKey;
 import io.nextval.numbering.ledger.KeyedDraws;
 import io.nextval.server.cli.spill.Codec;
-import io.nextval.server.command.AccountEntry;
+import io.nextval.server.command.value.AccountEntry;
 import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.server.state.view.Account;
 import io.nextval.sql.model.Days;

@@ -2,9 +2,9 @@ package io.nextval.server.cli.documents;
 
 import io.nextval.numbering.RowKey;
 import io.nextval.rules.Per;
-import io.nextval.server.command.AccountEntry;
-import io.nextval.server.command.CounterChoice;
-import io.nextval.server.command.Summary;
+import io.nextval.server.command.value.AccountEntry;
+import io.nextval.server.command.value.CounterChoice;
+import io.nextval.server.command.value.Summary;
 import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.server.state.view.Account;
 import io.nextval.sql.model.Days;

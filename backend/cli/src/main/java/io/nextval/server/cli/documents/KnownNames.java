@@ -1,7 +1,7 @@
 package io.nextval.server.cli.documents;
 
 import io.nextval.numbering.RowKey;
-import io.nextval.server.command.Summary;
+import io.nextval.server.command.value.Summary;
 import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.server.state.value.CounterKeys;
 import io.nextval.server.state.value.KeyId;

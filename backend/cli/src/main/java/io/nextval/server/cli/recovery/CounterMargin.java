@@ -3,7 +3,7 @@ package io.nextval.server.cli.recovery;
 import io.nextval.server.cli.backup.position.CounterPositions;
 import io.nextval.server.cli.backup.position.CounterSettings;
 import io.nextval.server.cli.backup.position.PositionRule;
-import io.nextval.server.command.CounterChoice;
+import io.nextval.server.command.value.CounterChoice;
 import io.nextval.server.state.view.CounterInfo;
 import io.nextval.server.state.view.CounterList;
 import io.nextval.sql.model.Numbering;

@@ -5,7 +5,7 @@ import io.nextval.server.cli.backup.position.MarginRule;
 import io.nextval.server.cli.documents.source.DocumentSources;
 import io.nextval.server.cli.documents.source.PositionSources;
 import io.nextval.server.cluster.directory.StoppedNode;
-import io.nextval.server.command.NodeRecord;
+import io.nextval.server.command.value.NodeRecord;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.consensus.raft.StoredGroup;

@@ -1,8 +1,8 @@
 package io.nextval.server.cli.recovery;
 
-import io.nextval.server.command.Task;
+import io.nextval.server.command.value.Task;
 import io.nextval.server.state.GroupState;
-import io.nextval.server.state.sequences.OfflineTransfers;
+import io.nextval.server.state.sequences.tasks.OfflineTransfers;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,10 +1,10 @@
 package io.nextval.server.cli.recovery;
 
-import io.nextval.server.command.Target;
-import io.nextval.server.command.Task;
+import io.nextval.server.command.value.Target;
+import io.nextval.server.command.value.Task;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.state.GroupState;
-import io.nextval.server.state.sequences.OfflineTransfers;
+import io.nextval.server.state.sequences.tasks.OfflineTransfers;
 import io.nextval.server.state.value.SlotRuns;
 import io.nextval.server.state.value.Slots;
 import io.nextval.wire.SlotRun;

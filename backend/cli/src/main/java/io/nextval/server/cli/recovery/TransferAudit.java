@@ -1,7 +1,7 @@
 package io.nextval.server.cli.recovery;
 
-import io.nextval.server.command.Task;
-import io.nextval.server.state.sequences.OfflineTransfers;
+import io.nextval.server.command.value.Task;
+import io.nextval.server.state.sequences.tasks.OfflineTransfers;
 import io.nextval.server.state.value.StateLimits;
 
 import java.util.BitSet;

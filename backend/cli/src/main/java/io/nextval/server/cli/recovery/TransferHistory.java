@@ -3,9 +3,9 @@ package io.nextval.server.cli.recovery;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.FinishTaskCommand;
-import io.nextval.server.command.Task;
+import io.nextval.server.command.value.Task;
 import io.nextval.server.state.GroupState;
-import io.nextval.server.state.sequences.OfflineTransfers;
+import io.nextval.server.state.sequences.tasks.OfflineTransfers;
 import io.nextval.server.state.view.MoveInfo;
 import io.nextval.server.state.view.TaskInfo;
 

@@ -11,7 +11,7 @@ import io.nextval.server.cli.recovery.RecordedCluster.Cut;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.NumberForCommand;
-import io.nextval.server.command.Task;
+import io.nextval.server.command.value.Task;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.TestDefinitions;

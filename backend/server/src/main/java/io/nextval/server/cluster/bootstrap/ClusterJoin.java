@@ -1,7 +1,7 @@
 package io.nextval.server.cluster.bootstrap;
 
 import io.nextval.server.cluster.directory.NodeIdentity;
-import io.nextval.server.command.NodeRecord;
+import io.nextval.server.command.value.NodeRecord;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.TimingProfile;
 import io.nextval.server.consensus.peers.PeerClient;

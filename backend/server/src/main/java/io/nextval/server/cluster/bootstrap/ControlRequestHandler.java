@@ -9,7 +9,7 @@ import io.nextval.server.command.Batch;
 import io.nextval.server.command.BatchCodec;
 import io.nextval.server.command.ClusterVersion;
 import io.nextval.server.command.Command;
-import io.nextval.server.command.NodeRecord;
+import io.nextval.server.command.value.NodeRecord;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.consensus.peers.PeerClient;
 import io.nextval.server.consensus.peers.PeerRequests;

@@ -3,7 +3,7 @@ package io.nextval.server.cluster.control;
 import io.nextval.server.cluster.health.Timing;
 import io.nextval.server.cluster.planner.Step;
 import io.nextval.server.command.BeginMoveCommand;
-import io.nextval.server.command.Task;
+import io.nextval.server.command.value.Task;
 import io.nextval.server.consensus.proposal.GroupUnavailableException;
 import io.nextval.server.consensus.raft.GroupLog;
 import io.nextval.server.state.GroupState;

@@ -12,7 +12,7 @@ import io.nextval.server.cluster.peers.PeerStatusExchange;
 import io.nextval.server.cluster.planner.BootstrapRules;
 import io.nextval.server.cluster.planner.Settings;
 import io.nextval.server.cluster.planner.Step;
-import io.nextval.server.command.Task;
+import io.nextval.server.command.value.Task;
 import io.nextval.server.consensus.peers.PeerIds;
 import io.nextval.server.consensus.raft.RaftNode;
 import io.nextval.server.state.GroupState;

@@ -14,7 +14,7 @@ import io.nextval.server.cluster.planner.History;
 import io.nextval.server.cluster.planner.Plan;
 import io.nextval.server.cluster.planner.Settings;
 import io.nextval.server.cluster.planner.Step;
-import io.nextval.server.command.Task;
+import io.nextval.server.command.value.Task;
 import io.nextval.server.consensus.peers.PeerIds;
 import io.nextval.server.consensus.proposal.GroupUnavailableException;
 import io.nextval.server.state.GroupState;

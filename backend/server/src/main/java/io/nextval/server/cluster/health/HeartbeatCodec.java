@@ -1,6 +1,6 @@
 package io.nextval.server.cluster.health;
 
-import io.nextval.server.command.CommandLimits;
+import io.nextval.server.command.value.CommandLimits;
 import io.nextval.server.state.value.Slots;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;

@@ -2,8 +2,8 @@ package io.nextval.server.cluster.planner;
 
 import io.nextval.server.cluster.membership.GroupLayout;
 import io.nextval.server.command.Feature;
-import io.nextval.server.command.Replicas;
-import io.nextval.server.command.Task;
+import io.nextval.server.command.value.Replicas;
+import io.nextval.server.command.value.Task;
 import io.nextval.server.consensus.peers.PeerIds;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.SlotPlan;

@@ -7,7 +7,7 @@ import io.nextval.server.cluster.membership.GroupLayout;
 import io.nextval.server.cluster.membership.VoterReplacement;
 import io.nextval.server.command.ClusterVersion;
 import io.nextval.server.command.ForgetNodeCommand;
-import io.nextval.server.command.Replicas;
+import io.nextval.server.command.value.Replicas;
 import io.nextval.server.consensus.peers.GroupPeers;
 import io.nextval.server.consensus.peers.PeerIds;
 import io.nextval.server.state.GroupState;

@@ -3,7 +3,7 @@ package io.nextval.server.cluster.planner;
 import io.nextval.server.cluster.health.ClusterHealth;
 import io.nextval.server.cluster.health.GroupHealth;
 import io.nextval.server.cluster.health.SlotWeights;
-import io.nextval.server.command.Task;
+import io.nextval.server.command.value.Task;
 import io.nextval.server.state.SlotPlan;
 import io.nextval.server.state.value.StateLimits;
 

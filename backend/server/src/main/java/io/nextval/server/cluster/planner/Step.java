@@ -1,7 +1,7 @@
 package io.nextval.server.cluster.planner;
 
 import io.nextval.server.command.Command;
-import io.nextval.server.command.Task;
+import io.nextval.server.command.value.Task;
 import io.nextval.server.consensus.peers.GroupPeers;
 import io.nextval.server.state.view.KnownNode;
 

@@ -1,7 +1,7 @@
 package io.nextval.server.cluster.reads;
 
-import io.nextval.server.command.Target;
-import io.nextval.server.command.Task;
+import io.nextval.server.command.value.Target;
+import io.nextval.server.command.value.Task;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.value.Slots;

@@ -1,7 +1,7 @@
 package io.nextval.server.cluster.reads;
 
 import io.nextval.server.cluster.ClusterView;
-import io.nextval.server.command.Task;
+import io.nextval.server.command.value.Task;
 import io.nextval.server.consensus.proposal.GroupUnavailableException;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.state.GroupState;

@@ -1,6 +1,6 @@
 package io.nextval.server.cluster.transaction;
 
-import io.nextval.server.command.TransferSize;
+import io.nextval.server.command.value.TransferSize;
 import io.nextval.server.consensus.raft.ExportDigests;
 import io.nextval.server.state.view.TransferExport;
 

@@ -3,7 +3,7 @@ package io.nextval.server.cluster.transaction;
 import io.nextval.server.command.ChunkCommand;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.DecideTaskCommand;
-import io.nextval.server.command.Task;
+import io.nextval.server.command.value.Task;
 import io.nextval.server.consensus.proposal.GroupUnavailableException;
 import io.nextval.server.consensus.raft.GroupLog;
 import io.nextval.server.state.TransferProtocol;

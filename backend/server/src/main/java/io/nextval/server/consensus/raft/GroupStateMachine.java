@@ -2,7 +2,7 @@ package io.nextval.server.consensus.raft;
 
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.BatchCodec;
-import io.nextval.server.command.CommandFormatException;
+import io.nextval.server.command.value.CommandFormatException;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.consensus.election.Divergence;
 import io.nextval.server.consensus.peers.PeerRequests;

@@ -2,10 +2,10 @@ package io.nextval.server.execution.statements;
 
 import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.cluster.reads.GroupReads;
-import io.nextval.server.command.AccountBatch;
-import io.nextval.server.command.AccountEntry;
-import io.nextval.server.command.CounterChoice;
-import io.nextval.server.command.Summary;
+import io.nextval.server.command.value.AccountBatch;
+import io.nextval.server.command.value.AccountEntry;
+import io.nextval.server.command.value.CounterChoice;
+import io.nextval.server.command.value.Summary;
 import io.nextval.server.execution.errors.FailureFrames;
 import io.nextval.server.query.run.Actor;
 import io.nextval.server.state.value.SequenceName;

@@ -2,7 +2,7 @@ package io.nextval.server.execution.statements;
 
 import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.clusterstatus.ClusterStatusCollector;
-import io.nextval.server.command.CommandFormatException;
+import io.nextval.server.command.value.CommandFormatException;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.endpoint.binary.ClientInfo;
 import io.nextval.server.execution.context.Actors;

@@ -2,7 +2,7 @@ package io.nextval.server.monitoring.page;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 
-import io.nextval.server.command.Privileges;
+import io.nextval.server.command.value.Privileges;
 import io.nextval.server.endpoint.http.AuthorizedRequest;
 import io.nextval.server.endpoint.http.HttpReply;
 import io.nextval.server.endpoint.http.Json;

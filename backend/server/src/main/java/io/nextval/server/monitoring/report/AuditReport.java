@@ -1,6 +1,6 @@
 package io.nextval.server.monitoring.report;
 
-import io.nextval.server.command.Summary;
+import io.nextval.server.command.value.Summary;
 import io.nextval.server.state.view.Account;
 import io.nextval.sql.model.Days;
 

@@ -1,7 +1,7 @@
 package io.nextval.server.query.function;
 
 import io.nextval.jdbc.functions.value.Texts;
-import io.nextval.server.command.Privileges;
+import io.nextval.server.command.value.Privileges;
 import io.nextval.server.query.run.Actor;
 import io.nextval.server.query.run.Execution;
 import io.nextval.server.query.run.SequenceRow;

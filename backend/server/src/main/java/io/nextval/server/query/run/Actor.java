@@ -1,6 +1,6 @@
 package io.nextval.server.query.run;
 
-import io.nextval.server.command.Privileges;
+import io.nextval.server.command.value.Privileges;
 import io.nextval.server.state.view.SchemaInfo;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.UserInfo;
@@ -59,7 +59,7 @@ public record Actor(long userId, boolean superuser, boolean monitor) {
 
     /**
      * True if the user has one of the privileges, which are bits of {@link
-     * io.nextval.server.command.Privileges}, on the sequence.
+     * io.nextval.server.command.value.Privileges}, on the sequence.
      */
     public boolean may(int anyOf, SequenceInfo sequence) {
         return unlimited() || sequence.allows(userId, anyOf);

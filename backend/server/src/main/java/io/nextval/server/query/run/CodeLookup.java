@@ -1,6 +1,6 @@
 package io.nextval.server.query.run;
 
-import io.nextval.server.command.Summary;
+import io.nextval.server.command.value.Summary;
 import io.nextval.server.state.value.Grid;
 import io.nextval.server.state.view.Account;
 import io.nextval.server.state.view.AccountList;

@@ -1,8 +1,8 @@
 package io.nextval.server.query.view;
 
 import io.nextval.jdbc.functions.value.TypeNames;
-import io.nextval.server.command.NodeRecord;
-import io.nextval.server.command.Privileges;
+import io.nextval.server.command.value.NodeRecord;
+import io.nextval.server.command.value.Privileges;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.Setting;
 import io.nextval.server.query.run.Actor;

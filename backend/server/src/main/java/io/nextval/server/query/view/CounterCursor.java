@@ -1,6 +1,6 @@
 package io.nextval.server.query.view;
 
-import io.nextval.server.command.Privileges;
+import io.nextval.server.command.value.Privileges;
 import io.nextval.server.query.run.Actor;
 import io.nextval.server.query.run.CounterFilter;
 import io.nextval.server.query.run.Execution;

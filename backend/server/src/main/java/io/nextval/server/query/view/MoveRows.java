@@ -1,7 +1,7 @@
 package io.nextval.server.query.view;
 
 import io.nextval.server.cluster.MoveProgress;
-import io.nextval.server.command.Task;
+import io.nextval.server.command.value.Task;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.view.MoveInfo;
 import io.nextval.server.state.view.TaskInfo;

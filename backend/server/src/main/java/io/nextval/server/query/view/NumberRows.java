@@ -1,6 +1,6 @@
 package io.nextval.server.query.view;
 
-import io.nextval.server.command.Summary;
+import io.nextval.server.command.value.Summary;
 import io.nextval.server.query.run.Actor;
 import io.nextval.server.query.run.CodeLookup;
 import io.nextval.server.query.run.Execution;

@@ -2,7 +2,7 @@ package io.nextval.server.cluster.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.command.NodeRecord;
+import io.nextval.server.command.value.NodeRecord;
 import io.nextval.server.consensus.peers.GroupPeers;
 import io.nextval.server.state.view.KnownNode;
 

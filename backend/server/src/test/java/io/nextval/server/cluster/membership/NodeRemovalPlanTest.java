@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nextval.server.cluster.membership.NodeRemovalPlan.Cluster;
 import io.nextval.server.cluster.membership.NodeRemovalPlan.Group;
 import io.nextval.server.cluster.membership.NodeRemovalPlan.Possible;
-import io.nextval.server.command.NodeRecord;
+import io.nextval.server.command.value.NodeRecord;
 import io.nextval.server.consensus.peers.GroupPeers;
 import io.nextval.server.consensus.peers.PeerIds;
 import io.nextval.server.state.view.KnownNode;

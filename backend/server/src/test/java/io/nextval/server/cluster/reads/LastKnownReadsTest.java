@@ -2,7 +2,7 @@ package io.nextval.server.cluster.reads;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.command.Task;
+import io.nextval.server.command.value.Task;
 import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.value.Slots;
 import io.nextval.wire.SlotRun;

@@ -10,7 +10,7 @@ import io.nextval.server.command.DecideTaskCommand;
 import io.nextval.server.command.FinishTaskCommand;
 import io.nextval.server.command.ForgetNodeCommand;
 import io.nextval.server.command.NextByNameCommand;
-import io.nextval.server.command.Task;
+import io.nextval.server.command.value.Task;
 import io.nextval.server.consensus.peers.GroupPeers;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.value.Answer;

@@ -2,11 +2,11 @@ package io.nextval.server.cluster.simulation;
 
 import io.nextval.server.command.BeginTaskCommand;
 import io.nextval.server.command.Command;
-import io.nextval.server.command.GrantChange;
-import io.nextval.server.command.Privileges;
 import io.nextval.server.command.RegisterClientCommand;
-import io.nextval.server.command.Target;
-import io.nextval.server.command.Task;
+import io.nextval.server.command.value.GrantChange;
+import io.nextval.server.command.value.Privileges;
+import io.nextval.server.command.value.Target;
+import io.nextval.server.command.value.Task;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.Requests;
 import io.nextval.server.state.value.Answer;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.cluster.planner.Action;
 import io.nextval.server.command.RemoveNodeCommand;
-import io.nextval.server.command.Replicas;
 import io.nextval.server.command.SetLeaderZoneCommand;
 import io.nextval.server.command.SetReplicasCommand;
+import io.nextval.server.command.value.Replicas;
 import io.nextval.testkit.Size;
 
 import org.junit.jupiter.api.Tag;

@@ -5,10 +5,10 @@ import static io.nextval.server.cluster.simulation.VirtualTime.SECONDS;
 
 import io.nextval.server.command.ClusterVersion;
 import io.nextval.server.command.RemoveNodeCommand;
-import io.nextval.server.command.Replicas;
 import io.nextval.server.command.SetGroupsCommand;
 import io.nextval.server.command.SetLeaderZoneCommand;
 import io.nextval.server.command.SetReplicasCommand;
+import io.nextval.server.command.value.Replicas;
 
 import java.util.Arrays;
 import java.util.List;

@@ -8,9 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nextval.server.cluster.health.Timing;
 import io.nextval.server.cluster.planner.Action;
 import io.nextval.server.command.ClusterVersion;
-import io.nextval.server.command.Replicas;
 import io.nextval.server.command.SetLeaderZoneCommand;
 import io.nextval.server.command.SetReplicasCommand;
+import io.nextval.server.command.value.Replicas;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;

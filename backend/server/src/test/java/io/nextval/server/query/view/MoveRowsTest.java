@@ -3,7 +3,7 @@ package io.nextval.server.query.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.cluster.MoveProgress;
-import io.nextval.server.command.Task;
+import io.nextval.server.command.value.Task;
 import io.nextval.server.state.view.MoveInfo;
 import io.nextval.server.state.view.TaskInfo;
 import io.nextval.wire.GroupInfo;

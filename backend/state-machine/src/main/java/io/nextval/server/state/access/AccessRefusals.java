@@ -2,7 +2,7 @@ package io.nextval.server.state.access;
 
 import static io.nextval.server.state.value.Refusals.rejected;
 
-import io.nextval.server.command.CommandLimits;
+import io.nextval.server.command.value.CommandLimits;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.NoticeText;
 import io.nextval.server.state.value.StateLimits;

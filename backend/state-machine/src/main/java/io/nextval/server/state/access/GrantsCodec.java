@@ -1,7 +1,7 @@
 package io.nextval.server.state.access;
 
-import io.nextval.server.command.CommandLimits;
-import io.nextval.server.command.Privileges;
+import io.nextval.server.command.value.CommandLimits;
+import io.nextval.server.command.value.Privileges;
 import io.nextval.server.state.snapshot.SnapshotFormat;
 import io.nextval.server.state.view.Access;
 import io.nextval.server.state.view.Grant;

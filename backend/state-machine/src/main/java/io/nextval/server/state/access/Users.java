@@ -1,9 +1,9 @@
 package io.nextval.server.state.access;
 
 import io.nextval.server.command.AlterUserCommand;
-import io.nextval.server.command.CommandLimits;
 import io.nextval.server.command.CreateUserCommand;
 import io.nextval.server.command.DropUserCommand;
+import io.nextval.server.command.value.CommandLimits;
 import io.nextval.server.state.memory.HeapBytes;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Answers;

@@ -1,6 +1,6 @@
 package io.nextval.server.state.accounts;
 
-import io.nextval.server.command.AccountEntry;
+import io.nextval.server.command.value.AccountEntry;
 import io.nextval.server.state.memory.HeapBytes;
 import io.nextval.server.state.value.BrokenStateException;
 import io.nextval.server.state.value.Grid;

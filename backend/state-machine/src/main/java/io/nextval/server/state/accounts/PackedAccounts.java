@@ -1,7 +1,7 @@
 package io.nextval.server.state.accounts;
 
-import io.nextval.server.command.Privileges;
-import io.nextval.server.command.Summary;
+import io.nextval.server.command.value.Privileges;
+import io.nextval.server.command.value.Summary;
 import io.nextval.server.state.value.BrokenStateException;
 import io.nextval.server.state.view.Account;
 import io.nextval.server.state.view.Account.State;

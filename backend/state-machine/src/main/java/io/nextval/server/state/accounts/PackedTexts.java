@@ -1,6 +1,6 @@
 package io.nextval.server.state.accounts;
 
-import io.nextval.server.command.CommandLimits;
+import io.nextval.server.command.value.CommandLimits;
 import io.nextval.server.state.value.BrokenStateException;
 import io.nextval.wire.codec.ByteWriter;
 

@@ -2,8 +2,8 @@ package io.nextval.server.state.accounts;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nextval.server.command.AccountEntry;
-import io.nextval.server.command.Summary;
+import io.nextval.server.command.value.AccountEntry;
+import io.nextval.server.command.value.Summary;
 import io.nextval.server.state.view.Account;
 import io.nextval.sql.model.Days;
 

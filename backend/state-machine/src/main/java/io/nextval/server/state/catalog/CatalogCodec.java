@@ -1,9 +1,9 @@
 package io.nextval.server.state.catalog;
 
-import io.nextval.server.command.CommandLimits;
 import io.nextval.server.command.NodeCodec;
-import io.nextval.server.command.NodeRecord;
-import io.nextval.server.command.Privileges;
+import io.nextval.server.command.value.CommandLimits;
+import io.nextval.server.command.value.NodeRecord;
+import io.nextval.server.command.value.Privileges;
 import io.nextval.server.state.access.GrantsCodec;
 import io.nextval.server.state.access.UsersCodec;
 import io.nextval.server.state.blocks.DroppedBlocksCodec;

@@ -1,6 +1,6 @@
 package io.nextval.server.state.catalog;
 
-import io.nextval.server.command.SchemaRef;
+import io.nextval.server.command.value.SchemaRef;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Refusals;
 import io.nextval.server.state.value.SequenceName;

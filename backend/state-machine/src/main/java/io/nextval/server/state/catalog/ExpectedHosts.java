@@ -1,6 +1,6 @@
 package io.nextval.server.state.catalog;
 
-import io.nextval.server.command.NodeRecord;
+import io.nextval.server.command.value.NodeRecord;
 import io.nextval.server.state.value.StateLimits;
 import io.nextval.sql.model.Identifier;
 

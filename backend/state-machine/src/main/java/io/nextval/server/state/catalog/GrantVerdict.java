@@ -1,9 +1,9 @@
 package io.nextval.server.state.catalog;
 
-import io.nextval.server.command.GrantChange;
-import io.nextval.server.command.Target;
-import io.nextval.server.command.Task;
-import io.nextval.server.command.TaskFinding;
+import io.nextval.server.command.value.GrantChange;
+import io.nextval.server.command.value.Target;
+import io.nextval.server.command.value.Task;
+import io.nextval.server.command.value.TaskFinding;
 import io.nextval.server.state.access.AccessRefusals;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Answers;

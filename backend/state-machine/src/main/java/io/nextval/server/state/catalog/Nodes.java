@@ -1,8 +1,8 @@
 package io.nextval.server.state.catalog;
 
-import io.nextval.server.command.NodeRecord;
-import io.nextval.server.command.Replicas;
 import io.nextval.server.command.StartNodeCommand;
+import io.nextval.server.command.value.NodeRecord;
+import io.nextval.server.command.value.Replicas;
 import io.nextval.server.state.access.AccessRefusals;
 import io.nextval.server.state.access.Caller;
 import io.nextval.server.state.value.Answer;

@@ -1,7 +1,7 @@
 package io.nextval.server.state.catalog;
 
-import io.nextval.server.command.CommandLimits;
-import io.nextval.server.command.Replicas;
+import io.nextval.server.command.value.CommandLimits;
+import io.nextval.server.command.value.Replicas;
 import io.nextval.server.state.snapshot.SnapshotFormat;
 import io.nextval.server.state.value.StateLimits;
 import io.nextval.server.state.view.KnownNode;

@@ -1,8 +1,8 @@
 package io.nextval.server.state.catalog;
 
-import io.nextval.server.command.Finding;
-import io.nextval.server.command.Task;
-import io.nextval.server.command.TaskFinding;
+import io.nextval.server.command.value.Finding;
+import io.nextval.server.command.value.Task;
+import io.nextval.server.command.value.TaskFinding;
 import io.nextval.server.state.access.AccessRefusals;
 import io.nextval.server.state.access.Caller;
 import io.nextval.server.state.value.Answer;

@@ -1,10 +1,10 @@
 package io.nextval.server.state.catalog;
 
 import io.nextval.server.command.AddGroupCommand;
-import io.nextval.server.command.CommandLimits;
 import io.nextval.server.command.SplitCommand;
-import io.nextval.server.command.Task;
 import io.nextval.server.command.TaskCodec;
+import io.nextval.server.command.value.CommandLimits;
+import io.nextval.server.command.value.Task;
 import io.nextval.server.state.snapshot.SnapshotFormat;
 import io.nextval.server.state.value.Slots;
 import io.nextval.server.state.value.StateLimits;

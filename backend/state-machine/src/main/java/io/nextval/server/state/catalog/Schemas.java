@@ -1,6 +1,6 @@
 package io.nextval.server.state.catalog;
 
-import io.nextval.server.command.SchemaRef;
+import io.nextval.server.command.value.SchemaRef;
 import io.nextval.server.state.blocks.DroppedBlocks;
 import io.nextval.server.state.memory.HeapBytes;
 import io.nextval.server.state.value.Answer;

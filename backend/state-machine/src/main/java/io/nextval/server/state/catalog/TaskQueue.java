@@ -1,9 +1,9 @@
 package io.nextval.server.state.catalog;
 
-import io.nextval.server.command.Finding;
-import io.nextval.server.command.NewSequence;
-import io.nextval.server.command.SchemaRef;
-import io.nextval.server.command.Task;
+import io.nextval.server.command.value.Finding;
+import io.nextval.server.command.value.NewSequence;
+import io.nextval.server.command.value.SchemaRef;
+import io.nextval.server.command.value.Task;
 import io.nextval.server.state.access.AccessRefusals;
 import io.nextval.server.state.access.Caller;
 import io.nextval.server.state.blocks.BlockLeases;

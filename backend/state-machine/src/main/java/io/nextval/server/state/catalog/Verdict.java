@@ -1,10 +1,10 @@
 package io.nextval.server.state.catalog;
 
-import io.nextval.server.command.Finding;
-import io.nextval.server.command.SchemaRef;
-import io.nextval.server.command.Target;
-import io.nextval.server.command.Task;
-import io.nextval.server.command.TaskFinding;
+import io.nextval.server.command.value.Finding;
+import io.nextval.server.command.value.SchemaRef;
+import io.nextval.server.command.value.Target;
+import io.nextval.server.command.value.Task;
+import io.nextval.server.command.value.TaskFinding;
 import io.nextval.server.state.access.AccessRefusals;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Answers;

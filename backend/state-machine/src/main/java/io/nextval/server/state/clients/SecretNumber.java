@@ -1,6 +1,6 @@
 package io.nextval.server.state.clients;
 
-import io.nextval.server.command.Privileges;
+import io.nextval.server.command.value.Privileges;
 import io.nextval.server.state.value.BrokenStateException;
 
 import java.nio.ByteBuffer;

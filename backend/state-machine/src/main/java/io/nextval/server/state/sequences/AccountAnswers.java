@@ -14,7 +14,7 @@ import io.nextval.sql.model.Numbering;
 import org.jspecify.annotations.Nullable;
 
 /** The refusals of sequences that keep accounts. */
-final class AccountAnswers {
+public final class AccountAnswers {
 
     private AccountAnswers() {}
 
@@ -22,7 +22,7 @@ final class AccountAnswers {
         return "sequence \"" + name.name() + '"';
     }
 
-    static Answer notDrawn(SequenceName name, long number) {
+    public static Answer notDrawn(SequenceName name, long number) {
         return Refusals.rejected(
                 SqlState.INVALID_PARAMETER_VALUE,
                 "number " + number + " was not drawn from " + shown(name),
@@ -30,7 +30,7 @@ final class AccountAnswers {
                 "nextval.numbers shows them; nextval reconcile adds earlier ones.");
     }
 
-    static Answer forgotten(SequenceName name, long number) {
+    public static Answer forgotten(SequenceName name, long number) {
         return Refusals.rejected(
                 SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
                 "the account of number " + number + " of " + shown(name) + " was forgotten",
@@ -41,7 +41,7 @@ final class AccountAnswers {
     /**
      * @param reason why the number is void; null if it is settled
      */
-    static Answer contradicted(SequenceName name, long number, @Nullable String reason) {
+    public static Answer contradicted(SequenceName name, long number, @Nullable String reason) {
         return reason == null
                 ? Refusals.rejected(
                         SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
@@ -55,7 +55,7 @@ final class AccountAnswers {
                         "Draw another number, with a new key if you use number_for.");
     }
 
-    static Answer stillOpen(SequenceName name, long number) {
+    public static Answer stillOpen(SequenceName name, long number) {
         return Refusals.rejected(
                 SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
                 "number " + number + " of " + shown(name) + " is still open",
@@ -63,7 +63,7 @@ final class AccountAnswers {
                 "Settle it or make it void first, or forget only the numbers before it.");
     }
 
-    static Answer wouldGoBack(SequenceName name, @Nullable Long last) {
+    public static Answer wouldGoBack(SequenceName name, @Nullable Long last) {
         return Refusals.rejected(
                 SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
                 shown(name)
@@ -78,7 +78,7 @@ final class AccountAnswers {
                         + " WITHOUT ACCOUNTS, which deletes all its accounts.");
     }
 
-    static Answer tooManyAtOnce(SequenceName name, long count) {
+    public static Answer tooManyAtOnce(SequenceName name, long count) {
         return Refusals.rejected(
                 SqlState.PROGRAM_LIMIT,
                 count
@@ -89,7 +89,7 @@ final class AccountAnswers {
                 "Draw them in several statements, or skip numbers with advance.");
     }
 
-    static Answer full() {
+    public static Answer full() {
         return Refusals.rejected(
                 SqlState.PROGRAM_LIMIT,
                 "there is no room for more accounts: all of a group may take "
@@ -99,7 +99,7 @@ final class AccountAnswers {
                 "Ask an operator to free memory: nextval.sequence_usage shows what each sequence holds.");
     }
 
-    static NoticeText voidKey(SequenceName name, Account account) {
+    public static NoticeText voidKey(SequenceName name, Account account) {
         return new NoticeText(
                 Answer.VOID_KEY,
                 "the key has number "
@@ -112,7 +112,7 @@ final class AccountAnswers {
     }
 
     /** The warning if a key's number is of another period than the call's date; otherwise null. */
-    static @Nullable NoticeText otherPeriod(
+    public static @Nullable NoticeText otherPeriod(
             Sequence sequence, long number, int keyDay, int askedDay) {
         Numbering numbering = sequence.definition().numbering();
         if (askedDay == Days.NONE
@@ -132,7 +132,7 @@ final class AccountAnswers {
                         + "; store the first date, and settle or void the number by its key");
     }
 
-    static Answer reasonTooLong() {
+    public static Answer reasonTooLong() {
         return Refusals.rejected(
                 SqlState.PROGRAM_LIMIT,
                 "no room for a long reason: the memory for accounts and its reserve are used up",

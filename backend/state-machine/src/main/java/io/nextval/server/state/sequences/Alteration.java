@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param problem why the alteration is refused, null if it is not
  */
-record Alteration(
+public record Alteration(
         SequenceDefinition definition, long lastValue, boolean isCalled, @Nullable String problem) {
 
     /**
      * @param enforced see {@link Damage#enforced}
      */
-    static Alteration of(Sequence sequence, AlterSequenceCommand command, boolean enforced) {
+    public static Alteration of(Sequence sequence, AlterSequenceCommand command, boolean enforced) {
         SequenceDefinition definition =
                 AlteredDefinition.of(sequence.definition(), command.options());
         long lastValue = sequence.lastValue();
@@ -42,7 +42,7 @@ record Alteration(
     }
 
     /** Whether the altered sequence issues only numbers that follow all these accounts. */
-    boolean goesOn(Accounts accounts) {
+    public boolean goesOn(Accounts accounts) {
         return accounts.last() == null
                 || (definition.increment() < 0 == accounts.downwards()
                         && accounts.goOn(lastValue, isCalled));

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *     differs now, a reader may share the accounts
  * @param next another counter with the same key, whose series sorts after this one
  */
-record Counter(
+public record Counter(
         long key,
         String series,
         long lastValue,
@@ -45,16 +45,16 @@ record Counter(
     }
 
     /** Whether the counter has passed a number. */
-    boolean isBehind(long number, long increment) {
+    public boolean isBehind(long number, long increment) {
         return Positions.hasPassed(lastValue, isCalled, increment, number);
     }
 
     /** The counter's size for the memory budget, excluding the content of its accounts. */
-    long heapBytes() {
+    public long heapBytes() {
         return heapBytes(series, accounts != null);
     }
 
-    static long heapBytes(String series, boolean hasAccounts) {
+    public static long heapBytes(String series, boolean hasAccounts) {
         return HeapBytes.COUNTER
                 + HeapBytes.text(series)
                 + (hasAccounts ? HeapBytes.ACCOUNT_LIST : 0);

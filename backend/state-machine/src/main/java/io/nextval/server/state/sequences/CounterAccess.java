@@ -1,6 +1,6 @@
 package io.nextval.server.state.sequences;
 
-import io.nextval.server.command.CounterChoice;
+import io.nextval.server.command.value.CounterChoice;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.memory.HeapBytes;
 import io.nextval.server.state.value.Answer;
@@ -164,7 +164,7 @@ public final class CounterAccess {
     }
 
     /** The refusal if these new counters would exceed the budget or quota; otherwise null. */
-    @Nullable Answer noRoom(Sequence whole, long count, long bytes, boolean withinQuota) {
+    public @Nullable Answer noRoom(Sequence whole, long count, long bytes, boolean withinQuota) {
         long more = bytes + (whole.counterBytes() == 0 && count > 0 ? HeapBytes.COUNTER_TABLE : 0);
         if (!table.memory().hasRoom(more)) {
             return Refusals.noMemory(count == 1 ? "another counter" : "more counters");
@@ -175,7 +175,7 @@ public final class CounterAccess {
     }
 
     /** The last value that a new counter skips, capped at the last step within its range. */
-    static long endOfMargin(SequenceDefinition definition, long skip) {
+    public static long endOfMargin(SequenceDefinition definition, long skip) {
         long step = definition.increment();
         BigInteger end =
                 BigInteger.valueOf(step)
@@ -230,7 +230,7 @@ public final class CounterAccess {
     }
 
     /** Frees a counter of a closed period, unless it has accounts. */
-    void freeIfDone(Counters counters, Counter counter) {
+    public void freeIfDone(Counters counters, Counter counter) {
         if (counter.accountCount() == 0) {
             counters.countAccounts(counter.accounts(), -1);
             table.close(counter.accounts());

@@ -1,7 +1,7 @@
 package io.nextval.server.state.sequences;
 
 import io.nextval.rules.FormatViolation;
-import io.nextval.server.command.CounterChoice;
+import io.nextval.server.command.value.CounterChoice;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Refusals;
 import io.nextval.sql.error.SqlState;
@@ -11,13 +11,13 @@ import io.nextval.sql.model.Numbering;
 import org.jspecify.annotations.Nullable;
 
 /** The refusals of commands on counters. Their texts are part of the replicated state. */
-final class CounterRefusals {
+public final class CounterRefusals {
     private CounterRefusals() {}
 
     /**
      * Why a choice selects no counter of the sequence; null if it selects one, or none is needed.
      */
-    static @Nullable Answer of(Sequence sequence, CounterChoice choice) {
+    public static @Nullable Answer of(Sequence sequence, CounterChoice choice) {
         Answer refusal = ofSeries(sequence, choice);
         Numbering numbering = sequence.definition().numbering();
         if (refusal != null || choice.hasOwnDate() || !numbering.needsDate()) {
@@ -34,7 +34,7 @@ final class CounterRefusals {
                 : new Answer.NeedsDate(numbering.zone());
     }
 
-    static @Nullable Answer ofSeries(Sequence sequence, CounterChoice choice) {
+    public static @Nullable Answer ofSeries(Sequence sequence, CounterChoice choice) {
         if (sequence.definition().numbering().series() != choice.series().isEmpty()) {
             return null;
         }
@@ -47,7 +47,7 @@ final class CounterRefusals {
                         "Omit the series, or create the sequence WITH SERIES.");
     }
 
-    static Answer closed(Selection counter) {
+    public static Answer closed(Selection counter) {
         return wrongState(
                 shown(counter.whole())
                         + " is closed before "
@@ -58,7 +58,8 @@ final class CounterRefusals {
     }
 
     /** Why an open counter refuses a draw for its date or its series; null if it does not. */
-    static @Nullable Answer ofDraw(Selection counter, @Nullable Counter stored, boolean enforced) {
+    public static @Nullable Answer ofDraw(
+            Selection counter, @Nullable Counter stored, boolean enforced) {
         Sequence whole = counter.whole();
         if (stored != null) {
             return counter.day() >= stored.latestDay()
@@ -91,7 +92,7 @@ final class CounterRefusals {
                         "A creditor reference ignores case and punctuation. Use a series that differs in a letter or a digit.");
     }
 
-    static Answer unformatted(Sequence sequence, long number, FormatViolation e) {
+    public static Answer unformatted(Sequence sequence, long number, FormatViolation e) {
         return invalid(
                 "number "
                         + number
@@ -106,7 +107,7 @@ final class CounterRefusals {
      * A counter that moves back forgets keys, which name their series only by its hash. In the rare
      * case that another series of the period has the same hash, it would forget those too.
      */
-    static @Nullable Answer ofMoveBack(Sequence counter, long value) {
+    public static @Nullable Answer ofMoveBack(Sequence counter, long value) {
         Selection selection = counter.selection();
         boolean ambiguous =
                 selection != null
@@ -124,14 +125,14 @@ final class CounterRefusals {
                 : null;
     }
 
-    static Answer noCounters(Sequence sequence) {
+    public static Answer noCounters(Sequence sequence) {
         return wrongState(
                 shown(sequence) + " has no counters",
                 "Only a sequence with SERIES, PER or a date in its FORMAT has them.");
     }
 
     /** Adds the counter to a refusal that names only its sequence. */
-    static Answer naming(Selection counter, Answer.Rejected refusal) {
+    public static Answer naming(Selection counter, Answer.Rejected refusal) {
         String detail = "The call was for " + counter.shown() + '.';
         return new Answer.Rejected(
                 refusal.sqlState(),
@@ -140,15 +141,15 @@ final class CounterRefusals {
                 refusal.hint());
     }
 
-    static Answer invalid(String message, String hint) {
+    public static Answer invalid(String message, String hint) {
         return Refusals.rejected(SqlState.INVALID_PARAMETER_VALUE, message, "", hint);
     }
 
-    static Answer wrongState(String message, String hint) {
+    public static Answer wrongState(String message, String hint) {
         return Refusals.rejected(SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, message, "", hint);
     }
 
-    static String shown(Sequence sequence) {
+    public static String shown(Sequence sequence) {
         return "sequence \"" + sequence.name().name() + '"';
     }
 }

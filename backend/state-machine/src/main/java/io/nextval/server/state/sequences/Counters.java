@@ -2,7 +2,7 @@ package io.nextval.server.state.sequences;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nextval.server.command.Summary;
+import io.nextval.server.command.value.Summary;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.collection.PagedTable;
 import io.nextval.server.state.memory.HeapBytes;
@@ -24,7 +24,7 @@ import java.util.function.Predicate;
  * The counters of one sequence, and the settings that they share. Changed by the applying thread
  * only; after {@link #copy}, any thread may read the original.
  */
-final class Counters {
+public final class Counters {
     private PagedTable<Counter> table = new PagedTable<>();
 
     private int closedBefore = Days.NONE;
@@ -55,7 +55,7 @@ final class Counters {
         return copy;
     }
 
-    @Nullable Counter find(long key, String series) {
+    public @Nullable Counter find(long key, String series) {
         Counter counter = table.get(key);
         while (counter != null && !counter.series().equals(series)) {
             counter = counter.next();
@@ -64,7 +64,7 @@ final class Counters {
     }
 
     /** Whether any counter with this key passes the test. */
-    boolean any(long key, Predicate<Counter> test) {
+    public boolean any(long key, Predicate<Counter> test) {
         Counter counter = table.get(key);
         while (counter != null && !test.test(counter)) {
             counter = counter.next();
@@ -89,7 +89,7 @@ final class Counters {
     }
 
     /** Adds or replaces a counter. Changes within its accounts go to {@link #countAccounts}. */
-    void put(
+    public void put(
             long key,
             String series,
             long lastValue,
@@ -107,7 +107,7 @@ final class Counters {
     }
 
     /** Removes a counter that has no accounts left. */
-    void remove(Counter counter) {
+    public void remove(Counter counter) {
         Counter rest = without(table.get(counter.key()), counter.series());
         irregular -= isIrregular(counter.series()) ? 1 : 0;
         if (rest == null) {
@@ -144,7 +144,7 @@ final class Counters {
     }
 
     /** Gives each counter the date of its last account as its latest one, or none. */
-    void resetDates(boolean fromAccounts) {
+    public void resetDates(boolean fromAccounts) {
         List<Counter> all = new ArrayList<>();
         all().forEach(all::add);
         for (Counter counter : all) {
@@ -187,19 +187,19 @@ final class Counters {
     }
 
     /** Adds the size of some accounts to the sums, or with a sign of -1 subtracts it. */
-    void countAccounts(@Nullable Accounts accounts, int sign) {
+    public void countAccounts(@Nullable Accounts accounts, int sign) {
         if (accounts != null) {
             countAccounts(sign * accounts.count(), sign * accounts.heapBytes());
         }
     }
 
-    void countAccounts(long more, long moreBytes) {
+    public void countAccounts(long more, long moreBytes) {
         accountCount += more;
         accountBytes += moreBytes;
     }
 
     /** Iterates over the counters from a key on. Valid until a counter changes. */
-    Iterator<Counter> from(long key) {
+    public Iterator<Counter> from(long key) {
         Iterator<Counter> chains = table.from(key);
         return new Iterator<>() {
             private @Nullable Counter next;
@@ -218,12 +218,12 @@ final class Counters {
         };
     }
 
-    Iterable<Counter> all() {
+    public Iterable<Counter> all() {
         return () -> from(0);
     }
 
     /** Whether every date of a period is closed. */
-    boolean isClosed(int periodStart, Numbering numbering) {
+    public boolean isClosed(int periodStart, Numbering numbering) {
         return periodStart != Days.NONE && numbering.periodEnd(periodStart) < closedBefore;
     }
 
@@ -232,12 +232,12 @@ final class Counters {
         return count > 0 || closedBefore != Days.NONE || skip > 0;
     }
 
-    long count() {
+    public long count() {
         return count;
     }
 
     /** The counters' size for the memory budget, excluding the content of their accounts. */
-    long heapBytes() {
+    public long heapBytes() {
         return count == 0 ? 0 : HeapBytes.COUNTER_TABLE + counterBytes;
     }
 
@@ -249,28 +249,28 @@ final class Counters {
         return accountBytes;
     }
 
-    int closedBefore() {
+    public int closedBefore() {
         return closedBefore;
     }
 
-    void setClosedBefore(int day) {
+    public void setClosedBefore(int day) {
         closedBefore = day;
     }
 
     /** How many values a new counter skips, because a lost cluster may have issued them. */
-    long skip() {
+    public long skip() {
         return skip;
     }
 
-    void setSkip(long values) {
+    public void setSkip(long values) {
         skip = values;
     }
 
-    long quota() {
+    public long quota() {
         return quota;
     }
 
-    void setQuota(long limit) {
+    public void setQuota(long limit) {
         quota = limit;
     }
 

@@ -78,7 +78,7 @@ public final class Damage {
     }
 
     /** Checks sequences that have arrived, or that a command may have repaired. */
-    void check(List<Sequence> sequences, long nowMillis) {
+    public void check(List<Sequence> sequences, long nowMillis) {
         if (enforced) {
             Map<Long, List<Violation>> found = Invariants.check(table, sequences, nowMillis);
             sequences.forEach(one -> record(one.id(), found.getOrDefault(one.id(), List.of())));
@@ -86,7 +86,7 @@ public final class Damage {
     }
 
     /** Checks a sequence again if it is damaged. */
-    void recheck(Sequence sequence, long nowMillis) {
+    public void recheck(Sequence sequence, long nowMillis) {
         if (!sequence.violations().isEmpty()) {
             check(List.of(sequence), nowMillis);
         }
@@ -104,7 +104,7 @@ public final class Damage {
      * The violations that a check would record now, by id; null if no check is due, so that each
      * sequence has its own.
      */
-    @Nullable Map<Long, List<Violation>> preview(long nowMillis) {
+    public @Nullable Map<Long, List<Violation>> preview(long nowMillis) {
         return wantsCheck() ? Invariants.check(table, table.look(), nowMillis) : null;
     }
 
@@ -114,7 +114,7 @@ public final class Damage {
      * @param reuse whether its last preview will do. A new one reads all keys of the group, which
      *     is too slow for each page of a dump.
      */
-    List<Violation> preview(Sequence sequence, long nowMillis, boolean reuse) {
+    public List<Violation> preview(Sequence sequence, long nowMillis, boolean reuse) {
         if (!wantsCheck()) {
             return sequence.violations();
         } else if (!reuse) {
@@ -167,12 +167,12 @@ public final class Damage {
     }
 
     /** The violation of a sequence without counters, or of one counter; null if it has none. */
-    static @Nullable Violation of(Sequence sequence) {
+    public static @Nullable Violation of(Sequence sequence) {
         Selection selection = sequence.selection();
         return of(sequence.whole(), selection == null ? Violation.WHOLE : selection.key());
     }
 
-    static @Nullable Violation of(Sequence whole, long counter) {
+    public static @Nullable Violation of(Sequence whole, long counter) {
         List<Violation> violations = whole.violations();
         for (int i = 0; i < violations.size(); i++) {
             Violation violation = violations.get(i);
@@ -184,7 +184,7 @@ public final class Damage {
     }
 
     /** Why a sequence without counters, or one counter, issues no number now; null if it does. */
-    static @Nullable Answer refusalToDraw(Sequence sequence) {
+    public static @Nullable Answer refusalToDraw(Sequence sequence) {
         if (sequence.definition().loading()) {
             return DamageAnswers.loading(sequence);
         }
@@ -193,7 +193,7 @@ public final class Damage {
     }
 
     /** Like {@link #refusalToDraw(Sequence)}, but first checks for an existing account. */
-    @Nullable Answer refusalToDraw(Sequence sequence, long nowMillis) {
+    public @Nullable Answer refusalToDraw(Sequence sequence, long nowMillis) {
         Accounts accounts = sequence.accounts();
         if (accounts != null
                 && !accounts.goOn(sequence.lastValue(), sequence.isCalled())
@@ -204,7 +204,7 @@ public final class Damage {
     }
 
     /** The refusal if the accounts are out of order, which lookups depend on; otherwise null. */
-    static @Nullable Answer refusalOfAccounts(Sequence sequence) {
+    public static @Nullable Answer refusalOfAccounts(Sequence sequence) {
         Violation violation = of(sequence);
         return violation != null && violation.rule() == Rule.ONE_ACCOUNT_PER_NUMBER
                 ? DamageAnswers.refusal(sequence.whole(), violation)
@@ -215,7 +215,7 @@ public final class Damage {
      * Why a sequence or counter may not be moved to a position: it is damaged, and the position has
      * not passed what it has reached. Null if it may.
      */
-    static @Nullable Answer refusalToMove(Sequence sequence, long value, boolean called) {
+    public static @Nullable Answer refusalToMove(Sequence sequence, long value, boolean called) {
         Violation violation = of(sequence);
         return violation == null || repairs(violation, sequence, value, called)
                 ? null
@@ -237,7 +237,7 @@ public final class Damage {
      *
      * @return the warning about accounts that were deleted; null if none were
      */
-    @Nullable NoticeText repair(Sequence sequence) {
+    public @Nullable NoticeText repair(Sequence sequence) {
         Violation violation = of(sequence);
         if (violation == null) {
             return null;

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** The answers of a damaged or loading sequence. The texts are part of the replicated state. */
-final class DamageAnswers {
+public final class DamageAnswers {
 
     private static final int NUMBERS_NAMED_MAX = 10;
 
@@ -35,7 +35,7 @@ final class DamageAnswers {
                         + " NO LOADING.");
     }
 
-    static Answer refusal(Sequence sequence, Violation violation) {
+    public static Answer refusal(Sequence sequence, Violation violation) {
         return Refusals.rejected(
                 SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
                 CounterRefusals.shown(sequence) + " is damaged: " + problem(sequence, violation),

@@ -33,7 +33,7 @@ public final class Databases {
     private static final int USE_BYTES = 32;
 
     /** A database, and the log time at which it last reported a draw. */
-    record Use(String database, long seenMillis) {}
+    public record Use(String database, long seenMillis) {}
 
     /** The map and each list are ordered with the least recently seen first. */
     private final LinkedHashMap<SequenceName, List<Use>> byName = new LinkedHashMap<>();
@@ -47,7 +47,8 @@ public final class Databases {
      * @param drawn whether the sequence has issued any number
      * @param bytesMax beyond this size, older names are evicted so that the memory does not grow
      */
-    void add(SequenceName name, String database, boolean drawn, long nowMillis, long bytesMax) {
+    public void add(
+            SequenceName name, String database, boolean drawn, long nowMillis, long bytesMax) {
         long allowed = Math.max(heapBytes, bytesMax);
         List<Use> known = byName.remove(name);
         heapBytes -= known == null ? 0 : heapBytes(name, known);
@@ -76,7 +77,7 @@ public final class Databases {
     }
 
     /** Forgets names that belong to another group from now on. */
-    void removeIf(Predicate<SequenceName> which) {
+    public void removeIf(Predicate<SequenceName> which) {
         for (SequenceName name : byName.keySet().stream().filter(which).toList()) {
             List<Use> known = Objects.requireNonNull(byName.remove(name));
             uses -= known.size();
@@ -94,7 +95,7 @@ public final class Databases {
         byName.remove(oldest.getKey());
     }
 
-    static long end(long seenMillis) {
+    public static long end(long seenMillis) {
         return BlockLeases.until(seenMillis, StateLimits.DATABASE_RETENTION_MILLIS);
     }
 
@@ -103,7 +104,8 @@ public final class Databases {
      *
      * @param drawn whether the sequence has issued any number
      */
-    @Nullable String others(SequenceName name, String database, boolean drawn, long nowMillis) {
+    public @Nullable String others(
+            SequenceName name, String database, boolean drawn, long nowMillis) {
         List<Use> known = byName.getOrDefault(name, List.of());
         boolean unknown = drawn && (known.isEmpty() || forgottenUntilMillis > nowMillis);
         List<String> others = new ArrayList<>();
@@ -130,7 +132,7 @@ public final class Databases {
     }
 
     /** All names and their databases, in the order of a snapshot. */
-    Collection<Map.Entry<SequenceName, List<Use>>> all() {
+    public Collection<Map.Entry<SequenceName, List<Use>>> all() {
         return byName.entrySet();
     }
 
@@ -152,11 +154,11 @@ public final class Databases {
     }
 
     /** The log time until which any name may have evicted databases; 0 if none were evicted. */
-    long forgottenUntilMillis() {
+    public long forgottenUntilMillis() {
         return forgottenUntilMillis;
     }
 
-    void setForgottenUntilMillis(long until) {
+    public void setForgottenUntilMillis(long until) {
         forgottenUntilMillis = until;
     }
 }

@@ -1,6 +1,6 @@
 package io.nextval.server.state.sequences;
 
-import io.nextval.server.command.CommandLimits;
+import io.nextval.server.command.value.CommandLimits;
 import io.nextval.server.state.blocks.BlockLeases;
 import io.nextval.server.state.snapshot.SnapshotFormat;
 import io.nextval.server.state.value.SequenceName;

@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /** Validates a sequence's definition, with PostgreSQL's messages and order. Stateless. */
-final class DefinitionCheck {
+public final class DefinitionCheck {
     private DefinitionCheck() {}
 
     /** The error that PostgreSQL would report for this definition, or null. */
-    static @Nullable String problemOf(SequenceDefinition d) {
+    public static @Nullable String problemOf(SequenceDefinition d) {
         return problemOf(d, true);
     }
 
@@ -51,7 +51,8 @@ final class DefinitionCheck {
      * cannot. A sequence that is being loaded keeps its format, and so does one that had the flaw
      * before.
      */
-    static @Nullable String ambiguity(@Nullable SequenceDefinition before, SequenceDefinition d) {
+    public static @Nullable String ambiguity(
+            @Nullable SequenceDefinition before, SequenceDefinition d) {
         if (before != null
                 && before.numbering().equals(d.numbering())
                 && before.maxValue() == d.maxValue()) {
@@ -67,7 +68,7 @@ final class DefinitionCheck {
     }
 
     /** The warning about a format that prints misleading dates, as a list. */
-    static List<NoticeText> warnings(Numbering numbering) {
+    public static List<NoticeText> warnings(Numbering numbering) {
         return numbering.joinsFiscalYearToMonth()
                 ? List.of(
                         new NoticeText(

@@ -34,7 +34,7 @@ public final class DroppedNumbers {
      * @param increment the increment of the sequence that reached it
      * @param droppedMillis when the last of these sequences was dropped, in log time
      */
-    record Reached(long lastValue, long increment, long droppedMillis) {
+    public record Reached(long lastValue, long increment, long droppedMillis) {
 
         /** The further of the two, with this drop time; this one if their directions differ. */
         private Reached orFarther(Reached before) {
@@ -114,7 +114,7 @@ public final class DroppedNumbers {
         return furthest;
     }
 
-    void add(SequenceName name, Reached reached, long bytesMax) {
+    public void add(SequenceName name, Reached reached, long bytesMax) {
         long allowed = Math.max(heapBytes, bytesMax);
         Reached before = remove(name);
         put(name, before == null ? reached : reached.orFarther(before));
@@ -123,7 +123,7 @@ public final class DroppedNumbers {
         }
     }
 
-    void removeIf(Predicate<SequenceName> which) {
+    public void removeIf(Predicate<SequenceName> which) {
         byName.keySet().stream().filter(which).toList().forEach(this::remove);
     }
 
@@ -169,7 +169,8 @@ public final class DroppedNumbers {
      *
      * @param thorough false for the text of release 0.2.0, which advises RESTART for counters too
      */
-    @Nullable NoticeText notice(SequenceName name, SequenceDefinition created, boolean thorough) {
+    public @Nullable NoticeText notice(
+            SequenceName name, SequenceDefinition created, boolean thorough) {
         Reached reached = byName.get(name);
         if (reached == null || !reached.sameWay(created.increment())) {
             return null;
@@ -217,7 +218,7 @@ public final class DroppedNumbers {
     }
 
     /** All names, in the order of a snapshot. */
-    Map<SequenceName, Reached> byName() {
+    public Map<SequenceName, Reached> byName() {
         return byName;
     }
 }

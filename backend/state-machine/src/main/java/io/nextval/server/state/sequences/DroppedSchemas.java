@@ -8,10 +8,10 @@ import java.util.TreeMap;
  * existing schema lies between two runs, so the number of runs is bounded. The applying thread
  * only.
  */
-final class DroppedSchemas {
+public final class DroppedSchemas {
     private final TreeMap<Long, Long> lastByFirst = new TreeMap<>();
 
-    boolean contains(long id) {
+    public boolean contains(long id) {
         if (lastByFirst.isEmpty()) {
             return false;
         }
@@ -19,12 +19,12 @@ final class DroppedSchemas {
         return run != null && run.getValue() >= id;
     }
 
-    void add(long id) {
+    public void add(long id) {
         addAll(id, id);
     }
 
     /** Adds a run that may overlap others. */
-    void addAll(long first, long last) {
+    public void addAll(long first, long last) {
         long from = first;
         long to = last;
         for (var run = lastByFirst.floorEntry(to + 1);
@@ -43,7 +43,7 @@ final class DroppedSchemas {
     }
 
     /** Maps the first id of each run to its last id, in ascending order. */
-    Map<Long, Long> runs() {
+    public Map<Long, Long> runs() {
         return lastByFirst;
     }
 }

@@ -18,7 +18,7 @@ public final class ExhaustionMarks {
     private final List<SequenceInfo> noted = new ArrayList<>();
 
     /** Records a sequence that a command has moved, if it crossed a threshold. */
-    void moved(Sequence sequence, int markBefore, long nowMillis) {
+    public void moved(Sequence sequence, int markBefore, long nowMillis) {
         if (NumbersLeft.markPassed(sequence.definition(), sequence.lastValue()) > markBefore
                 && noted.size() < NOTED_MAX) {
             noted.add(sequence.info(nowMillis));
@@ -37,7 +37,7 @@ public final class ExhaustionMarks {
     }
 
     /** Like {@link #moved}, for a sequence whose definition is unchanged. */
-    void movedFrom(Sequence sequence, long lastValueBefore, long nowMillis) {
+    public void movedFrom(Sequence sequence, long lastValueBefore, long nowMillis) {
         moved(sequence, NumbersLeft.markPassed(sequence.definition(), lastValueBefore), nowMillis);
     }
 }

@@ -57,7 +57,7 @@ public final class Invariants {
     /**
      * Whether the sequence, or the counter that the tag names, never issues a key's number again.
      */
-    static boolean hasPassedKey(Sequence sequence, long tag, long number) {
+    public static boolean hasPassedKey(Sequence sequence, long tag, long number) {
         Counters counters = sequence.counters();
         if (counters == null) {
             return sequence.isBehind(number);
@@ -117,7 +117,7 @@ public final class Invariants {
     }
 
     /** Checks the rules that concern one position and its accounts; null if they hold. */
-    static @Nullable Violation ofPosition(
+    public static @Nullable Violation ofPosition(
             SequenceDefinition definition,
             long counter,
             long lastValue,
@@ -200,7 +200,7 @@ public final class Invariants {
     }
 
     /** Whether a key of the sequence can have this tag. */
-    static boolean fits(Sequence sequence, long tag) {
+    public static boolean fits(Sequence sequence, long tag) {
         return sequence.counters() == null
                 ? tag == Keys.NO_TAG
                 : CounterKeys.isTag(tag)

@@ -1,7 +1,7 @@
 package io.nextval.server.state.sequences;
 
-import io.nextval.server.command.CommandLimits;
-import io.nextval.server.command.PackedKeys;
+import io.nextval.server.command.value.CommandLimits;
+import io.nextval.server.command.value.PackedKeys;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.collection.PagedTable;
 import io.nextval.server.state.keys.KeyTable;
@@ -42,7 +42,7 @@ public final class KeyOwners implements Keys.Owners {
     }
 
     /** The history of the sequence's keys, which begins now if it has none. */
-    int historyOf(Sequence sequence) {
+    public int historyOf(Sequence sequence) {
         if (sequence.keyHistory() == 0) {
             begin(sequence.whole(), table.keys().nextHistory());
         }
@@ -57,7 +57,7 @@ public final class KeyOwners implements Keys.Owners {
     }
 
     /** Forgets all keys of the sequence. */
-    void end(Sequence sequence) {
+    public void end(Sequence sequence) {
         if (sequence.keyHistory() != 0) {
             ids.remove(sequence.keyHistory());
             sequence.setKeyHistory(0);
@@ -68,7 +68,7 @@ public final class KeyOwners implements Keys.Owners {
      * Forgets the keys whose numbers a sequence without counters, or one counter, will issue again.
      * Returns how many there were. Reads the whole table of keys.
      */
-    int forgetAhead(Sequence sequence) {
+    public int forgetAhead(Sequence sequence) {
         if (sequence.keyCount() == 0) {
             return 0;
         }
@@ -87,7 +87,7 @@ public final class KeyOwners implements Keys.Owners {
     /**
      * Whether setval and RESTART keep the keys: a sequence that has an account only goes forward.
      */
-    boolean surviveMoves(Sequence sequence) {
+    public boolean surviveMoves(Sequence sequence) {
         Accounts accounts = sequence.accounts();
         return table.stamped() && accounts != null && accounts.last() != null;
     }

@@ -1,9 +1,9 @@
 package io.nextval.server.state.sequences;
 
-import io.nextval.server.command.GrantChange;
-import io.nextval.server.command.SchemaRef;
-import io.nextval.server.command.Target;
-import io.nextval.server.command.Task;
+import io.nextval.server.command.value.GrantChange;
+import io.nextval.server.command.value.SchemaRef;
+import io.nextval.server.command.value.Target;
+import io.nextval.server.command.value.Task;
 import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.value.Slots;
 
@@ -44,9 +44,9 @@ public final class Locks {
      *
      * @param userId the user who must own the sequences; 0 for no check
      */
-    record Granting(GrantChange change, long userId) {}
+    public record Granting(GrantChange change, long userId) {}
 
-    void lock(
+    public void lock(
             long forTask,
             List<Target> sequences,
             List<SchemaRef> whole,
@@ -62,7 +62,7 @@ public final class Locks {
     }
 
     /** Ends the task with this number, whether or not it has locked anything here. */
-    void unlock(long finished) {
+    public void unlock(long finished) {
         task = 0;
         granting = null;
         frozen = null;
@@ -75,11 +75,11 @@ public final class Locks {
         frozen = slots;
     }
 
-    boolean isFrozen(int slot) {
+    public boolean isFrozen(int slot) {
         return frozen != null && frozen.has(slot);
     }
 
-    boolean covers(SequenceName name) {
+    public boolean covers(SequenceName name) {
         return task != 0
                 && (names.contains(name)
                         || schemas.containsKey(name.schema())
@@ -96,11 +96,11 @@ public final class Locks {
         return task != 0 && (granting == null || granting.change().revoke());
     }
 
-    @Nullable Granting granting() {
+    public @Nullable Granting granting() {
         return granting;
     }
 
-    boolean coversSchema(String schema) {
+    public boolean coversSchema(String schema) {
         return schemas.containsKey(schema);
     }
 
@@ -108,7 +108,7 @@ public final class Locks {
         return task;
     }
 
-    long finishedTask() {
+    public long finishedTask() {
         return finishedTask;
     }
 
@@ -116,17 +116,17 @@ public final class Locks {
         finishedTask = finished;
     }
 
-    DroppedSchemas dropped() {
+    public DroppedSchemas dropped() {
         return dropped;
     }
 
     /** The locked names, sorted. */
-    List<SequenceName> names() {
+    public List<SequenceName> names() {
         return List.copyOf(names);
     }
 
     /** The locked schemas, by name. */
-    List<SchemaRef> schemas() {
+    public List<SchemaRef> schemas() {
         List<SchemaRef> refs = new ArrayList<>();
         schemas.forEach((name, id) -> refs.add(new SchemaRef(id, name)));
         return refs;

@@ -1,9 +1,9 @@
 package io.nextval.server.state.sequences;
 
-import io.nextval.server.command.Privileges;
-import io.nextval.server.command.SchemaRef;
-import io.nextval.server.command.Target;
 import io.nextval.server.command.TaskCodec;
+import io.nextval.server.command.value.Privileges;
+import io.nextval.server.command.value.SchemaRef;
+import io.nextval.server.command.value.Target;
 import io.nextval.server.state.snapshot.SnapshotFormat;
 import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.value.Slots;

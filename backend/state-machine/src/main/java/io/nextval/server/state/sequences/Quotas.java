@@ -23,11 +23,11 @@ import java.util.Objects;
  * io.nextval.server.state.memory.FixedLimits}. So the largest sequence stops first, at 8/9 of the
  * capacity, and smaller ones can still grow.
  */
-final class Quotas {
+public final class Quotas {
 
     private Quotas() {}
 
-    static Answer set(SequenceTable table, SetQuotaCommand command, Caller caller) {
+    public static Answer set(SequenceTable table, SetQuotaCommand command, Caller caller) {
         return table.change(
                 new SequenceName(command.schema(), command.name()),
                 sequence -> {
@@ -45,14 +45,14 @@ final class Quotas {
     }
 
     /** The refusal if these keys and accounts would exceed a limit or quota; otherwise null. */
-    static @Nullable Answer noRoom(
+    public static @Nullable Answer noRoom(
             SequenceTable table, Sequence sequence, int keys, long accounts, long bytes) {
         Answer refusal = beyondLimits(table, keys, bytes);
         return refusal != null ? refusal : refusal(table, sequence, keys, accounts, bytes);
     }
 
     /** Like {@link #noRoom}, but ignores the quota. */
-    static @Nullable Answer beyondLimits(SequenceTable table, int keys, long bytes) {
+    public static @Nullable Answer beyondLimits(SequenceTable table, int keys, long bytes) {
         if (bytes > 0 && table.accountBook().heapBytes() + bytes > table.limits().accountBytes()) {
             return AccountAnswers.full();
         } else if (table.keys().isFull(keys)) {
@@ -64,7 +64,7 @@ final class Quotas {
     }
 
     /** The refusal if these keys and accounts would exceed the sequence's quota; otherwise null. */
-    static @Nullable Answer refusal(
+    public static @Nullable Answer refusal(
             SequenceTable table, Sequence sequence, long keys, long accounts, long accountBytes) {
         if (!table.stamped()) {
             return null;
@@ -100,7 +100,7 @@ final class Quotas {
     /**
      * Long reasons may take half of the reserve, so that a full sequence can still void numbers.
      */
-    static boolean allowsReasons(SequenceTable table, Sequence sequence, long bytes) {
+    public static boolean allowsReasons(SequenceTable table, Sequence sequence, long bytes) {
         return !table.stamped()
                 || sequence.quota().accounts() != Quota.DEFAULT
                 || !table.memory().budget().isSet()
@@ -116,7 +116,7 @@ final class Quotas {
                                         + table.memory().budget().reasonReserveBytes()));
     }
 
-    static boolean leavesReserve(long own, long more, long free) {
+    public static boolean leavesReserve(long own, long more, long free) {
         return free - more >= (own + more) / Quota.RESERVE_PART;
     }
 
@@ -139,12 +139,12 @@ final class Quotas {
     }
 
     /** What one key of a sequence counts toward the memory budget; a tag counts as much again. */
-    static long keyBytes(Sequence sequence) {
+    public static long keyBytes(Sequence sequence) {
         return sequence.whole().counters() == null ? HeapBytes.KEY : 2L * HeapBytes.KEY;
     }
 
     /** What the keys, accounts and counters of a sequence count toward the memory budget. */
-    static long bytes(Sequence sequence) {
+    public static long bytes(Sequence sequence) {
         return sequence.keyCount() * keyBytes(sequence)
                 + sequence.accountBytes()
                 + sequence.whole().counterBytes();

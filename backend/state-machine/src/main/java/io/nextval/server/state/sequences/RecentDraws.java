@@ -12,7 +12,7 @@ package io.nextval.server.state.sequences;
  * <p>Reading changes nothing, so replicas with the same log have identical snapshots, see {@code
  * GroupState.snapshot}.
  */
-final class RecentDraws {
+public final class RecentDraws {
     private static final long HOUR_MILLIS = 3_600_000;
     private static final int DAY_HOURS = 24;
     private static final long DAY_MILLIS = DAY_HOURS * HOUR_MILLIS;
@@ -42,7 +42,7 @@ final class RecentDraws {
     }
 
     /** Approximately the same counts, converted to another group's log time. */
-    RecentDraws shifted(long fromMillis, long toMillis) {
+    public RecentDraws shifted(long fromMillis, long toMillis) {
         long lastHour = inLastHour(fromMillis);
         return new RecentDraws(
                 hourOf(toMillis), lastHour, 0, Math.max(0, inLastDay(fromMillis) - lastHour), 0);

@@ -1,6 +1,6 @@
 package io.nextval.server.state.sequences;
 
-import io.nextval.server.command.CounterChoice;
+import io.nextval.server.command.value.CounterChoice;
 import io.nextval.server.state.value.CounterKeys;
 import io.nextval.sql.model.Days;
 import io.nextval.sql.model.Numbering;
@@ -17,21 +17,21 @@ import java.util.Objects;
  * @param day the date of the document; {@link Days#NONE} if the sequence needs none
  * @param key see {@link CounterKeys}
  */
-record Selection(Sequence whole, String series, int day, long key) {
+public record Selection(Sequence whole, String series, int day, long key) {
     /** Selects by a choice that {@link CounterRefusals#of} accepts. */
-    static Selection of(Sequence whole, CounterChoice choice) {
+    public static Selection of(Sequence whole, CounterChoice choice) {
         Numbering numbering = whole.definition().numbering();
         int day = numbering.needsDate() ? choice.day() : Days.NONE;
         long key = CounterKeys.key(choice.series(), numbering.periodStart(day));
         return new Selection(whole, choice.series(), day, key);
     }
 
-    Counters counters() {
+    public Counters counters() {
         return Objects.requireNonNull(whole.counters());
     }
 
     /** The stored counter; null if it is new, or was freed. */
-    @Nullable Counter counter() {
+    public @Nullable Counter counter() {
         return counters().find(key, series);
     }
 
@@ -39,7 +39,7 @@ record Selection(Sequence whole, String series, int day, long key) {
         return CounterKeys.day(key);
     }
 
-    boolean isPeriodClosed() {
+    public boolean isPeriodClosed() {
         return counters().isClosed(periodStart(), whole.definition().numbering());
     }
 
@@ -48,14 +48,14 @@ record Selection(Sequence whole, String series, int day, long key) {
      *
      * @param stored its position; null for a new counter
      */
-    Sequence asSequence(@Nullable Counter stored) {
+    public Sequence asSequence(@Nullable Counter stored) {
         return stored == null
                 ? whole.counter(this, whole.definition().start(), false)
                 : whole.counter(this, stored.lastValue(), stored.isCalled());
     }
 
     /** The counter's name for messages. */
-    String shown() {
+    public String shown() {
         String period =
                 periodStart() == Days.NONE
                         ? ""

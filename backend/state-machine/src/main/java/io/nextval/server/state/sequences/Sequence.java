@@ -132,16 +132,16 @@ public final class Sequence implements Cloneable {
         return counter;
     }
 
-    @Nullable Counters counters() {
+    public @Nullable Counters counters() {
         return counters;
     }
 
-    long counterBytes() {
+    public long counterBytes() {
         return counters == null ? 0 : counters.heapBytes();
     }
 
     /** The counter that this object stands for; null if it is a whole sequence. */
-    @Nullable Selection selection() {
+    public @Nullable Selection selection() {
         return selection;
     }
 
@@ -151,22 +151,22 @@ public final class Sequence implements Cloneable {
     }
 
     /** The series of this counter; empty if there is none. */
-    String series() {
+    public String series() {
         return selection == null ? "" : selection.series();
     }
 
     /** The date for which this counter was selected, see {@link Days}. */
-    int day() {
+    public int day() {
         return selection == null ? Days.NONE : selection.day();
     }
 
     /** The tag of an idempotency key that gets a number here for a date. */
-    long keyTag(int day) {
+    public long keyTag(int day) {
         return selection == null ? Keys.NO_TAG : CounterKeys.tag(selection.key(), day);
     }
 
     /** Whether it has issued a number, or was moved. */
-    boolean isUsed() {
+    public boolean isUsed() {
         return counters != null
                 ? counters.isUsed()
                 : isCalled
@@ -179,7 +179,7 @@ public final class Sequence implements Cloneable {
         return id;
     }
 
-    SequenceName name() {
+    public SequenceName name() {
         return name;
     }
 
@@ -187,11 +187,11 @@ public final class Sequence implements Cloneable {
         return definition;
     }
 
-    long lastValue() {
+    public long lastValue() {
         return lastValue;
     }
 
-    boolean isCalled() {
+    public boolean isCalled() {
         return isCalled;
     }
 
@@ -199,7 +199,7 @@ public final class Sequence implements Cloneable {
         return epoch;
     }
 
-    @Nullable String comment() {
+    public @Nullable String comment() {
         return comment;
     }
 
@@ -207,15 +207,15 @@ public final class Sequence implements Cloneable {
         comment = text;
     }
 
-    boolean locked() {
+    public boolean locked() {
         return locked;
     }
 
-    void setLocked(boolean lock) {
+    public void setLocked(boolean lock) {
         locked = lock;
     }
 
-    Access access() {
+    public Access access() {
         return access;
     }
 
@@ -223,11 +223,11 @@ public final class Sequence implements Cloneable {
         access = to;
     }
 
-    long blockUntilMillis() {
+    public long blockUntilMillis() {
         return blockUntilMillis;
     }
 
-    void setBlockUntilMillis(long until) {
+    public void setBlockUntilMillis(long until) {
         blockUntilMillis = until;
     }
 
@@ -241,7 +241,7 @@ public final class Sequence implements Cloneable {
         keyCount = 0;
     }
 
-    int keyCount() {
+    public int keyCount() {
         return whole().keyCount;
     }
 
@@ -250,18 +250,18 @@ public final class Sequence implements Cloneable {
     }
 
     /** The accounts of the whole sequence. */
-    long accountCount() {
+    public long accountCount() {
         Counters all = whole().counters;
         return all != null ? all.accountCount() : accounts == null ? 0 : accounts.count();
     }
 
     /** The size of those accounts, for the memory budget. */
-    long accountBytes() {
+    public long accountBytes() {
         Counters all = whole().counters;
         return all != null ? all.accountBytes() : accounts == null ? 0 : accounts.heapBytes();
     }
 
-    Quota quota() {
+    public Quota quota() {
         return quota;
     }
 
@@ -269,7 +269,7 @@ public final class Sequence implements Cloneable {
         quota = to;
     }
 
-    List<Violation> violations() {
+    public List<Violation> violations() {
         return violations;
     }
 
@@ -304,12 +304,12 @@ public final class Sequence implements Cloneable {
     }
 
     /** The time from now until the last lease expires. */
-    long heldFor(long nowMillis) {
+    public long heldFor(long nowMillis) {
         return Math.max(0, blockUntilMillis - nowMillis);
     }
 
     /** The same sequence with another definition and position. */
-    Sequence altered(Alteration to) {
+    public Sequence altered(Alteration to) {
         Sequence altered =
                 new Sequence(
                         id,
@@ -359,19 +359,19 @@ public final class Sequence implements Cloneable {
     }
 
     /** Whether the sequence has passed a number, so that no draw issues it; true with CYCLE. */
-    boolean isBehind(long number) {
+    public boolean isBehind(long number) {
         return definition.cycle() || Positions.hasPassed(lastValue, isCalled, increment, number);
     }
 
     /** The numbers that are still to come in this run; null if there are none. */
-    @Nullable Grid ahead() {
+    public @Nullable Grid ahead() {
         return !isCalled
                 ? new Grid(lastValue, increment)
                 : stepsFrom(lastValue) == 0 ? null : new Grid(lastValue + increment, increment);
     }
 
     /** Why the sequence cannot be put at this value; null if it can. */
-    @Nullable Answer refusalToSet(long value, boolean called) {
+    public @Nullable Answer refusalToSet(long value, boolean called) {
         if (value < definition.minValue() || value > definition.maxValue()) {
             return SequenceRefusals.outOfBounds("setval", name.name(), value, definition);
         }
@@ -382,7 +382,7 @@ public final class Sequence implements Cloneable {
     }
 
     /** Puts the sequence at a value that {@link #refusalToSet} allows. */
-    Answer.Granted set(long value, boolean called) {
+    public Answer.Granted set(long value, boolean called) {
         lastValue = value;
         isCalled = called;
         epoch++;
@@ -398,11 +398,11 @@ public final class Sequence implements Cloneable {
         accounts = known;
     }
 
-    @Nullable RecentDraws draws() {
+    public @Nullable RecentDraws draws() {
         return draws;
     }
 
-    void setDraws(@Nullable RecentDraws counted) {
+    public void setDraws(@Nullable RecentDraws counted) {
         draws = counted;
     }
 
@@ -410,7 +410,7 @@ public final class Sequence implements Cloneable {
      * Whether a sequence without CYCLE is in the last quarter of its range. This cheap test runs on
      * every draw, so that {@link NumbersLeft#markPassed} runs only near the end.
      */
-    boolean nearsEnd() {
+    public boolean nearsEnd() {
         long left = increment < 0 ? lastValue - limit : limit - lastValue;
         long all = increment < 0 ? restart - limit : limit - restart;
         return Long.compareUnsigned(left, all >>> 2) <= 0 && !definition.cycle();
@@ -457,7 +457,7 @@ public final class Sequence implements Cloneable {
      *
      * @param hour as for {@link #draw}
      */
-    Answer reserve(long count, long validMillis, long nowMillis, int hour) {
+    public Answer reserve(long count, long validMillis, long nowMillis, int hour) {
         if (count < 1) {
             return SequenceRefusals.badCount(count);
         } else if (!cached()) {
@@ -479,7 +479,7 @@ public final class Sequence implements Cloneable {
      *
      * @param hour of log time, see {@link RecentDraws}; -1 if draws are not counted
      */
-    Answer draw(long count, boolean atomic, int hour) {
+    public Answer draw(long count, boolean atomic, int hour) {
         Answer answer = next(count, atomic);
         if (!(answer instanceof Answer.Granted granted)) {
             return answer;
@@ -551,7 +551,7 @@ public final class Sequence implements Cloneable {
     }
 
     /** What a draw of one value would answer. */
-    Answer previewNext() {
+    public Answer previewNext() {
         return shallowCopy().next(1, true);
     }
 

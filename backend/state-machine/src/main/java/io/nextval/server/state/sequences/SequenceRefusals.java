@@ -8,7 +8,7 @@ import io.nextval.sql.error.SqlState;
 import io.nextval.sql.model.SequenceDefinition;
 
 /** The refusals of commands on sequences, in PostgreSQL's wording where it has one. */
-final class SequenceRefusals {
+public final class SequenceRefusals {
     private SequenceRefusals() {}
 
     static Answer badCount(long count) {
@@ -16,7 +16,7 @@ final class SequenceRefusals {
                 SqlState.INVALID_PARAMETER_VALUE, "count must be at least 1, not " + count, "", "");
     }
 
-    static Answer badDefinition(String problem) {
+    public static Answer badDefinition(String problem) {
         return Refusals.rejected(SqlState.INVALID_PARAMETER_VALUE, problem, "", "");
     }
 
@@ -34,7 +34,7 @@ final class SequenceRefusals {
                 "");
     }
 
-    static Answer exists(SequenceName name) {
+    public static Answer exists(SequenceName name) {
         return Refusals.rejected(
                 SqlState.DUPLICATE_TABLE,
                 "relation \"" + name.name() + "\" already exists",
@@ -46,7 +46,7 @@ final class SequenceRefusals {
      * Refuses CREATE SEQUENCE to an application whose definition differs from that of other
      * databases.
      */
-    static Answer existsOtherwise(SequenceName name, String others) {
+    public static Answer existsOtherwise(SequenceName name, String others) {
         return Refusals.rejected(
                 SqlState.DUPLICATE_TABLE,
                 "relation \"" + name.name() + "\" already exists",
@@ -54,7 +54,7 @@ final class SequenceRefusals {
                 "Give it the definition that it has there.");
     }
 
-    static Answer.Rejected outOfBounds(
+    public static Answer.Rejected outOfBounds(
             String function, String name, long value, SequenceDefinition d) {
         return Refusals.rejected(
                 SqlState.NUMBER_OUT_OF_RANGE,
@@ -72,7 +72,7 @@ final class SequenceRefusals {
                 "");
     }
 
-    static Answer unknownId(long sequenceId) {
+    public static Answer unknownId(long sequenceId) {
         return Refusals.rejected(
                 SqlState.UNDEFINED_TABLE,
                 "sequence with id " + sequenceId + " does not exist",
@@ -80,7 +80,7 @@ final class SequenceRefusals {
                 "");
     }
 
-    static Answer tooManyComments(int group) {
+    public static Answer tooManyComments(int group) {
         return Refusals.rejected(
                 SqlState.PROGRAM_LIMIT,
                 "too many comments in group "
@@ -92,7 +92,7 @@ final class SequenceRefusals {
                 "Shorten comments or remove those that are not needed.");
     }
 
-    static Answer tooManyKeys() {
+    public static Answer tooManyKeys() {
         return Refusals.rejected(
                 SqlState.PROGRAM_LIMIT,
                 "there is no room for another key: a group keeps "
@@ -103,7 +103,7 @@ final class SequenceRefusals {
                         + " nextval.");
     }
 
-    static Answer tooManySequences(int group) {
+    public static Answer tooManySequences(int group) {
         return Refusals.rejected(
                 SqlState.PROGRAM_LIMIT,
                 "too many sequences in group "
@@ -114,17 +114,17 @@ final class SequenceRefusals {
                 "Drop sequences that are not needed, or add groups.");
     }
 
-    static Answer slotUsedUp(int slot) {
+    public static Answer slotUsedUp(int slot) {
         return Refusals.rejected(
                 SqlState.PROGRAM_LIMIT, "no sequence ids are left in slot " + slot, "", "");
     }
 
-    static Answer taskIsOver(long task) {
+    public static Answer taskIsOver(long task) {
         return Refusals.rejected(
                 SqlState.TASK_CONFLICT, "task " + task + " is over in this group", "", "");
     }
 
-    static Answer otherTask(long task, long holder) {
+    public static Answer otherTask(long task, long holder) {
         return Refusals.rejected(
                 SqlState.TASK_CONFLICT,
                 "task " + task + " has no turn in this group while task " + holder + " has",

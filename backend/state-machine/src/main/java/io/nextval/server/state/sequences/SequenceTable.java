@@ -102,7 +102,7 @@ public final class SequenceTable {
     }
 
     /** Builds a sequence for this table, with interned fields. {@link #put} adds it. */
-    Sequence sequence(
+    public Sequence sequence(
             long id,
             SequenceName name,
             SequenceDefinition definition,
@@ -123,7 +123,7 @@ public final class SequenceTable {
     }
 
     /** Allocates the next id in the slot; -1 if none are left. */
-    long nextId(int slot) {
+    public long nextId(int slot) {
         if (counters[slot] == COUNTER_MAX) {
             return -1;
         }
@@ -132,12 +132,12 @@ public final class SequenceTable {
     }
 
     /** Whether the slot has more ids left than any one task can need. */
-    boolean hasIdsLeft(int slot) {
+    public boolean hasIdsLeft(int slot) {
         return counters[slot] < COUNTER_MAX - StateLimits.SEQUENCES_PER_GROUP_MAX;
     }
 
     /** Drops a sequence. */
-    void remove(Sequence sequence, long nowMillis) {
+    public void remove(Sequence sequence, long nowMillis) {
         release(sequence);
         droppedBlocks.add(sequence.name(), sequence.blockUntilMillis(), nowMillis);
         droppedNumbers.add(
@@ -145,7 +145,7 @@ public final class SequenceTable {
     }
 
     /** Deletes a sequence with its keys and accounts, and remembers nothing of it. */
-    void release(Sequence sequence) {
+    public void release(Sequence sequence) {
         unlist(sequence);
         keyOwners.end(sequence);
         close(sequence.accounts());
@@ -182,7 +182,7 @@ public final class SequenceTable {
     }
 
     /** Gives a sequence a name that is free and belongs to this group. */
-    Sequence rename(Sequence sequence, SequenceName name) {
+    public Sequence rename(Sequence sequence, SequenceName name) {
         unlist(sequence);
         Sequence renamed = sequence.renamed(nextId(Slots.of(name.schema(), name.name())), name);
         put(renamed);
@@ -191,7 +191,7 @@ public final class SequenceTable {
     }
 
     /** Replaces a sequence with its altered version, and updates the totals. */
-    void replace(Sequence before, Sequence altered) {
+    public void replace(Sequence before, Sequence altered) {
         countOptions(altered, 1);
         countOptions(before, -1);
         memory.remove(before);
@@ -207,7 +207,7 @@ public final class SequenceTable {
     }
 
     /** Sets or removes the comment; false if it would exceed the group's limit. */
-    boolean comment(Sequence sequence, @Nullable String comment) {
+    public boolean comment(Sequence sequence, @Nullable String comment) {
         int more = bytes(comment) - bytes(sequence.comment());
         if (commentBytes + more > limits().commentBytes()) {
             return false;
@@ -220,7 +220,7 @@ public final class SequenceTable {
     }
 
     /** Sets the owner and grants; false if the grants would exceed the group's limit. */
-    boolean access(Sequence sequence, Access access) {
+    public boolean access(Sequence sequence, Access access) {
         long more = (long) access.grants().size() - sequence.access().grants().size();
         if (more > 0 && grantCount + reservedGrants + more > limits().grants()) {
             return false;
@@ -234,13 +234,13 @@ public final class SequenceTable {
      * Reserves capacity for this many more grants, replacing any earlier reservation; 0 releases
      * it. Returns false if they would exceed the group's limit.
      */
-    boolean reserveGrants(long more) {
+    public boolean reserveGrants(long more) {
         reservedGrants = more;
         return grantCount + more <= limits().grants();
     }
 
     /** As {@link #unavailable}, for draws, which continue during a GRANT or REVOKE. */
-    @Nullable Answer unavailableToDraw(SequenceName name) {
+    public @Nullable Answer unavailableToDraw(SequenceName name) {
         if (!serves(Slots.of(name.schema(), name.name()))) {
             return Answers.MOVED;
         }
@@ -248,12 +248,12 @@ public final class SequenceTable {
     }
 
     /** As {@link #unavailable}, for a driver's blocks. */
-    @Nullable Answer unavailableToReserve(SequenceName name) {
+    public @Nullable Answer unavailableToReserve(SequenceName name) {
         return locks.stopReservations() ? unavailable(name) : unavailableToDraw(name);
     }
 
     /** MOVED if another group owns the name, BUSY if it is locked, and otherwise null. */
-    @Nullable Answer unavailable(SequenceName name) {
+    public @Nullable Answer unavailable(SequenceName name) {
         if (!owned.get(Slots.of(name.schema(), name.name()))) {
             return Answers.MOVED;
         }
@@ -283,20 +283,20 @@ public final class SequenceTable {
         return Answers.DONE;
     }
 
-    void own(int firstSlot, int lastSlot) {
+    public void own(int firstSlot, int lastSlot) {
         owned.set(firstSlot, lastSlot + 1);
         ownedRuns = SlotRuns.of(owned, group);
     }
 
     /** Gives up slots that have no sequences left. */
-    void disown(int firstSlot, int lastSlot) {
+    public void disown(int firstSlot, int lastSlot) {
         owned.clear(firstSlot, lastSlot + 1);
         Arrays.fill(counters, firstSlot, lastSlot + 1, 0);
         ownedRuns = SlotRuns.of(owned, group);
     }
 
     /** Adds a new sequence; false if its id or name was already present. */
-    boolean put(Sequence sequence) {
+    public boolean put(Sequence sequence) {
         memory.add(sequence);
         damage.listed(sequence);
         commentBytes += bytes(sequence.comment());
@@ -307,7 +307,7 @@ public final class SequenceTable {
     }
 
     /** As {@link #owns}, for a draw or a settle, which it counts. */
-    boolean serves(int slot) {
+    public boolean serves(int slot) {
         callsBySlot[slot]++;
         return owned.get(slot);
     }
@@ -317,7 +317,7 @@ public final class SequenceTable {
         return callsBySlot[slot];
     }
 
-    boolean owns(int slot) {
+    public boolean owns(int slot) {
         return owned.get(slot);
     }
 
@@ -331,7 +331,7 @@ public final class SequenceTable {
         return counters[slot];
     }
 
-    void setCounter(int slot, long counter) {
+    public void setCounter(int slot, long counter) {
         counters[slot] = counter;
     }
 
@@ -340,7 +340,7 @@ public final class SequenceTable {
         return adoptedAtEntry;
     }
 
-    void setAdoptedAtEntry(long entry) {
+    public void setAdoptedAtEntry(long entry) {
         adoptedAtEntry = entry;
     }
 
@@ -382,7 +382,7 @@ public final class SequenceTable {
     }
 
     /** All sequences by id, valid until the next change. */
-    Iterable<Sequence> look() {
+    public Iterable<Sequence> look() {
         return byId.look();
     }
 
@@ -392,7 +392,7 @@ public final class SequenceTable {
     }
 
     /** The sequences in the matching schemas, by id. The caller may change them. */
-    List<Sequence> inSchemas(Predicate<String> schemas) {
+    public List<Sequence> inSchemas(Predicate<String> schemas) {
         List<Sequence> found = new ArrayList<>();
         for (Sequence sequence : byId.look()) {
             if (schemas.test(sequence.name().schema())) {
@@ -403,12 +403,12 @@ public final class SequenceTable {
         return found;
     }
 
-    int group() {
+    public int group() {
         return group;
     }
 
     /** How many grants there are on all sequences. */
-    long grantCount() {
+    public long grantCount() {
         return grantCount;
     }
 
@@ -438,7 +438,7 @@ public final class SequenceTable {
     }
 
     /** Bytes of UTF-8 of all comments. */
-    long commentBytes() {
+    public long commentBytes() {
         return commentBytes;
     }
 
@@ -462,7 +462,7 @@ public final class SequenceTable {
     }
 
     /** The hour in which draws are counted, -1 if they are not. */
-    int hour() {
+    public int hour() {
         return hour;
     }
 
@@ -477,7 +477,7 @@ public final class SequenceTable {
     }
 
     /** Releases the memory that the accounts count, if there are any. */
-    void close(@Nullable Accounts accounts) {
+    public void close(@Nullable Accounts accounts) {
         if (accounts != null) {
             accounts.close(accountBook);
         }
@@ -532,11 +532,11 @@ public final class SequenceTable {
         return databases;
     }
 
-    Locks locks() {
+    public Locks locks() {
         return locks;
     }
 
-    static int bytes(@Nullable String comment) {
+    public static int bytes(@Nullable String comment) {
         return comment == null ? 0 : comment.getBytes(StandardCharsets.UTF_8).length;
     }
 

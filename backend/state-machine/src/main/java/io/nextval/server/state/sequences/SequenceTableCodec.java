@@ -1,8 +1,8 @@
 package io.nextval.server.state.sequences;
 
-import io.nextval.server.command.CommandLimits;
 import io.nextval.server.command.DefinitionCodec;
-import io.nextval.server.command.Privileges;
+import io.nextval.server.command.value.CommandLimits;
+import io.nextval.server.command.value.Privileges;
 import io.nextval.server.state.access.GrantsCodec;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.accounts.AccountsCodec;
@@ -219,7 +219,7 @@ public final class SequenceTableCodec {
      * @param newName replaces its name, and so its id; null to keep both
      * @param histories maps the number of its key history to one of this group
      */
-    static Sequence readTransferred(
+    public static Sequence readTransferred(
             ByteReader in,
             SequenceTable table,
             @Nullable SequenceName newName,

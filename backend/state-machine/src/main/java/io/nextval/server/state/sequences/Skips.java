@@ -14,7 +14,7 @@ import java.util.Objects;
  * Records in a sequence's accounts that it is moved past some numbers. Stateless; the applying
  * thread only.
  */
-final class Skips {
+public final class Skips {
     private Skips() {}
 
     /** The range that a move to this position skips; null if there is none to record. */
@@ -37,7 +37,7 @@ final class Skips {
     }
 
     /** Records the range, even if it exceeds a limit. */
-    static void put(
+    public static void put(
             SequenceTable table, Sequence sequence, long value, boolean called, String reason) {
         Account range = range(table, sequence, value, called, reason);
         if (range != null) {
@@ -46,7 +46,7 @@ final class Skips {
     }
 
     /** Records the range, or returns the refusal if it would exceed a limit or quota. */
-    static @Nullable Answer record(
+    public static @Nullable Answer record(
             SequenceTable table, Sequence sequence, long value, boolean called, String reason) {
         Account range = range(table, sequence, value, called, reason);
         if (range == null) {
@@ -62,7 +62,7 @@ final class Skips {
     /**
      * As {@link #record}; but before the first account, setval and RESTART only choose the start.
      */
-    static @Nullable Answer recordIfBegun(
+    public static @Nullable Answer recordIfBegun(
             SequenceTable table, Sequence sequence, long value, boolean called, String reason) {
         Accounts accounts = sequence.accounts();
         return accounts == null || accounts.last() == null

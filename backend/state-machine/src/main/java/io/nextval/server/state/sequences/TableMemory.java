@@ -21,7 +21,7 @@ public final class TableMemory {
         this.table = table;
     }
 
-    MemoryBudget budget() {
+    public MemoryBudget budget() {
         return budget;
     }
 
@@ -44,12 +44,12 @@ public final class TableMemory {
     }
 
     /** Adds to the size of the counters; {@code more} may be negative. */
-    void countCounters(long more) {
+    public void countCounters(long more) {
         counterBytes += more;
     }
 
     /** Whether the data may grow by this many bytes. It may always stay the same or shrink. */
-    boolean hasRoom(long more) {
+    public boolean hasRoom(long more) {
         return more <= 0 || dataBytes() + more <= budget.dataBytes();
     }
 
@@ -59,15 +59,15 @@ public final class TableMemory {
     }
 
     /** The part of the cluster's budget that no group uses; negative if it is exceeded. */
-    long freeBytes() {
+    public long freeBytes() {
         return budget.ceilingBytes() - dataBytes();
     }
 
-    boolean isWithinBudget() {
+    public boolean isWithinBudget() {
         return dataBytes() <= budget.dataBytes();
     }
 
-    long dataBytes() {
+    public long dataBytes() {
         return sequenceBytes
                 + commentBytes
                 + counterBytes

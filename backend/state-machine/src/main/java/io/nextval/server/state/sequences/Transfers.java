@@ -1,9 +1,9 @@
 package io.nextval.server.state.sequences;
 
 import io.nextval.server.command.ChunkCommand;
-import io.nextval.server.command.Task;
 import io.nextval.server.command.TaskCodec;
-import io.nextval.server.command.TransferSize;
+import io.nextval.server.command.value.Task;
+import io.nextval.server.command.value.TransferSize;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
 
@@ -32,27 +32,27 @@ public final class Transfers {
     private @Nullable Incoming incoming;
 
     /** The copy that a target receives. */
-    static final class Incoming {
-        long attempt;
-        TransferSize size = TransferSize.NONE;
-        long reservedBytes;
-        boolean complete;
-        final List<byte[]> chunks = new ArrayList<>();
+    public static final class Incoming {
+        public long attempt;
+        public TransferSize size = TransferSize.NONE;
+        public long reservedBytes;
+        public boolean complete;
+        public final List<byte[]> chunks = new ArrayList<>();
 
-        int checksum() {
+        public int checksum() {
             CRC32C crc = new CRC32C();
             chunks.forEach(crc::update);
             return (int) crc.getValue();
         }
 
-        ByteBuffer joined() {
+        public ByteBuffer joined() {
             ByteBuffer all = ByteBuffer.allocate(chunks.stream().mapToInt(c -> c.length).sum());
             chunks.forEach(all::put);
             return all.flip();
         }
 
         /** Joins the chunks, and releases them. */
-        ByteBuffer take() {
+        public ByteBuffer take() {
             ByteBuffer all = joined();
             chunks.clear();
             return all;
@@ -86,11 +86,11 @@ public final class Transfers {
         balance = 0;
     }
 
-    void count(long task, int sign) {
+    public void count(long task, int sign) {
         balance += sign * weight(task);
     }
 
-    static long weight(long task) {
+    public static long weight(long task) {
         long mixed = task * 0x9E37_79B9_7F4A_7C15L;
         return (mixed ^ (mixed >>> 31)) * 0xBF58_476D_1CE4_E5B9L;
     }
@@ -105,20 +105,20 @@ public final class Transfers {
         return incoming != null && incoming.complete;
     }
 
-    @Nullable Incoming incoming() {
+    public @Nullable Incoming incoming() {
         return incoming;
     }
 
-    TransferSize incomingSize() {
+    public TransferSize incomingSize() {
         return incoming == null ? TransferSize.NONE : incoming.size;
     }
 
-    long reservedBytes() {
+    public long reservedBytes() {
         return incoming == null ? 0 : incoming.reservedBytes;
     }
 
     /** Sets the transfer, and with it the frozen slots and the reserved capacity. */
-    void set(Task.@Nullable Transfer transfer, @Nullable Incoming copy) {
+    public void set(Task.@Nullable Transfer transfer, @Nullable Incoming copy) {
         current = transfer;
         incoming = copy;
         if (transfer instanceof Task.MoveSlots move && move.from() == table.group()) {

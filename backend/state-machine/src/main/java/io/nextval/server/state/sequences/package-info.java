@@ -1,10 +1,9 @@
 /**
- * The sequences of a group: positions, definitions, CACHE leases and locks.
+ * The table of a group's sequences: their positions, definitions, counters, CACHE leases and locks,
+ * with the invariants and the snapshot format of each. {@link SequenceTable} owns all of it.
  *
- * <p>{@link SequenceCommands} applies commands on one sequence, {@link DatabaseCommands} those of
- * applications that share a sequence between databases, and {@link TaskSteps} the group's part of a
- * cross-group transaction. An answer is a range of numbers, an error in PostgreSQL's wording, or a
- * status that the slot has moved or is locked.
+ * <p>The package {@code commands} changes the table, {@code tasks} applies the group's part of a
+ * cross-group transaction, and {@code reads} queries the table. This package uses none of them.
  *
  * <p>A number must never be issued twice. Drivers issue leased blocks on their own, so a change to
  * a sequence is acknowledged only after all earlier leases have expired, even if the sequence was

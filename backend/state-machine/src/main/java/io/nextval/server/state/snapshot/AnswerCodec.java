@@ -1,6 +1,6 @@
 package io.nextval.server.state.snapshot;
 
-import io.nextval.server.command.CommandLimits;
+import io.nextval.server.command.value.CommandLimits;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Answers;
 import io.nextval.server.state.value.BrokenStateException;

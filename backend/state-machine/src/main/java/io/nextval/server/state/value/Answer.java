@@ -1,6 +1,6 @@
 package io.nextval.server.state.value;
 
-import io.nextval.server.command.Finding;
+import io.nextval.server.command.value.Finding;
 import io.nextval.sql.error.SqlState;
 import io.nextval.wire.Wrap;
 

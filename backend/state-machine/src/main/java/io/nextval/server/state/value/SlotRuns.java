@@ -1,6 +1,6 @@
 package io.nextval.server.state.value;
 
-import io.nextval.server.command.Task;
+import io.nextval.server.command.value.Task;
 import io.nextval.wire.SlotRun;
 
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.nextval.server.state.view;
 
-import io.nextval.server.command.CommandLimits;
-import io.nextval.server.command.GrantChange;
+import io.nextval.server.command.value.CommandLimits;
+import io.nextval.server.command.value.GrantChange;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.nextval.server.state.view;
 
-import io.nextval.server.command.Summary;
+import io.nextval.server.command.value.Summary;
 import io.nextval.sql.model.Days;
 
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.nextval.server.state.view;
 
-import io.nextval.server.command.CounterChoice;
+import io.nextval.server.command.value.CounterChoice;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.SequenceName;
 

@@ -1,6 +1,6 @@
 package io.nextval.server.state.view;
 
-import io.nextval.server.command.NodeRecord;
+import io.nextval.server.command.value.NodeRecord;
 
 /**
  * A node of the cluster, as the catalog knows it.

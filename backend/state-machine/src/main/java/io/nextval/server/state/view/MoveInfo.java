@@ -1,6 +1,6 @@
 package io.nextval.server.state.view;
 
-import io.nextval.server.command.Task;
+import io.nextval.server.command.value.Task;
 
 /**
  * A slot move that the catalog has decided. Immutable.

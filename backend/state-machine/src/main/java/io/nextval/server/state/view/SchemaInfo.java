@@ -23,7 +23,7 @@ public record SchemaInfo(String name, long id, long owner, List<Grant> grants) {
     /**
      * Whether the user, assumed not to be a superuser, has at least one of the privileges.
      *
-     * @param anyOf bits of {@link io.nextval.server.command.Privileges}
+     * @param anyOf bits of {@link io.nextval.server.command.value.Privileges}
      */
     public boolean allows(long userId, int anyOf) {
         return Access.allows(owner, grants, userId, anyOf);

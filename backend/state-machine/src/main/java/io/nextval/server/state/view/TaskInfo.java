@@ -1,7 +1,7 @@
 package io.nextval.server.state.view;
 
-import io.nextval.server.command.SchemaRef;
-import io.nextval.server.command.Task;
+import io.nextval.server.command.value.SchemaRef;
+import io.nextval.server.command.value.Task;
 
 import java.util.List;
 

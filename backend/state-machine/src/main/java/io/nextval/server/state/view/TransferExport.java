@@ -1,6 +1,6 @@
 package io.nextval.server.state.view;
 
-import io.nextval.server.command.TransferSize;
+import io.nextval.server.command.value.TransferSize;
 
 /**
  * Frozen slots, or a frozen sequence, as they were at one log entry. Used once, by any one thread.

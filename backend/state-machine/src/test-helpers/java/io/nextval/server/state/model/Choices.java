@@ -1,7 +1,7 @@
 package io.nextval.server.state.model;
 
 import io.nextval.rules.Per;
-import io.nextval.server.command.CounterChoice;
+import io.nextval.server.command.value.CounterChoice;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.model.DataType;
 import io.nextval.sql.model.Days;

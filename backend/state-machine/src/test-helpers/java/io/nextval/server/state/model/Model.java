@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nextval.server.command.AccountBatch;
-import io.nextval.server.command.AccountEntry;
 import io.nextval.server.command.AddKeysCommand;
 import io.nextval.server.command.AdvanceCommand;
 import io.nextval.server.command.AdvanceCountersCommand;
@@ -13,7 +11,6 @@ import io.nextval.server.command.AlterCountersCommand;
 import io.nextval.server.command.AlterSequenceCommand;
 import io.nextval.server.command.AsUserCommand;
 import io.nextval.server.command.Command;
-import io.nextval.server.command.CounterChoice;
 import io.nextval.server.command.CounterKeyCommand;
 import io.nextval.server.command.CreateSequenceCommand;
 import io.nextval.server.command.DropSequenceCommand;
@@ -26,6 +23,9 @@ import io.nextval.server.command.NumberForCommand;
 import io.nextval.server.command.OnCounterCommand;
 import io.nextval.server.command.RestoreAccountsCommand;
 import io.nextval.server.command.SetValueCommand;
+import io.nextval.server.command.value.AccountBatch;
+import io.nextval.server.command.value.AccountEntry;
+import io.nextval.server.command.value.CounterChoice;
 import io.nextval.server.state.model.ModelSequence.CounterId;
 import io.nextval.server.state.model.ModelSequence.KeptKey;
 import io.nextval.server.state.model.ModelSequence.Track;

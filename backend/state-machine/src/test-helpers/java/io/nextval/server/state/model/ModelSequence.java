@@ -2,7 +2,7 @@ package io.nextval.server.state.model;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nextval.server.command.CounterChoice;
+import io.nextval.server.command.value.CounterChoice;
 import io.nextval.server.state.view.Account;
 import io.nextval.sql.model.Days;
 import io.nextval.sql.model.Numbering;

@@ -2,7 +2,7 @@ package io.nextval.server.state.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.command.CounterChoice;
+import io.nextval.server.command.value.CounterChoice;
 import io.nextval.server.state.model.ModelSequence.CounterId;
 import io.nextval.server.state.model.ModelSequence.KeptKey;
 import io.nextval.server.state.view.Account;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nextval.server.command.AccountEntry;
-import io.nextval.server.command.Summary;
+import io.nextval.server.command.value.AccountEntry;
+import io.nextval.server.command.value.Summary;
 import io.nextval.server.state.model.ModelSequence.CounterId;
 import io.nextval.server.state.model.ModelSequence.KeptKey;
 import io.nextval.server.state.model.ModelSequence.Track;

@@ -3,7 +3,7 @@ package io.nextval.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.client.ClientLimits;
-import io.nextval.server.command.CommandLimits;
+import io.nextval.server.command.value.CommandLimits;
 import io.nextval.server.state.value.StateLimits;
 import io.nextval.sql.error.SqlLimits;
 import io.nextval.testkit.SourceTree;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nextval.server.command.Command;
-import io.nextval.server.command.CommandLimits;
 import io.nextval.server.command.RegisterClientCommand;
 import io.nextval.server.command.ReserveCommand;
+import io.nextval.server.command.value.CommandLimits;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Slots;

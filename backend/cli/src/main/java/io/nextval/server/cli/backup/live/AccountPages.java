@@ -2,9 +2,9 @@ package io.nextval.server.cli.backup.live;
 
 import io.nextval.server.cli.backup.records.RecordBatches;
 import io.nextval.server.cli.backup.records.RecordSink;
-import io.nextval.server.command.AccountEntry;
-import io.nextval.server.command.CounterChoice;
-import io.nextval.server.command.Summary;
+import io.nextval.server.command.value.AccountEntry;
+import io.nextval.server.command.value.CounterChoice;
+import io.nextval.server.command.value.Summary;
 import io.nextval.server.state.value.Grid;
 import io.nextval.sql.error.SqlState;
 import io.nextval.sql.model.Days;

@@ -1,8 +1,8 @@
 package io.nextval.server.cli.backup.live;
 
 import io.nextval.server.cli.backup.position.CounterSettings;
-import io.nextval.server.command.AccountBatch;
-import io.nextval.server.command.AccountEntry;
+import io.nextval.server.command.value.AccountBatch;
+import io.nextval.server.command.value.AccountEntry;
 import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.statement.AdvanceCounters;
 import io.nextval.sql.statement.ShowCounters;

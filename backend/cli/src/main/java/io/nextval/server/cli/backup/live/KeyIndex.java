@@ -1,7 +1,7 @@
 package io.nextval.server.cli.backup.live;
 
 import io.nextval.server.cli.backup.records.PackedKey;
-import io.nextval.server.command.PackedKeys;
+import io.nextval.server.command.value.PackedKeys;
 import io.nextval.server.state.value.CounterKeys;
 import io.nextval.server.state.value.KeyId;
 import io.nextval.sql.model.Numbering;

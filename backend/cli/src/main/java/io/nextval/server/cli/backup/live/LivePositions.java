@@ -2,7 +2,7 @@ package io.nextval.server.cli.backup.live;
 
 import io.nextval.server.cli.backup.position.CounterPositions;
 import io.nextval.server.cli.backup.position.CounterSettings;
-import io.nextval.server.command.CounterChoice;
+import io.nextval.server.command.value.CounterChoice;
 import io.nextval.sql.Parser;
 import io.nextval.sql.error.SqlException;
 import io.nextval.sql.model.QualifiedName;

@@ -4,7 +4,7 @@ import io.nextval.server.cli.backup.position.CounterSettings;
 import io.nextval.server.cli.backup.records.RecordBatches;
 import io.nextval.server.cli.backup.records.RecordSink;
 import io.nextval.server.command.AdvanceCountersCommand;
-import io.nextval.server.command.CounterChoice;
+import io.nextval.server.command.value.CounterChoice;
 import io.nextval.sql.model.Days;
 import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.model.SequenceDefinition;

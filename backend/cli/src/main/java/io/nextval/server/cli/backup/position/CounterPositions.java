@@ -1,6 +1,6 @@
 package io.nextval.server.cli.backup.position;
 
-import io.nextval.server.command.CounterChoice;
+import io.nextval.server.command.value.CounterChoice;
 import io.nextval.server.state.value.Positions;
 import io.nextval.sql.model.Days;
 import io.nextval.sql.model.Numbering;

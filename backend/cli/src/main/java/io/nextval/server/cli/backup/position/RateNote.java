@@ -1,6 +1,6 @@
 package io.nextval.server.cli.backup.position;
 
-import io.nextval.server.command.CommandLimits;
+import io.nextval.server.command.value.CommandLimits;
 
 import org.jspecify.annotations.Nullable;
 

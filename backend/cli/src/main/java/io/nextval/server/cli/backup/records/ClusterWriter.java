@@ -1,8 +1,8 @@
 package io.nextval.server.cli.backup.records;
 
-import io.nextval.server.command.AccountBatch;
-import io.nextval.server.command.AccountEntry;
-import io.nextval.server.command.CounterChoice;
+import io.nextval.server.command.value.AccountBatch;
+import io.nextval.server.command.value.AccountEntry;
+import io.nextval.server.command.value.CounterChoice;
 import io.nextval.sql.error.SqlState;
 import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.statement.Statement;

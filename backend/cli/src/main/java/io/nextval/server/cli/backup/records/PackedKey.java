@@ -1,6 +1,6 @@
 package io.nextval.server.cli.backup.records;
 
-import io.nextval.server.command.PackedKeys;
+import io.nextval.server.command.value.PackedKeys;
 import io.nextval.server.state.value.CounterKeys;
 import io.nextval.server.state.value.KeyId;
 

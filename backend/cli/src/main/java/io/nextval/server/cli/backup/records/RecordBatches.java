@@ -1,10 +1,10 @@
 package io.nextval.server.cli.backup.records;
 
-import io.nextval.server.command.AccountBatch;
-import io.nextval.server.command.AccountEntry;
-import io.nextval.server.command.CommandLimits;
-import io.nextval.server.command.CounterChoice;
-import io.nextval.server.command.PackedKeys;
+import io.nextval.server.command.value.AccountBatch;
+import io.nextval.server.command.value.AccountEntry;
+import io.nextval.server.command.value.CommandLimits;
+import io.nextval.server.command.value.CounterChoice;
+import io.nextval.server.command.value.PackedKeys;
 import io.nextval.sql.error.SqlLimits;
 import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.statement.AddAccounts;

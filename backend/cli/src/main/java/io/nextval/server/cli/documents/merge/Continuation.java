@@ -2,7 +2,7 @@ package io.nextval.server.cli.documents.merge;
 
 import io.nextval.server.cli.backup.position.CounterPositions;
 import io.nextval.server.cli.documents.Document;
-import io.nextval.server.command.CounterChoice;
+import io.nextval.server.command.value.CounterChoice;
 import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.sql.statement.AdvanceCounters.Position;
 

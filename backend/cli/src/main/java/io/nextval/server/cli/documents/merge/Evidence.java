@@ -5,7 +5,7 @@ import io.nextval.server.cli.backup.position.PositionRule;
 import io.nextval.server.cli.documents.Document;
 import io.nextval.server.cli.documents.Doubt;
 import io.nextval.server.cli.documents.cells.Cells;
-import io.nextval.server.command.CounterChoice;
+import io.nextval.server.command.value.CounterChoice;
 import io.nextval.server.instruments.LogText;
 import io.nextval.server.monitoring.report.Periods;
 import io.nextval.server.monitoring.report.ReportedAccount;

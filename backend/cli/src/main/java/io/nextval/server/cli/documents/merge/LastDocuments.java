@@ -1,7 +1,7 @@
 package io.nextval.server.cli.documents.merge;
 
 import io.nextval.server.cli.documents.Document;
-import io.nextval.server.command.CounterChoice;
+import io.nextval.server.command.value.CounterChoice;
 import io.nextval.server.instruments.LogText;
 import io.nextval.sql.model.Days;
 

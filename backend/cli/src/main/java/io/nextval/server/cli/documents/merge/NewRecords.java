@@ -4,8 +4,8 @@ import io.nextval.server.cli.backup.records.PackedKey;
 import io.nextval.server.cli.backup.records.RecordBatches;
 import io.nextval.server.cli.backup.records.RecordSink;
 import io.nextval.server.cli.backup.records.RecordSpool;
-import io.nextval.server.command.AccountEntry;
-import io.nextval.server.command.CounterChoice;
+import io.nextval.server.command.value.AccountEntry;
+import io.nextval.server.command.value.CounterChoice;
 import io.nextval.sql.model.QualifiedName;
 
 import java.io.Closeable;

@@ -2,7 +2,7 @@ package io.nextval.server.cli.documents.ranges;
 
 import io.nextval.rules.SummaryHash;
 import io.nextval.server.cli.documents.Document;
-import io.nextval.server.command.Summary;
+import io.nextval.server.command.value.Summary;
 import io.nextval.sql.model.CodeReading;
 import io.nextval.sql.model.Days;
 import io.nextval.sql.model.Numbering;

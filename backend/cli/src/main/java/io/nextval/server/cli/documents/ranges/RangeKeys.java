@@ -4,7 +4,7 @@ import io.nextval.numbering.RowKey;
 import io.nextval.rules.SummaryHash;
 import io.nextval.server.cli.documents.Document;
 import io.nextval.server.cli.documents.KnownNames;
-import io.nextval.server.command.Summary;
+import io.nextval.server.command.value.Summary;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

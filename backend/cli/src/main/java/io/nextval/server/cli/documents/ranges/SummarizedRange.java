@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.nextval.server.cli.documents.Document;
 import io.nextval.server.cli.documents.KnownNames;
-import io.nextval.server.command.Summary;
+import io.nextval.server.command.value.Summary;
 import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.sql.model.Days;
 import io.nextval.sql.model.Numbering;

@@ -8,7 +8,7 @@ import io.nextval.server.cli.documents.cells.BadCell;
 import io.nextval.server.cli.documents.cells.Dates;
 import io.nextval.server.cli.documents.cells.Padding;
 import io.nextval.server.cli.documents.cells.Spelling;
-import io.nextval.server.command.CommandLimits;
+import io.nextval.server.command.value.CommandLimits;
 import io.nextval.server.instruments.LogText;
 import io.nextval.server.state.view.Account;
 import io.nextval.sql.model.CodeReading;

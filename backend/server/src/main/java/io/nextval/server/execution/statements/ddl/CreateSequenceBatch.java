@@ -1,13 +1,13 @@
 package io.nextval.server.execution.statements.ddl;
 
 import io.nextval.server.command.BeginTaskCommand;
-import io.nextval.server.command.CommandFormatException;
-import io.nextval.server.command.CommandLimits;
 import io.nextval.server.command.CreateSequenceCommand;
-import io.nextval.server.command.NewSequence;
-import io.nextval.server.command.Target;
-import io.nextval.server.command.Task;
 import io.nextval.server.command.TaskCodec;
+import io.nextval.server.command.value.CommandFormatException;
+import io.nextval.server.command.value.CommandLimits;
+import io.nextval.server.command.value.NewSequence;
+import io.nextval.server.command.value.Target;
+import io.nextval.server.command.value.Task;
 import io.nextval.server.endpoint.binary.ClientInfo;
 import io.nextval.server.endpoint.binary.Replies;
 import io.nextval.server.execution.context.PlanningContext;

@@ -1,13 +1,13 @@
 package io.nextval.server.execution.statements.ddl;
 
 import io.nextval.server.command.BeginTaskCommand;
-import io.nextval.server.command.GrantChange;
 import io.nextval.server.command.GrantOnSchemaCommand;
 import io.nextval.server.command.GrantOnSchemasCommand;
 import io.nextval.server.command.GrantOnSequenceCommand;
-import io.nextval.server.command.Privileges;
-import io.nextval.server.command.Target;
-import io.nextval.server.command.Task;
+import io.nextval.server.command.value.GrantChange;
+import io.nextval.server.command.value.Privileges;
+import io.nextval.server.command.value.Target;
+import io.nextval.server.command.value.Task;
 import io.nextval.server.execution.context.PlanningContext;
 import io.nextval.server.execution.context.Schemas;
 import io.nextval.server.execution.statements.reply.AnswerMessages;

@@ -1,7 +1,7 @@
 package io.nextval.server.execution.statements.ddl;
 
 import io.nextval.server.cluster.MemoryReport;
-import io.nextval.server.command.Task;
+import io.nextval.server.command.value.Task;
 import io.nextval.server.config.HeapPlan;
 import io.nextval.server.state.SlotPlan;
 import io.nextval.server.state.value.Answer;

@@ -2,8 +2,8 @@ package io.nextval.server.execution.statements.select;
 
 import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.command.Command;
-import io.nextval.server.command.CommandFormatException;
 import io.nextval.server.command.NumberForCommand;
+import io.nextval.server.command.value.CommandFormatException;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.endpoint.binary.ClientInfo;
 import io.nextval.server.execution.context.Actors;

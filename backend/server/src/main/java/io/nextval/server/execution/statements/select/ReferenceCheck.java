@@ -3,7 +3,7 @@ package io.nextval.server.execution.statements.select;
 import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.cluster.reads.GroupReads;
 import io.nextval.server.cluster.reads.NameLookup;
-import io.nextval.server.command.Privileges;
+import io.nextval.server.command.value.Privileges;
 import io.nextval.server.execution.context.PlanningContext;
 import io.nextval.server.execution.context.Schemas;
 import io.nextval.server.execution.errors.FailureFrames;

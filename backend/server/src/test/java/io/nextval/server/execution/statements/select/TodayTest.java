@@ -7,11 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.cluster.clock.ClusterClock;
 import io.nextval.server.command.Command;
-import io.nextval.server.command.CounterChoice;
 import io.nextval.server.command.CounterKeyCommand;
 import io.nextval.server.command.NextByNameCommand;
 import io.nextval.server.command.NumberForCommand;
 import io.nextval.server.command.OnCounterCommand;
+import io.nextval.server.command.value.CounterChoice;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.Requests;
 import io.nextval.server.state.value.Answer;

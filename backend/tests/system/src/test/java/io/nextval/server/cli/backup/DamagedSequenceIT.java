@@ -5,11 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.nextval.jdbc.SqlErrorDetail;
 import io.nextval.server.command.AlterSequenceCommand;
-import io.nextval.server.command.CounterChoice;
 import io.nextval.server.command.CounterKeyCommand;
-import io.nextval.server.command.NodeRecord;
 import io.nextval.server.command.NumberForCommand;
 import io.nextval.server.command.RecordNodeCommand;
+import io.nextval.server.command.value.CounterChoice;
+import io.nextval.server.command.value.NodeRecord;
 import io.nextval.server.state.model.History;
 import io.nextval.server.state.model.ModelCluster;
 import io.nextval.sql.model.Days;

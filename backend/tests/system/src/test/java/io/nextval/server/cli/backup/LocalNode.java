@@ -3,8 +3,8 @@ package io.nextval.server.cli.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.cluster.directory.StoppedNode;
-import io.nextval.server.command.NodeRecord;
 import io.nextval.server.command.RecordNodeCommand;
+import io.nextval.server.command.value.NodeRecord;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;
 import io.nextval.server.consensus.raft.StoredGroup;

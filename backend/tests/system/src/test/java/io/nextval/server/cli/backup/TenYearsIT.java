@@ -5,8 +5,8 @@ import static io.nextval.server.state.Invoicing.DAY_MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.command.Command;
-import io.nextval.server.command.CounterChoice;
 import io.nextval.server.command.EndDocumentsCommand.Document;
+import io.nextval.server.command.value.CounterChoice;
 import io.nextval.server.config.HeapPlan;
 import io.nextval.server.consensus.storage.SnapshotPolicy;
 import io.nextval.server.state.GroupState;

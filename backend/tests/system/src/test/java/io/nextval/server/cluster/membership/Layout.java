@@ -1,6 +1,6 @@
 package io.nextval.server.cluster.membership;
 
-import io.nextval.server.command.NodeRecord;
+import io.nextval.server.command.value.NodeRecord;
 import io.nextval.server.consensus.peers.GroupPeers;
 import io.nextval.server.state.view.KnownNode;
 
