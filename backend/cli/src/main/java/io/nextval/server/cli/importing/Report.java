@@ -2,6 +2,7 @@ package io.nextval.server.cli.importing;
 
 import io.nextval.server.text.CsvText;
 import io.nextval.server.text.PlainText;
+import io.nextval.server.text.TextTable;
 
 import org.jspecify.annotations.Nullable;
 
@@ -80,36 +81,19 @@ public final class Report {
     }
 
     private void printTable(List<List<String>> rows) {
-        int[] widths = new int[TITLES.size()];
-        for (int i = 0; i < widths.length; i++) {
-            widths[i] = width(TITLES.get(i));
-            for (List<String> row : rows) {
-                widths[i] = Math.max(widths[i], width(row.get(i)));
-            }
+        TextTable table = new TextTable(TextTable.Style.PSQL);
+        for (int i = 0; i < TITLES.size(); i++) {
+            table.addColumn(TITLES.get(i), isNumber(i));
         }
-        out.println(line(TITLES, widths));
-        List<String> rule = new ArrayList<>();
-        for (int width : widths) {
-            rule.add("-".repeat(width + 2));
-        }
-        out.println(String.join("+", rule));
-        rows.forEach(row -> out.println(line(row, widths)));
+        rows.forEach(table::fit);
+        out.println(table.header());
+        out.println(table.rule());
+        rows.forEach(row -> out.println(table.line(row)));
         out.println();
     }
 
-    private static String line(List<String> cells, int[] widths) {
-        List<String> padded = new ArrayList<>();
-        for (int i = 0; i < widths.length; i++) {
-            String cell = cells.get(i);
-            String padding = " ".repeat(widths[i] - width(cell));
-            boolean number = i >= FIRST_NUMBER && i <= LAST_NUMBER;
-            padded.add(" " + (number ? padding + cell : cell + padding) + " ");
-        }
-        return String.join("|", padded).stripTrailing();
-    }
-
-    private static int width(String text) {
-        return text.codePointCount(0, text.length());
+    private static boolean isNumber(int column) {
+        return column >= FIRST_NUMBER && column <= LAST_NUMBER;
     }
 
     private static String summary(List<Outcome> outcomes) {
@@ -131,8 +115,7 @@ public final class Report {
     private static List<String> inert(List<String> row) {
         List<String> cells = new ArrayList<>();
         for (int i = 0; i < row.size(); i++) {
-            boolean number = i >= FIRST_NUMBER && i <= LAST_NUMBER;
-            cells.add(number ? row.get(i) : CsvText.inert(row.get(i)));
+            cells.add(isNumber(i) ? row.get(i) : CsvText.inert(row.get(i)));
         }
         return cells;
     }
@@ -151,9 +134,8 @@ public final class Report {
         for (List<String> row : rows) {
             List<String> members = new ArrayList<>();
             for (int i = 0; i < TITLES.size(); i++) {
-                boolean number = i >= FIRST_NUMBER && i <= LAST_NUMBER;
                 String cell = row.get(i);
-                String value = number ? (cell.isEmpty() ? "null" : cell) : quoted(cell);
+                String value = isNumber(i) ? (cell.isEmpty() ? "null" : cell) : quoted(cell);
                 members.add(quoted(TITLES.get(i).replace(' ', '_')) + ": " + value);
             }
             out.print(separator + "{" + String.join(", ", members) + "}");

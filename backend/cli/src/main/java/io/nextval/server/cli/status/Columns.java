@@ -1,14 +1,16 @@
 package io.nextval.server.cli.status;
 
+import io.nextval.server.text.TextTable;
+
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A text table with aligned columns. A row with fewer values than columns may end in a value of any
- * length. If the table is too wide, the least important columns are omitted.
+ * Fits a {@link TextTable} to the screen. A row with fewer values than columns may end in a value
+ * of any length. If the table is too wide, the least important columns are omitted.
  */
 final class Columns {
-    private static final int GAP = 2;
+    private static final int GAP = TextTable.Style.PLAIN.gap();
 
     private final List<Column> columns = new ArrayList<>();
     private final List<List<String>> rows = new ArrayList<>();
@@ -57,9 +59,16 @@ final class Columns {
             }
             shown.remove(least);
         }
+        TextTable table = new TextTable(TextTable.Style.PLAIN);
+        for (int i : shown) {
+            table.addColumn(columns.get(i).title, columns.get(i).right, width(i));
+        }
         List<String> lines = new ArrayList<>();
-        lines.add(line(columns.stream().map(Column::title).toList(), shown));
-        rows.forEach(row -> lines.add(line(row, shown)));
+        lines.add(table.header());
+        for (List<String> row : rows) {
+            lines.add(
+                    table.line(shown.stream().filter(i -> i < row.size()).map(row::get).toList()));
+        }
         return lines;
     }
 
@@ -72,27 +81,9 @@ final class Columns {
         int width = columns.get(column).title.length();
         for (List<String> row : rows) {
             if (column < row.size() - 1 || row.size() == columns.size()) {
-                width = Math.max(width, length(row.get(column)));
+                width = Math.max(width, TextTable.width(row.get(column)));
             }
         }
         return width;
-    }
-
-    private String line(List<String> values, List<Integer> shown) {
-        StringBuilder line = new StringBuilder();
-        for (int i : shown) {
-            if (i >= values.size()) {
-                break;
-            }
-            String value = values.get(i);
-            String padding = " ".repeat(Math.max(0, width(i) - length(value)));
-            line.append(line.isEmpty() ? "" : " ".repeat(GAP))
-                    .append(columns.get(i).right ? padding + value : value + padding);
-        }
-        return line.toString().stripTrailing();
-    }
-
-    static int length(String text) {
-        return text.codePointCount(0, text.length());
     }
 }

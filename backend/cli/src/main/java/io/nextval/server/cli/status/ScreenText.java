@@ -2,6 +2,7 @@ package io.nextval.server.cli.status;
 
 import io.nextval.server.cli.status.ClusterStatus.Problem;
 import io.nextval.server.cli.status.ClusterStatus.Tick;
+import io.nextval.server.text.TextTable;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -62,7 +63,7 @@ final class ScreenText {
         }
         List<String> head = new ArrayList<>(text.head());
         String last = head.isEmpty() ? "" : head.remove(head.size() - 1);
-        int gap = width - Columns.length(last) - Columns.length(clock);
+        int gap = width - TextTable.width(last) - TextTable.width(clock);
         head.add(last + " ".repeat(Math.max(1, gap)) + clock);
 
         int room = height - head.size() - problems.size() - 1;
@@ -129,7 +130,7 @@ final class ScreenText {
     /** Wraps a text at word boundaries, and indents the continuation lines. */
     private void wrap(String text, List<String> lines) {
         String rest = text;
-        while (Columns.length(rest) > width && width > WRAPPED_MIN) {
+        while (TextTable.width(rest) > width && width > WRAPPED_MIN) {
             int end = rest.lastIndexOf(' ', width);
             if (end <= 2) {
                 break;
@@ -143,7 +144,7 @@ final class ScreenText {
     }
 
     private String cut(String line) {
-        if (Columns.length(line) <= width) {
+        if (TextTable.width(line) <= width) {
             return line;
         }
         return line.substring(0, line.offsetByCodePoints(0, Math.max(0, width - 1))) + MORE;

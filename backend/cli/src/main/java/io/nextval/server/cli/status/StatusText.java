@@ -11,6 +11,7 @@ import io.nextval.server.cluster.MoveProgress;
 import io.nextval.server.clusterstatus.FaultTolerance;
 import io.nextval.server.clusterstatus.PlannerStatus;
 import io.nextval.server.clusterstatus.Problem.Kind;
+import io.nextval.server.text.TextTable;
 
 import org.jspecify.annotations.Nullable;
 
@@ -237,7 +238,7 @@ public final class StatusText {
             String whole = line + ", but " + action.obstacle();
             if (action.obstacle().isEmpty()) {
                 lines.add(line);
-            } else if (Columns.length(whole) <= width) {
+            } else if (TextTable.width(whole) <= width) {
                 lines.add(whole);
             } else {
                 lines.addAll(List.of(line + ",", "  but " + action.obstacle()));

@@ -2,6 +2,7 @@ package io.nextval.server.monitoring.report;
 
 import io.nextval.server.text.CsvText;
 import io.nextval.server.text.PlainText;
+import io.nextval.server.text.TextTable;
 
 import java.io.IOException;
 import java.io.Writer;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Writes a report. In each format, the texts of users stay text. */
 public enum ReportFormat {
@@ -65,33 +67,27 @@ public enum ReportFormat {
         for (ReportTable table : tables) {
             out.write("\n" + heading(table) + "\n");
             List<Column> columns = table.usedColumns();
+            TextTable layout = new TextTable(TextTable.Style.INDENTED);
+            for (Column column : columns) {
+                layout.addColumn(
+                        column.title(),
+                        column.isNumber(),
+                        Math.min(WIDTH_MAX, table.width(column)));
+            }
             if (table.size() > 0) {
-                out.write(textRow(table, columns, Column::title));
+                out.write(layout.header() + "\n");
             }
             for (List<String> row : table.rows()) {
-                out.write(
-                        textRow(
-                                table,
-                                columns,
-                                column -> PlainText.oneLine(ReportTable.cell(row, column))));
+                out.write(layout.line(cells(row, columns).map(PlainText::oneLine).toList()) + "\n");
             }
             if (!table.total().isEmpty()) {
-                out.write(
-                        textRow(table, columns, column -> ReportTable.cell(table.total(), column)));
+                out.write(layout.line(cells(table.total(), columns).toList()) + "\n");
             }
         }
     }
 
-    private static String textRow(
-            ReportTable table, List<Column> columns, Function<Column, String> cells) {
-        StringBuilder line = new StringBuilder();
-        for (Column column : columns) {
-            String cell = cells.apply(column);
-            int width = Math.max(column.title().length(), Math.min(WIDTH_MAX, table.width(column)));
-            String padding = " ".repeat(Math.max(0, width - ReportTable.width(cell)));
-            line.append("  ").append(column.isNumber() ? padding + cell : cell + padding);
-        }
-        return line.toString().stripTrailing() + "\n";
+    private static Stream<String> cells(List<String> row, List<Column> columns) {
+        return columns.stream().map(column -> ReportTable.cell(row, column));
     }
 
     private static String heading(ReportTable table) {

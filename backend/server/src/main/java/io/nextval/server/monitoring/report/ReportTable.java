@@ -1,5 +1,7 @@
 package io.nextval.server.monitoring.report;
 
+import io.nextval.server.text.TextTable;
+
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +45,7 @@ final class ReportTable {
         cells.forEach(
                 (column, text) -> {
                     if (!text.isEmpty()) {
-                        widths.merge(column, width(text), Math::max);
+                        widths.merge(column, TextTable.width(text), Math::max);
                     }
                 });
         return COLUMNS.stream().map(column -> cells.getOrDefault(column, "")).toList();
@@ -85,9 +87,5 @@ final class ReportTable {
     /** The width of a column's longest cell, in characters. */
     int width(Column column) {
         return widths.getOrDefault(column, 0);
-    }
-
-    static int width(String text) {
-        return text.codePointCount(0, text.length());
     }
 }

@@ -1,9 +1,12 @@
 package io.nextval.server.cli.console.result;
 
+import io.nextval.server.text.TextTable;
+
 import java.io.PrintWriter;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
+import java.util.List;
 
 /** Prints rows as psql does after {@code \x}: a block for each row, a line for each value. */
 final class ExpandedTable implements ResultPrinter {
@@ -19,8 +22,11 @@ final class ExpandedTable implements ResultPrinter {
         int columns = metaData.getColumnCount();
         int labels = 0;
         for (int i = 1; i <= columns; i++) {
-            labels = Math.max(labels, ResultTable.width(metaData.getColumnLabel(i)));
+            labels = Math.max(labels, TextTable.width(metaData.getColumnLabel(i)));
         }
+        TextTable table = new TextTable(TextTable.Style.EXPANDED);
+        table.addColumn("", false, labels);
+        table.addColumn("", false);
         long count = 0;
         String[] values = new String[columns];
         while (rows.next()) {
@@ -29,14 +35,11 @@ final class ExpandedTable implements ResultPrinter {
             for (int i = 0; i < columns; i++) {
                 String value = rows.getString(i + 1);
                 values[i] = value == null ? "" : value;
-                width = Math.max(width, ResultTable.width(values[i]));
+                width = Math.max(width, TextTable.width(values[i]));
             }
             out.println(header(count, labels, width));
             for (int i = 0; i < columns; i++) {
-                String label = metaData.getColumnLabel(i + 1);
-                String line =
-                        label + " ".repeat(labels - ResultTable.width(label)) + " | " + values[i];
-                out.println(line.stripTrailing());
+                out.println(table.line(List.of(metaData.getColumnLabel(i + 1), values[i])));
             }
         }
         if (count == 0) {

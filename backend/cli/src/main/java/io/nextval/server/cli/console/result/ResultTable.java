@@ -1,5 +1,7 @@
 package io.nextval.server.cli.console.result;
 
+import io.nextval.server.text.TextTable;
+
 import java.io.PrintWriter;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
@@ -25,13 +27,11 @@ final class ResultTable implements ResultPrinter {
     public void print(ResultSet rows) throws SQLException {
         ResultSetMetaData metaData = rows.getMetaData();
         int columns = metaData.getColumnCount();
-        List<String> labels = new ArrayList<>();
-        boolean[] numeric = new boolean[columns];
-        for (int i = 0; i < columns; i++) {
-            labels.add(metaData.getColumnLabel(i + 1));
-            numeric[i] = ResultPrinter.isNumeric(metaData.getColumnType(i + 1));
+        TextTable table = new TextTable(TextTable.Style.PSQL);
+        for (int i = 1; i <= columns; i++) {
+            table.addColumn(
+                    metaData.getColumnLabel(i), ResultPrinter.isNumeric(metaData.getColumnType(i)));
         }
-        int[] widths = new int[columns];
         List<List<String>> block = new ArrayList<>();
         long count = 0;
         boolean first = true;
@@ -44,62 +44,25 @@ final class ResultTable implements ResultPrinter {
             block.add(row);
             count++;
             if (block.size() == BLOCK_ROWS) {
-                printBlock(labels, numeric, widths, block, first);
+                printBlock(table, block, first);
                 out.flush();
                 block.clear();
                 first = false;
             }
         }
         if (first || !block.isEmpty()) {
-            printBlock(labels, numeric, widths, block, first);
+            printBlock(table, block, first);
         }
         out.println(count == 1 ? "(1 row)" : "(" + count + " rows)");
         out.println();
     }
 
-    private void printBlock(
-            List<String> labels,
-            boolean[] numeric,
-            int[] widths,
-            List<List<String>> rows,
-            boolean withHeader) {
-        for (int i = 0; i < widths.length; i++) {
-            widths[i] = Math.max(widths[i], width(labels.get(i)));
-            for (List<String> row : rows) {
-                widths[i] = Math.max(widths[i], width(row.get(i)));
-            }
-        }
+    private void printBlock(TextTable table, List<List<String>> rows, boolean withHeader) {
+        rows.forEach(table::fit);
         if (withHeader) {
-            printHeader(labels, widths);
+            out.println(table.centeredHeader());
+            out.println(table.rule());
         }
-        for (List<String> row : rows) {
-            StringBuilder line = new StringBuilder();
-            for (int i = 0; i < widths.length; i++) {
-                line.append(i == 0 ? " " : " | ");
-                String padding = " ".repeat(widths[i] - width(row.get(i)));
-                line.append(numeric[i] ? padding + row.get(i) : row.get(i) + padding);
-            }
-            out.println(line.toString().stripTrailing());
-        }
-    }
-
-    private void printHeader(List<String> labels, int[] widths) {
-        StringBuilder header = new StringBuilder();
-        StringBuilder rule = new StringBuilder();
-        for (int i = 0; i < widths.length; i++) {
-            int left = (widths[i] - width(labels.get(i))) / 2;
-            int right = widths[i] - width(labels.get(i)) - left;
-            header.append(i == 0 ? " " : " | ")
-                    .append(" ".repeat(left))
-                    .append(labels.get(i))
-                    .append(" ".repeat(right));
-            rule.append(i == 0 ? "" : "+").append("-".repeat(widths[i] + 2));
-        }
-        out.println(header.append(' '));
-        out.println(rule);
-    }
-
-    static int width(String text) {
-        return text.codePointCount(0, text.length());
+        rows.forEach(row -> out.println(table.line(row)));
     }
 }
