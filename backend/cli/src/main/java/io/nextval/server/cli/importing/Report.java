@@ -1,5 +1,6 @@
 package io.nextval.server.cli.importing;
 
+import io.nextval.server.text.CsvStyle;
 import io.nextval.server.text.CsvText;
 import io.nextval.server.text.PlainText;
 import io.nextval.server.text.TextTable;
@@ -58,8 +59,14 @@ public final class Report {
                 out.println(summary(outcomes));
             }
             case CSV, RAW_CSV -> {
-                out.println(csv(TITLES.stream().map(title -> title.replace(' ', '_')).toList()));
-                rows.forEach(row -> out.println(csv(format == Format.CSV ? inert(row) : row)));
+                out.println(
+                        CsvStyle.MINIMAL.line(
+                                TITLES.stream().map(title -> title.replace(' ', '_')).toList()));
+                rows.forEach(
+                        row ->
+                                out.println(
+                                        CsvStyle.MINIMAL.line(
+                                                format == Format.CSV ? inert(row) : row)));
             }
             case JSON -> printJson(rows);
         }
@@ -118,15 +125,6 @@ public final class Report {
             cells.add(isNumber(i) ? row.get(i) : CsvText.inert(row.get(i)));
         }
         return cells;
-    }
-
-    private static String csv(List<String> cells) {
-        List<String> fields = new ArrayList<>();
-        for (String cell : cells) {
-            boolean quotes = cell.matches("(?s).*[,\"\r\n].*");
-            fields.add(quotes ? '"' + cell.replace("\"", "\"\"") + '"' : cell);
-        }
-        return String.join(",", fields);
     }
 
     private void printJson(List<List<String>> rows) {

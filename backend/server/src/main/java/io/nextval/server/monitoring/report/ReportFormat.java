@@ -1,15 +1,16 @@
 package io.nextval.server.monitoring.report;
 
+import io.nextval.server.text.CsvStyle;
 import io.nextval.server.text.CsvText;
 import io.nextval.server.text.PlainText;
 import io.nextval.server.text.TextTable;
 
 import java.io.IOException;
 import java.io.Writer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Writes a report. In each format, the texts of users stay text. */
@@ -97,10 +98,7 @@ public enum ReportFormat {
     /** The text follows the tables, in the column {@code detail}. */
     private static void csv(ReportText text, List<ReportTable> tables, Writer out)
             throws IOException {
-        out.write(
-                Column.OF_CSV.stream()
-                        .map(Column::label)
-                        .collect(Collectors.joining(",", "record,", "\n")));
+        csvLine("record", Column::label, out);
         for (ReportTable table : tables) {
             for (List<String> row : table.rows()) {
                 csvRow(table.label(), column -> ReportTable.cell(row, column), out);
@@ -119,14 +117,20 @@ public enum ReportFormat {
 
     private static void csvRow(String label, Function<Column, String> cells, Writer out)
             throws IOException {
-        out.write(label);
-        for (Column column : Column.OF_CSV) {
-            String cell =
-                    column.isNumber() ? cells.apply(column) : CsvText.inert(cells.apply(column));
-            boolean quoted = cell.chars().anyMatch(c -> ",;\"\t\r\n".indexOf(c) >= 0);
-            out.write("," + (quoted ? '"' + cell.replace("\"", "\"\"") + '"' : cell));
-        }
-        out.write('\n');
+        csvLine(
+                label,
+                column ->
+                        column.isNumber()
+                                ? cells.apply(column)
+                                : CsvText.inert(cells.apply(column)),
+                out);
+    }
+
+    private static void csvLine(String label, Function<Column, String> cells, Writer out)
+            throws IOException {
+        List<String> fields = new ArrayList<>(List.of(label));
+        Column.OF_CSV.forEach(column -> fields.add(cells.apply(column)));
+        out.write(CsvStyle.SPREADSHEET.line(fields) + '\n');
     }
 
     private static void html(ReportText text, List<ReportTable> tables, Writer out)

@@ -1,11 +1,16 @@
 package io.nextval.server.cli.console.result;
 
+import io.nextval.server.text.CsvStyle;
 import io.nextval.server.text.CsvText;
+
+import org.jspecify.annotations.Nullable;
 
 import java.io.PrintWriter;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Prints rows as RFC 4180 specifies: a header, fields separated by commas, a field in double quotes
@@ -29,46 +34,23 @@ final class CsvRows implements ResultPrinter {
         ResultSetMetaData metaData = rows.getMetaData();
         int columns = metaData.getColumnCount();
         boolean[] numeric = new boolean[columns];
-        StringBuilder line = new StringBuilder();
+        List<@Nullable String> fields = new ArrayList<>(columns);
         for (int i = 1; i <= columns; i++) {
-            append(line, i, text(metaData.getColumnLabel(i)));
+            fields.add(text(metaData.getColumnLabel(i)));
             numeric[i - 1] = ResultPrinter.isNumeric(metaData.getColumnType(i));
         }
-        out.print(line.append('\n'));
+        out.print(CsvStyle.NULLABLE.line(fields) + '\n');
         while (rows.next()) {
-            line.setLength(0);
+            fields.clear();
             for (int i = 1; i <= columns; i++) {
                 String value = rows.getString(i);
-                if (value != null) {
-                    append(line, i, numeric[i - 1] ? value : text(value));
-                } else if (i > 1) {
-                    line.append(',');
-                }
+                fields.add(value == null || numeric[i - 1] ? value : text(value));
             }
-            out.print(line.append('\n'));
+            out.print(CsvStyle.NULLABLE.line(fields) + '\n');
         }
     }
 
     private String text(String value) {
         return raw ? value : CsvText.inert(value);
-    }
-
-    private static void append(StringBuilder line, int column, String value) {
-        if (column > 1) {
-            line.append(',');
-        }
-        if (needsQuotes(value)) {
-            line.append('"').append(value.replace("\"", "\"\"")).append('"');
-        } else {
-            line.append(value);
-        }
-    }
-
-    private static boolean needsQuotes(String value) {
-        return value.isEmpty()
-                || value.indexOf(',') >= 0
-                || value.indexOf('"') >= 0
-                || value.indexOf('\n') >= 0
-                || value.indexOf('\r') >= 0;
     }
 }
