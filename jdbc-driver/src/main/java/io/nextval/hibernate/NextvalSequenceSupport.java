@@ -1,5 +1,7 @@
 package io.nextval.hibernate;
 
+import io.nextval.rules.SqlQuotes;
+
 import org.hibernate.dialect.sequence.SequenceSupport;
 
 /** Sequences as Nextval's SQL has them. */
@@ -10,12 +12,12 @@ final class NextvalSequenceSupport implements SequenceSupport {
 
     @Override
     public String getSelectSequenceNextValString(String sequence) {
-        return "nextval('" + sequence.replace("'", "''") + "')";
+        return "nextval(" + SqlQuotes.literal(sequence) + ")";
     }
 
     @Override
     public String getSelectSequencePreviousValString(String sequence) {
-        return "currval('" + sequence.replace("'", "''") + "')";
+        return "currval(" + SqlQuotes.literal(sequence) + ")";
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.nextval.numbering;
 
+import io.nextval.rules.SqlQuotes;
+
 import java.util.List;
 
 /**
@@ -23,14 +25,10 @@ public record NumberRef(SequenceName sequence, By by, String text, String series
     public String voidStatement(String reason) {
         return "SELECT void(%s, key => %s%s, reason => %s)"
                 .formatted(
-                        literal(sequence.readable()),
-                        literal(text),
-                        series.isEmpty() ? "" : ", series => " + literal(series),
-                        literal(reason));
-    }
-
-    public static String literal(String text) {
-        return '\'' + text.replace("'", "''") + '\'';
+                        SqlQuotes.literal(sequence.readable()),
+                        SqlQuotes.literal(text),
+                        series.isEmpty() ? "" : ", series => " + SqlQuotes.literal(series),
+                        SqlQuotes.literal(reason));
     }
 
     /** Numbers with the same result can share a statement. */

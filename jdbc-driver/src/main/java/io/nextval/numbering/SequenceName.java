@@ -3,6 +3,7 @@ package io.nextval.numbering;
 import static java.util.Objects.requireNonNullElse;
 
 import io.nextval.routing.SearchPath;
+import io.nextval.rules.SqlQuotes;
 
 import org.jspecify.annotations.Nullable;
 
@@ -60,7 +61,9 @@ public record SequenceName(String schema, String name) {
 
     /** Returns the name as a statement has it. */
     public String sql() {
-        return schema.isEmpty() ? quoted(name) : quoted(schema) + '.' + quoted(name);
+        return schema.isEmpty()
+                ? SqlQuotes.identifier(name)
+                : SqlQuotes.identifier(schema) + '.' + SqlQuotes.identifier(name);
     }
 
     /** Returns the name for display, quoted only where necessary. */
@@ -70,7 +73,7 @@ public record SequenceName(String schema, String name) {
 
     /** Returns the name as the text that {@code nextval} takes. */
     public String literal() {
-        return '\'' + sql().replace("'", "''") + '\'';
+        return SqlQuotes.literal(sql());
     }
 
     /** Returns the schemas in which a draw on this connection looks for the sequence, in order. */
@@ -87,7 +90,7 @@ public record SequenceName(String schema, String name) {
     }
 
     public String schemaSql() {
-        return quoted(schema);
+        return SqlQuotes.identifier(schema);
     }
 
     @Override
@@ -98,7 +101,7 @@ public record SequenceName(String schema, String name) {
     private static String folded(String text, String what, String where) {
         String trimmed = text.strip();
         if (trimmed.length() > 2 && trimmed.startsWith("\"") && trimmed.endsWith("\"")) {
-            return trimmed.substring(1, trimmed.length() - 1).replace("\"\"", "\"");
+            return SqlQuotes.unquoted(trimmed);
         }
         if (trimmed.indexOf('.') >= 0 || trimmed.indexOf('"') >= 0) {
             throw new IllegalArgumentException(
@@ -114,10 +117,6 @@ public record SequenceName(String schema, String name) {
     }
 
     private static String plain(String name) {
-        return name.matches("[a-z_][a-z0-9_]*") ? name : quoted(name);
-    }
-
-    private static String quoted(String name) {
-        return '"' + name.replace("\"", "\"\"") + '"';
+        return name.matches("[a-z_][a-z0-9_]*") ? name : SqlQuotes.identifier(name);
     }
 }

@@ -3,6 +3,7 @@ package io.nextval.routing;
 import io.nextval.routing.text.SqlText;
 import io.nextval.routing.text.Token;
 import io.nextval.routing.text.Vendor;
+import io.nextval.rules.SqlQuotes;
 
 import org.jspecify.annotations.Nullable;
 
@@ -100,7 +101,7 @@ public final class SearchPath {
 
     private static String name(String written) {
         return written.startsWith("\"")
-                ? written.substring(1, written.length() - 1).replace("\"\"", "\"")
+                ? SqlQuotes.unquoted(written)
                 : written.toLowerCase(Locale.ROOT);
     }
 }

@@ -5,6 +5,7 @@ import io.nextval.client.Deadline;
 import io.nextval.client.sequences.SequenceHandle;
 import io.nextval.client.sequences.SequenceIdentity;
 import io.nextval.client.sequences.SetOutcome;
+import io.nextval.rules.SqlQuotes;
 import io.nextval.wire.Notice;
 import io.nextval.wire.Result;
 import io.nextval.wire.Retry;
@@ -60,7 +61,7 @@ public final class DatabaseUse {
      */
     DatabaseUse(Client client, String label, boolean owner) {
         this.client = client;
-        this.prefix = "FOR DATABASE '" + label.replace("'", "''") + "' ";
+        this.prefix = "FOR DATABASE " + SqlQuotes.literal(label) + ' ';
         this.owner = owner;
     }
 
@@ -207,10 +208,8 @@ public final class DatabaseUse {
     }
 
     private static String name(SequenceRef sequence) {
-        return quoted(sequence.schema()) + '.' + quoted(sequence.name());
-    }
-
-    private static String quoted(String name) {
-        return '"' + name.replace("\"", "\"\"") + '"';
+        return SqlQuotes.identifier(sequence.schema())
+                + '.'
+                + SqlQuotes.identifier(sequence.name());
     }
 }

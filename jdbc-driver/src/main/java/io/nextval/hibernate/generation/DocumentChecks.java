@@ -7,6 +7,7 @@ import io.nextval.numbering.NumberRef;
 import io.nextval.numbering.SequenceName;
 import io.nextval.numbering.ledger.Account;
 import io.nextval.numbering.ledger.KeyedDraws;
+import io.nextval.rules.SqlQuotes;
 
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.jspecify.annotations.Nullable;
@@ -126,7 +127,7 @@ final class DocumentChecks {
             String series =
                     account.series().isEmpty()
                             ? ""
-                            : ", series => '" + account.series().replace("'", "''") + "'";
+                            : ", series => " + SqlQuotes.literal(account.series());
             throw refusal(
                     "the number %s was drawn for %s, and its period, text or order contradicts the date %s. Store the first date%s"
                             .formatted(

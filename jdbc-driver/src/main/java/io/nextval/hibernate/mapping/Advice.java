@@ -3,6 +3,7 @@ package io.nextval.hibernate.mapping;
 import static io.nextval.numbering.Log.oneLine;
 
 import io.nextval.numbering.SequenceName;
+import io.nextval.rules.SqlQuotes;
 
 import org.jspecify.annotations.Nullable;
 
@@ -61,9 +62,9 @@ public final class Advice {
                         + " returns "
                         + next
                         + " next, so it will repeat their numbers. While the sequence"
-                        + " is not in use, run SELECT setval('"
-                        + definition.sequence().readable().replace("'", "''")
-                        + "', "
+                        + " is not in use, run SELECT setval("
+                        + SqlQuotes.literal(definition.sequence().readable())
+                        + ", "
                         + used
                         + "). For a sequence that does not exist yet, startWith sets the"
                         + " first value");
@@ -84,9 +85,9 @@ public final class Advice {
                                         + sequence
                                         + " ADVANCE COUNTERS (series, date, last number), with an"
                                         + " entry for each series and period that has rows"
-                                : "SELECT advance('"
-                                        + sequence.replace("'", "''")
-                                        + "', last number)"));
+                                : "SELECT advance("
+                                        + SqlQuotes.literal(sequence)
+                                        + ", last number)"));
     }
 
     /** Logs each warning that came with a number, such as that a key's number is void. */

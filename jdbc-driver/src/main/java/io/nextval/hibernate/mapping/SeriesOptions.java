@@ -5,6 +5,7 @@ import io.nextval.hibernate.NextvalSequence.Period;
 import io.nextval.rules.FormatGrammar;
 import io.nextval.rules.Per;
 import io.nextval.rules.PeriodCalendar;
+import io.nextval.rules.SqlQuotes;
 
 import org.hibernate.MappingException;
 
@@ -164,14 +165,10 @@ public record SeriesOptions(
     }
 
     private String timeZoneClause() {
-        return timeZone.isEmpty() ? "no time zone" : "TIME ZONE " + literal(timeZone);
+        return timeZone.isEmpty() ? "no time zone" : "TIME ZONE " + SqlQuotes.literal(timeZone);
     }
 
     private String formatClause() {
-        return format.isEmpty() ? "no format" : "FORMAT " + literal(format);
-    }
-
-    private static String literal(String text) {
-        return '\'' + text.replace("'", "''") + '\'';
+        return format.isEmpty() ? "no format" : "FORMAT " + SqlQuotes.literal(format);
     }
 }

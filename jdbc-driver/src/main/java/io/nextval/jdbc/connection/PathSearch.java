@@ -6,8 +6,8 @@ import io.nextval.client.ClientException;
 import io.nextval.client.calls.PreparedProgram;
 import io.nextval.jdbc.rows.Session;
 import io.nextval.jdbc.values.Errors;
-import io.nextval.jdbc.values.Names;
 import io.nextval.routing.SearchPath;
+import io.nextval.rules.SqlQuotes;
 import io.nextval.wire.SequenceRef;
 import io.nextval.wire.program.NameArgument;
 import io.nextval.wire.program.ProgramKind;
@@ -109,8 +109,11 @@ final class PathSearch {
     }
 
     private boolean exists(SequenceRef sequence) throws SQLException {
-        String name = Names.quoted(sequence.schema()) + '.' + Names.quoted(sequence.name());
-        String sql = "SELECT nextval('" + name.replace("'", "''") + "')";
+        String name =
+                SqlQuotes.identifier(sequence.schema())
+                        + '.'
+                        + SqlQuotes.identifier(sequence.name());
+        String sql = "SELECT nextval(" + SqlQuotes.literal(name) + ")";
         return statement
                 .compiler()
                 .exists(statement.compiler().compile(sequence.schema(), sql, List.of()));

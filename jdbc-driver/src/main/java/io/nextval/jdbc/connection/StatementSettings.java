@@ -4,6 +4,7 @@ import io.nextval.jdbc.results.ResultOwner;
 import io.nextval.jdbc.values.Arguments;
 import io.nextval.jdbc.values.Errors;
 import io.nextval.jdbc.values.Names;
+import io.nextval.rules.SqlQuotes;
 
 import org.jspecify.annotations.Nullable;
 
@@ -184,7 +185,7 @@ abstract class StatementSettings implements ResultOwner {
         if (text == null) {
             throw Errors.missing("the literal");
         }
-        return '\'' + text.replace("'", "''") + '\'';
+        return SqlQuotes.literal(text);
     }
 
     @Override
@@ -199,7 +200,7 @@ abstract class StatementSettings implements ResultOwner {
             throw Errors.badArgument(
                     "an identifier must have 1 to " + NAME_CHARS_MAX + " characters");
         }
-        return always ? Names.quoted(name) : Names.quotedIfNeeded(name);
+        return always ? SqlQuotes.identifier(name) : Names.quotedIfNeeded(name);
     }
 
     /** Whether the name means the same with quotes and without. */

@@ -1,5 +1,7 @@
 package io.nextval.jdbc.values;
 
+import io.nextval.rules.SqlQuotes;
+
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -66,11 +68,7 @@ public final class Names {
 
     /** The name as SQL takes it: bare if that is the same. */
     public static String quotedIfNeeded(String name) {
-        return isSimple(name) ? name : quoted(name);
-    }
-
-    public static String quoted(String name) {
-        return '"' + name.replace("\"", "\"\"") + '"';
+        return isSimple(name) ? name : SqlQuotes.identifier(name);
     }
 
     /** All words of the dialect that are none of SQL:2003, with commas. */

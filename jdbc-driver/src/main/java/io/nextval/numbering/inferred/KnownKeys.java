@@ -1,6 +1,6 @@
 package io.nextval.numbering.inferred;
 
-import static io.nextval.numbering.NumberRef.literal;
+import static io.nextval.rules.SqlQuotes.literal;
 
 import static java.util.Objects.requireNonNull;
 

@@ -2,6 +2,7 @@ package io.nextval.routing.text;
 
 import io.nextval.routing.url.GlobalName;
 import io.nextval.routing.url.ListedNames;
+import io.nextval.rules.SqlQuotes;
 
 import org.jspecify.annotations.Nullable;
 
@@ -131,7 +132,7 @@ final class CatalogQuery {
             if (sequence == null) {
                 local.add(sql.text(start, table.next()));
             } else {
-                global.add('\'' + sequence.name().replace("'", "''") + '\'');
+                global.add(SqlQuotes.literal(sequence.name()));
             }
             boolean more = sql.areWords(table.next(), "union", "all");
             if (!more && table.next() < sql.size()) {

@@ -2,6 +2,7 @@ package io.nextval.routing.text;
 
 import io.nextval.routing.url.GlobalName;
 import io.nextval.routing.url.ListedNames;
+import io.nextval.rules.SqlQuotes;
 
 import org.jspecify.annotations.Nullable;
 
@@ -159,7 +160,7 @@ final class SequenceCommand {
                             + to
                             + ", which is in another schema of the cluster; use a direct connection to the cluster");
         }
-        String text = GlobalName.quoted(setsSchema ? to.schema() : to.name());
+        String text = SqlQuotes.identifier(setsSchema ? to.schema() : to.name());
         return new Route.ToCluster(splice.replace(index, written.next() - 1, text).rest(), false);
     }
 

@@ -1,6 +1,7 @@
 package io.nextval.routing.text;
 
 import io.nextval.routing.url.GlobalName;
+import io.nextval.rules.SqlQuotes;
 
 import org.jspecify.annotations.Nullable;
 
@@ -120,7 +121,7 @@ final class Standalone {
 
     private String identifier(int at) {
         return sql.is(at, Token.Kind.QUOTED)
-                ? '"' + sql.identifier(at).replace("\"", "\"\"") + '"'
+                ? SqlQuotes.identifier(sql.identifier(at))
                 : sql.text(at);
     }
 

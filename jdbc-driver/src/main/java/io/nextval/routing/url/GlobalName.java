@@ -1,20 +1,17 @@
 package io.nextval.routing.url;
 
+import io.nextval.rules.SqlQuotes;
+
 /** A sequence of the cluster. */
 public record GlobalName(String schema, String name) {
     /** Returns the qualified name as quoted SQL identifiers. */
     public String quoted() {
-        return quoted(schema) + '.' + quoted(name);
+        return SqlQuotes.identifier(schema) + '.' + SqlQuotes.identifier(name);
     }
 
     /** Returns the qualified name as a string literal, for a sequence function. */
     public String literal() {
-        return '\'' + quoted().replace("'", "''") + '\'';
-    }
-
-    /** Returns an identifier in quotes. */
-    public static String quoted(String identifier) {
-        return '"' + identifier.replace("\"", "\"\"") + '"';
+        return SqlQuotes.literal(quoted());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.nextval.sql.model;
 
+import io.nextval.rules.SqlQuotes;
 import io.nextval.sql.error.SqlException;
 import io.nextval.sql.error.SqlLimits;
 import io.nextval.sql.error.SqlState;
@@ -13,11 +14,7 @@ public final class Identifier {
 
     /** Returns the name as it must be written in SQL: bare if that is the same, else quoted. */
     public static String quoteIfNeeded(String name) {
-        return isPlain(name) && !ReservedWords.contains(name) ? name : quote(name);
-    }
-
-    private static String quote(String name) {
-        return '"' + name.replace("\"", "\"\"") + '"';
+        return isPlain(name) && !ReservedWords.contains(name) ? name : SqlQuotes.identifier(name);
     }
 
     private static boolean isPlain(String name) {

@@ -4,6 +4,7 @@ import io.nextval.rules.FormatField;
 import io.nextval.rules.FormatViolation;
 import io.nextval.rules.Per;
 import io.nextval.rules.PeriodCalendar;
+import io.nextval.rules.SqlQuotes;
 import io.nextval.sql.error.Errors;
 
 import org.jspecify.annotations.Nullable;
@@ -55,7 +56,7 @@ public record Numbering(
     public record Change(int from, String format) {
         /** The clause of CREATE and ALTER SEQUENCE. */
         public String toSql() {
-            return "FORMAT " + StringLiteral.of(format) + " FROM '" + Days.text(from) + "'";
+            return "FORMAT " + SqlQuotes.literal(format) + " FROM '" + Days.text(from) + "'";
         }
     }
 
@@ -331,9 +332,9 @@ public record Numbering(
                 if (!earlier.equals(formats.get(later))
                         && FormatOverlap.exists(earlier, formats.get(later), this)) {
                     return "FORMAT "
-                            + StringLiteral.of(formats.get(later))
+                            + SqlQuotes.literal(formats.get(later))
                             + " could repeat a text of "
-                            + StringLiteral.of(earlier)
+                            + SqlQuotes.literal(earlier)
                             + ": keep the period's fields in their place, or begin with another letter";
                 }
             }

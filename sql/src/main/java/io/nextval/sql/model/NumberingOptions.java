@@ -1,6 +1,7 @@
 package io.nextval.sql.model;
 
 import io.nextval.rules.Per;
+import io.nextval.rules.SqlQuotes;
 
 import org.jspecify.annotations.Nullable;
 
@@ -186,10 +187,10 @@ public record NumberingOptions(
             text.append(startDay == 1 ? "" : " DAY " + startDay);
         }
         if (zone != null) {
-            text.append(zone.isEmpty() ? " NO TIME ZONE" : " TIME ZONE " + StringLiteral.of(zone));
+            text.append(zone.isEmpty() ? " NO TIME ZONE" : " TIME ZONE " + SqlQuotes.literal(zone));
         }
         if (format != null) {
-            text.append(format.isEmpty() ? " NO FORMAT" : " FORMAT " + StringLiteral.of(format));
+            text.append(format.isEmpty() ? " NO FORMAT" : " FORMAT " + SqlQuotes.literal(format));
         }
         changes.forEach(change -> text.append(' ').append(change.toSql()));
         if (datesInOrder != null) {

@@ -1,5 +1,6 @@
 package io.nextval.sql.reading;
 
+import io.nextval.rules.SqlQuotes;
 import io.nextval.sql.error.Errors;
 import io.nextval.sql.error.SqlException;
 import io.nextval.sql.error.SqlLimits;
@@ -19,7 +20,6 @@ import io.nextval.sql.statement.CreateSchema;
 import io.nextval.sql.statement.CreateSequence;
 import io.nextval.sql.statement.DropSchema;
 import io.nextval.sql.statement.DropSequence;
-import io.nextval.sql.statement.ExpressionText;
 import io.nextval.sql.statement.RenameSequence;
 import io.nextval.sql.statement.Session;
 import io.nextval.sql.statement.SessionAction;
@@ -259,7 +259,7 @@ final class DefinitionReader {
     private Statement commentOnSchema() throws SqlException {
         String schema = Identifier.quoteIfNeeded(tokens.name());
         tokens.expect("IS");
-        String comment = tokens.accept("NULL") ? "NULL" : ExpressionText.string(tokens.string());
+        String comment = tokens.accept("NULL") ? "NULL" : SqlQuotes.literal(tokens.string());
         tokens.notice("COMMENT ON SCHEMA has no effect: only sequences have comments");
         return nothing("COMMENT ON SCHEMA " + schema + " IS " + comment);
     }

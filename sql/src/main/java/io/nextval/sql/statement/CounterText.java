@@ -1,5 +1,6 @@
 package io.nextval.sql.statement;
 
+import io.nextval.rules.SqlQuotes;
 import io.nextval.sql.model.Days;
 import io.nextval.sql.model.Identifier;
 
@@ -63,12 +64,12 @@ final class CounterText {
         return "SHOW COUNTERS OF "
                 + show.name().toSql()
                 + (show.withAccounts() ? " WITH ACCOUNTS" : "")
-                + (show.cursor().isEmpty() ? "" : " FROM " + ExpressionText.string(show.cursor()));
+                + (show.cursor().isEmpty() ? "" : " FROM " + SqlQuotes.literal(show.cursor()));
     }
 
     private static String position(AdvanceCounters.Position position) {
         return "("
-                + (position.series().isEmpty() ? "NULL" : ExpressionText.string(position.series()))
+                + (position.series().isEmpty() ? "NULL" : SqlQuotes.literal(position.series()))
                 + ", "
                 + date(position.day())
                 + ", "
@@ -77,6 +78,6 @@ final class CounterText {
     }
 
     private static String date(int day) {
-        return day == Days.NONE ? "NULL" : ExpressionText.string(Days.text(day));
+        return day == Days.NONE ? "NULL" : SqlQuotes.literal(Days.text(day));
     }
 }

@@ -1,7 +1,7 @@
 package io.nextval.sql.statement;
 
+import io.nextval.rules.SqlQuotes;
 import io.nextval.sql.model.Identifier;
-import io.nextval.sql.model.StringLiteral;
 
 import org.jspecify.annotations.Nullable;
 
@@ -71,7 +71,7 @@ public final class ExpressionText {
         String value =
                 bound == null ? "greatest(last_value, " + of(set.value()) + ")" : of(set.value());
         return "SELECT setval("
-                + string(name)
+                + SqlQuotes.literal(name)
                 + ", "
                 + value
                 + ")"
@@ -137,16 +137,12 @@ public final class ExpressionText {
         return limits < 0 ? cast.typeName() : cast.typeName().substring(0, limits);
     }
 
-    public static String string(String text) {
-        return StringLiteral.of(text);
-    }
-
     static String sequence(SequenceReference sequence) {
         if (sequence instanceof SequenceReference.Computed computed) {
             return of(computed.name());
         }
         return sequence instanceof SequenceReference.Named named
-                ? string(named.name().toSql())
+                ? SqlQuotes.literal(named.name().toSql())
                 : "?";
     }
 
@@ -160,7 +156,7 @@ public final class ExpressionText {
     private static String literal(Expression.Literal literal) {
         Object value = literal.value();
         if (value instanceof String text) {
-            return string(text);
+            return SqlQuotes.literal(text);
         }
         if (value instanceof BigDecimal number) {
             return number.scale() > 0

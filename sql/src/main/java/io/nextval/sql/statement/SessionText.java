@@ -1,5 +1,6 @@
 package io.nextval.sql.statement;
 
+import io.nextval.rules.SqlQuotes;
 import io.nextval.sql.model.Identifier;
 import io.nextval.sql.statement.SessionAction.Kind;
 
@@ -32,8 +33,8 @@ final class SessionText {
     }
 
     static String of(SetConfig set) {
-        String value = set.value() == null ? "NULL" : ExpressionText.string(set.value());
-        String call = "set_config(" + ExpressionText.string(set.name()) + ", " + value + ", false)";
+        String value = set.value() == null ? "NULL" : SqlQuotes.literal(set.value());
+        String call = "set_config(" + SqlQuotes.literal(set.name()) + ", " + value + ", false)";
         boolean plain = set.label().equals(SetConfig.FUNCTION);
         return "SELECT " + call + (plain ? "" : " AS " + Identifier.quoteIfNeeded(set.label()));
     }
@@ -61,7 +62,7 @@ final class SessionText {
     }
 
     private static String assignment(SessionAction action) {
-        String value = action.value() == null ? "DEFAULT" : ExpressionText.string(action.value());
+        String value = action.value() == null ? "DEFAULT" : SqlQuotes.literal(action.value());
         return variable(action.name()) + " = " + value;
     }
 

@@ -1,6 +1,7 @@
 package io.nextval.sql.statement;
 
 import io.nextval.rules.Durations;
+import io.nextval.rules.SqlQuotes;
 import io.nextval.sql.model.Identifier;
 import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.model.SequenceOptions;
@@ -51,25 +52,25 @@ public final class StatementText {
             return "COMMENT ON SEQUENCE "
                     + comment.name().toSql()
                     + " IS "
-                    + (text == null ? "NULL" : ExpressionText.string(text));
+                    + (text == null ? "NULL" : SqlQuotes.literal(text));
         } else if (statement instanceof AddOptimizer add) {
             return "ALTER SEQUENCE "
                     + add.name().toSql()
                     + " ADD OPTIMIZER "
-                    + ExpressionText.string(add.optimizer())
+                    + SqlQuotes.literal(add.optimizer())
                     + (add.replaced().isEmpty()
                             ? ""
-                            : " INSTEAD OF " + ExpressionText.string(add.replaced()));
+                            : " INSTEAD OF " + SqlQuotes.literal(add.replaced()));
         } else if (statement instanceof AddKeys add) {
             return "ALTER SEQUENCE "
                     + add.name().toSql()
                     + " ADD KEYS "
-                    + ExpressionText.string(add.packed());
+                    + SqlQuotes.literal(add.packed());
         } else if (statement instanceof AddAccounts add) {
             return "ALTER SEQUENCE "
                     + add.name().toSql()
                     + " ADD ACCOUNTS "
-                    + ExpressionText.string(add.packed());
+                    + SqlQuotes.literal(add.packed());
         } else if (statement instanceof AlterSequenceQuota quota) {
             return "ALTER SEQUENCE "
                     + quota.name().toSql()
@@ -110,7 +111,7 @@ public final class StatementText {
         } else if (statement instanceof RemoveNode remove) {
             return "ALTER CLUSTER REMOVE NODE " + Identifier.quoteIfNeeded(remove.node());
         } else if (statement instanceof AddHost add) {
-            return "ALTER CLUSTER ADD HOST " + ExpressionText.string(add.host());
+            return "ALTER CLUSTER ADD HOST " + SqlQuotes.literal(add.host());
         } else if (statement instanceof SetReplicas set) {
             return "ALTER CLUSTER SET REPLICAS " + set.replicas();
         } else if (statement instanceof SetGroups set) {
@@ -118,7 +119,7 @@ public final class StatementText {
         } else if (statement instanceof SetLeaderZone set) {
             String zone = set.zone();
             return "ALTER CLUSTER SET LEADER ZONE "
-                    + (zone == null ? "DEFAULT" : ExpressionText.string(zone));
+                    + (zone == null ? "DEFAULT" : SqlQuotes.literal(zone));
         } else if (statement instanceof Show show) {
             return show(show);
         } else if (statement instanceof ShowVariable show) {
@@ -149,7 +150,7 @@ public final class StatementText {
     }
 
     private static String forDatabase(String label) {
-        return "FOR DATABASE " + ExpressionText.string(label) + ' ';
+        return "FOR DATABASE " + SqlQuotes.literal(label) + ' ';
     }
 
     private static String alter(AlterSequence alter) {
@@ -228,7 +229,7 @@ public final class StatementText {
                     default -> "SHOW " + show.what().name();
                 };
         String pattern = show.pattern();
-        return pattern == null ? text : text + " LIKE " + ExpressionText.string(pattern);
+        return pattern == null ? text : text + " LIKE " + SqlQuotes.literal(pattern);
     }
 
     private static String select(Select select) {

@@ -1,5 +1,6 @@
 package io.nextval.sql.statement;
 
+import io.nextval.rules.SqlQuotes;
 import io.nextval.sql.model.Identifier;
 import io.nextval.sql.model.QualifiedName;
 
@@ -78,7 +79,7 @@ final class UserText {
         Password password = options.password();
         if (password != null) {
             String said = password.text();
-            text.append(" PASSWORD ").append(said == null ? "NULL" : ExpressionText.string(said));
+            text.append(" PASSWORD ").append(said == null ? "NULL" : SqlQuotes.literal(said));
         }
         return text.toString();
     }

@@ -1,5 +1,6 @@
 package io.nextval.sql.text;
 
+import io.nextval.rules.SqlQuotes;
 import io.nextval.sql.error.Errors;
 import io.nextval.sql.error.SqlException;
 import io.nextval.sql.error.SqlState;
@@ -47,7 +48,7 @@ final class EscapeString {
      * @param clean a copy of the text, which is changed
      */
     static void rewrite(String sql, int start, int end, char[] clean) throws SqlException {
-        String plain = "'" + new EscapeString(sql, start, end).read().replace("'", "''") + "'";
+        String plain = SqlQuotes.literal(new EscapeString(sql, start, end).read());
         for (int i = start; i < end; i++) {
             clean[i] = i - start < plain.length() ? plain.charAt(i - start) : ' ';
         }

@@ -1,5 +1,7 @@
 package io.nextval.sql.text;
 
+import io.nextval.rules.SqlQuotes;
+
 /**
  * One token of a command.
  *
@@ -26,9 +28,7 @@ public record Token(Scanner.Kind kind, String text, int start, int end) {
 
     /** Returns the text between the quotes of a string or a quoted name. */
     public String unquoted() {
-        char quote = text.charAt(0);
-        String twice = "" + quote + quote;
-        return text.substring(1, text.length() - 1).replace(twice, String.valueOf(quote));
+        return SqlQuotes.unquoted(text);
     }
 
     /** Returns the place for an error: 1-based. */

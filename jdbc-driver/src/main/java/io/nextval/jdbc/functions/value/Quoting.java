@@ -1,5 +1,7 @@
 package io.nextval.jdbc.functions.value;
 
+import io.nextval.rules.SqlQuotes;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.function.UnaryOperator;
@@ -12,15 +14,9 @@ public final class Quoting {
 
     private Quoting() {}
 
-    /** Returns a string constant; one with a backslash needs PostgreSQL's E in front. */
-    public static String literal(String text) {
-        String quoted = '\'' + text.replace("'", "''").replace("\\", "\\\\") + '\'';
-        return text.indexOf('\\') >= 0 ? 'E' + quoted : quoted;
-    }
-
     /** Returns a name, in double quotes unless it is a lower-case word. Keywords are not quoted. */
     static String identifier(String name) {
-        return PLAIN_NAME.matcher(name).matches() ? name : '"' + name.replace("\"", "\"\"") + '"';
+        return PLAIN_NAME.matcher(name).matches() ? name : SqlQuotes.identifier(name);
     }
 
     /**
@@ -156,7 +152,9 @@ public final class Quoting {
                 return type == 'L' ? "NULL" : "";
             }
             String text = ValueCasts.output(value);
-            return type == 's' ? text : type == 'I' ? names.apply(text) : literal(text);
+            return type == 's'
+                    ? text
+                    : type == 'I' ? names.apply(text) : SqlQuotes.postgresLiteral(text);
         }
 
         private void pad(String text, boolean left, long width) {

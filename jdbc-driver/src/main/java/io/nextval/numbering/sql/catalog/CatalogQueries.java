@@ -6,6 +6,7 @@ import io.nextval.numbering.sql.catalog.TableCatalog.Field;
 import io.nextval.numbering.sql.catalog.TableCatalog.Index;
 import io.nextval.numbering.sql.catalog.TableCatalog.Relation;
 import io.nextval.numbering.sql.columns.TableName;
+import io.nextval.rules.SqlQuotes;
 
 import org.jspecify.annotations.Nullable;
 
@@ -188,10 +189,7 @@ record CatalogQueries(Connection connection, String product, TableName table) {
                         row ->
                                 row.text("column_name").isEmpty()
                                         ? otherwise.apply(row)
-                                        : quote
-                                                + row.text("column_name")
-                                                        .replace(quote, quote + quote)
-                                                + quote)
+                                        : SqlQuotes.identifier(row.text("column_name"), quote))
                 .toList();
     }
 

@@ -1,6 +1,7 @@
 package io.nextval.numbering.sql.catalog;
 
 import io.nextval.numbering.sql.columns.TableName;
+import io.nextval.rules.SqlQuotes;
 
 import org.jspecify.annotations.Nullable;
 
@@ -115,9 +116,8 @@ public record TableCatalog(
         } else if (!sql.matches(NAME)) {
             return null;
         }
-        String quote = sql.substring(0, 1);
-        if (quote.matches("[\"`]")) {
-            return sql.substring(1, sql.length() - 1).replace(quote + quote, quote);
+        if (sql.substring(0, 1).matches("[\"`]")) {
+            return SqlQuotes.unquoted(sql);
         }
         return product.equals("PostgreSQL") ? sql.toLowerCase(Locale.ROOT) : sql;
     }

@@ -1,7 +1,6 @@
 package io.nextval.numbering.sql.columns;
 
-import java.nio.charset.StandardCharsets;
-import java.util.HexFormat;
+import io.nextval.rules.SqlQuotes;
 
 /** Writes values as SQL. Stateless. */
 public final class Literals {
@@ -14,17 +13,10 @@ public final class Literals {
      * @param product as the JDBC driver names it
      */
     public static String text(String value, String product) {
-        String quoted = '\'' + value.replace("'", "''") + '\'';
-        if (!value.contains("\\")) {
-            return quoted;
-        }
         return switch (product) {
-            case "PostgreSQL" -> 'E' + quoted.replace("\\", "\\\\");
-            case "MySQL", "MariaDB" ->
-                    "_utf8mb4 X'"
-                            + HexFormat.of().formatHex(value.getBytes(StandardCharsets.UTF_8))
-                            + '\'';
-            default -> quoted;
+            case "PostgreSQL" -> SqlQuotes.postgresLiteral(value);
+            case "MySQL", "MariaDB" -> SqlQuotes.mySqlLiteral(value);
+            default -> SqlQuotes.literal(value);
         };
     }
 

@@ -2,11 +2,11 @@ package io.nextval.server.cli.attach;
 
 import io.nextval.numbering.RowKey;
 import io.nextval.numbering.SequenceName;
+import io.nextval.rules.SqlQuotes;
 import io.nextval.server.cli.attach.CounterComparison.Advance;
 import io.nextval.server.cli.documents.Takeover;
 import io.nextval.sql.model.Days;
 import io.nextval.sql.model.SequenceDefinition;
-import io.nextval.sql.statement.ExpressionText;
 
 import org.jspecify.annotations.Nullable;
 
@@ -108,7 +108,7 @@ record Counters(Session cluster, SequenceName sequence, SequenceDefinition defin
     String statement(Advance advance) {
         return statement(
                 Long.toString(rank(advance.rank())),
-                ExpressionText.string(advance.series()),
+                SqlQuotes.literal(advance.series()),
                 "'" + Days.text(advance.day()) + "'");
     }
 
@@ -128,9 +128,9 @@ record Counters(Session cluster, SequenceName sequence, SequenceDefinition defin
     private String statement(String number, String series, String date) {
         return "SELECT advance(%s, %s, %s%s%s)"
                 .formatted(
-                        ExpressionText.string(sequence.readable()),
+                        SqlQuotes.literal(sequence.readable()),
                         number,
-                        ExpressionText.string(Takeover.REASON),
+                        SqlQuotes.literal(Takeover.REASON),
                         definition.numbering().series() ? ", series => " + series : "",
                         definition.numbering().needsDate() ? ", on_date => " + date : "");
     }

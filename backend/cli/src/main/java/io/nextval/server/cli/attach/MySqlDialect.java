@@ -2,6 +2,7 @@ package io.nextval.server.cli.attach;
 
 import io.nextval.numbering.sql.catalog.TableCatalog.Field;
 import io.nextval.numbering.sql.catalog.TableCatalog.Relation;
+import io.nextval.rules.SqlQuotes;
 import io.nextval.sql.model.Numbering;
 
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,7 @@ final class MySqlDialect implements Dialect {
 
     @Override
     public String quoted(String name) {
-        return '`' + name.replace("`", "``") + '`';
+        return SqlQuotes.identifier(name, "`");
     }
 
     @Override
@@ -130,7 +131,7 @@ final class MySqlDialect implements Dialect {
 
     @Override
     public String literal(String text) {
-        return '\'' + text.replace("\\", "\\\\").replace("'", "''") + '\'';
+        return SqlQuotes.backslashLiteral(text);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.nextval.server.cli.attach;
 import io.nextval.numbering.sql.catalog.TableCatalog.Field;
 import io.nextval.numbering.sql.catalog.TableCatalog.Relation;
 import io.nextval.rules.Per;
+import io.nextval.rules.SqlQuotes;
 import io.nextval.sql.model.Numbering;
 
 import org.jspecify.annotations.Nullable;
@@ -39,14 +40,12 @@ final class PostgresDialect implements Dialect {
 
     @Override
     public String quoted(String name) {
-        return '"' + name.replace("\"", "\"\"") + '"';
+        return SqlQuotes.identifier(name);
     }
 
     @Override
     public String literal(String text) {
-        return (text.contains("\\") ? "E'" : "'")
-                + text.replace("\\", "\\\\").replace("'", "''")
-                + '\'';
+        return SqlQuotes.postgresLiteral(text);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.nextval.server.cli.attach;
 
 import io.nextval.numbering.sql.catalog.TableCatalog.Field;
 import io.nextval.numbering.sql.catalog.TableCatalog.Relation;
+import io.nextval.rules.SqlQuotes;
 import io.nextval.sql.model.Numbering;
 
 import org.jspecify.annotations.Nullable;
@@ -36,7 +37,7 @@ final class SqliteDialect implements Dialect {
 
     @Override
     public String quoted(String name) {
-        return '"' + name.replace("\"", "\"\"") + '"';
+        return SqlQuotes.identifier(name);
     }
 
     @Override
@@ -134,7 +135,7 @@ final class SqliteDialect implements Dialect {
 
     @Override
     public String literal(String text) {
-        return '\'' + text.replace("'", "''") + '\'';
+        return SqlQuotes.literal(text);
     }
 
     /** A trigger cannot change NEW, so two of them update the row after the statement has. */

@@ -11,6 +11,7 @@ import io.nextval.numbering.sql.catalog.TableCatalog.Relation;
 import io.nextval.numbering.sql.catalog.Triggers;
 import io.nextval.numbering.sql.columns.TableDescription;
 import io.nextval.numbering.sql.database.JdbcColumns;
+import io.nextval.rules.SqlQuotes;
 import io.nextval.server.cli.tables.InvoiceTable;
 import io.nextval.server.config.StartupException;
 import io.nextval.sql.model.Numbering;
@@ -138,9 +139,7 @@ record Subject(
     /** Removes the cast and the quotes that a catalog puts around a default. */
     private static String valueOf(String initial) {
         String literal = initial.replaceFirst("::[a-z ]+$", "");
-        return literal.matches("(?s)'.*'")
-                ? literal.substring(1, literal.length() - 1).replace("''", "'")
-                : literal;
+        return literal.matches("(?s)'.*'") ? SqlQuotes.unquoted(literal) : literal;
     }
 
     /** A trigger with a wrong expression would fail only later, at the application's writes. */

@@ -2,6 +2,7 @@ package io.nextval.server.cli.attach;
 
 import io.nextval.numbering.sql.columns.TableDescription;
 import io.nextval.numbering.sql.database.JdbcColumns;
+import io.nextval.rules.SqlQuotes;
 import io.nextval.server.cli.tables.InvoiceTable;
 import io.nextval.server.cli.tables.TableKey;
 
@@ -35,7 +36,7 @@ final class TableFileText {
                         case PLACEHOLDER ->
                                 columns.placeholder() == null
                                         ? null
-                                        : '\'' + columns.placeholder().replace("'", "''") + '\'';
+                                        : SqlQuotes.literal(columns.placeholder());
                         case SERIES_COLUMN -> columns.series();
                         case DATE_COLUMN -> columns.date();
                         case DEFAULT_TODAY -> columns.setsDate() ? "true" : null;

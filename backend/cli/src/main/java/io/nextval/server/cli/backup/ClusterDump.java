@@ -1,5 +1,6 @@
 package io.nextval.server.cli.backup;
 
+import io.nextval.rules.SqlQuotes;
 import io.nextval.server.cli.backup.live.AccountPages;
 import io.nextval.server.cli.backup.live.Definitions;
 import io.nextval.server.cli.backup.live.DumpPages;
@@ -298,15 +299,14 @@ public final class ClusterDump {
             throws IOException {
         createLoading(create.name(), create.options().withStart(position.value()));
         if (position.ended()) {
-            String name = create.name().toSql().replace("'", "''");
             out.write(
-                    "SELECT advance('"
-                            + name
-                            + "', "
+                    "SELECT advance("
+                            + SqlQuotes.literal(create.name().toSql())
+                            + ", "
                             + position.value()
-                            + ", '"
-                            + reason()
-                            + "');\n");
+                            + ", "
+                            + SqlQuotes.literal(reason())
+                            + ");\n");
         }
         if (KeyPages.followAccounts(definition)) {
             keysLast.add(new QualifiedName(sequence.schema(), sequence.item().name()));

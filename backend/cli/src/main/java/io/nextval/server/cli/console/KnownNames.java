@@ -1,5 +1,6 @@
 package io.nextval.server.cli.console;
 
+import io.nextval.rules.SqlQuotes;
 import io.nextval.server.cli.connect.Target;
 import io.nextval.server.threads.DaemonThreads;
 
@@ -161,7 +162,7 @@ public final class KnownNames implements AutoCloseable {
     }
 
     private static String quoted(String name) {
-        return name.matches("[a-z_][a-z0-9_$]*") ? name : "\"" + name.replace("\"", "\"\"") + "\"";
+        return name.matches("[a-z_][a-z0-9_$]*") ? name : SqlQuotes.identifier(name);
     }
 
     @Override

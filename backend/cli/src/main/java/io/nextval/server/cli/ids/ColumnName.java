@@ -1,5 +1,6 @@
 package io.nextval.server.cli.ids;
 
+import io.nextval.rules.SqlQuotes;
 import io.nextval.server.cli.tables.SettingsFile;
 
 import java.sql.DatabaseMetaData;
@@ -58,8 +59,7 @@ record ColumnName(List<String> parts) {
     }
 
     private static String quoted(String part, DatabaseMetaData database) throws SQLException {
-        String quote = database.getIdentifierQuoteString();
-        return quote + stored(part, database).replace(quote, quote + quote) + quote;
+        return SqlQuotes.identifier(stored(part, database), database.getIdentifierQuoteString());
     }
 
     /** A name without quotes is folded as the database folds it. */

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.importing;
 
+import io.nextval.rules.SqlQuotes;
 import io.nextval.server.text.PlainText;
 
 import java.math.BigInteger;
@@ -37,7 +38,7 @@ public final class Steps {
                 + ".\nA @SequenceGenerator with that allocationSize needs this increment, and works unchanged."
                 + "\nWith @NextvalSequence, ids would be that far apart. In that case,"
                 + " before any client uses the sequence, run: ALTER SEQUENCE "
-                + (example.matches("[a-z_][a-z0-9_]*") ? example : TargetCluster.quote(example))
+                + (example.matches("[a-z_][a-z0-9_]*") ? example : SqlQuotes.identifier(example))
                 + " INCREMENT BY 1";
     }
 }

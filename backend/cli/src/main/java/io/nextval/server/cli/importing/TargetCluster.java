@@ -1,5 +1,6 @@
 package io.nextval.server.cli.importing;
 
+import io.nextval.rules.SqlQuotes;
 import io.nextval.server.cli.backup.live.Definitions;
 import io.nextval.server.cli.importing.source.SourceReader;
 import io.nextval.server.cli.importing.source.SourceSequence;
@@ -198,10 +199,6 @@ final class TargetCluster {
     }
 
     private String quoted(String name) {
-        return quote(schema) + "." + quote(name);
-    }
-
-    static String quote(String name) {
-        return '"' + name.replace("\"", "\"\"") + '"';
+        return SqlQuotes.identifier(schema) + "." + SqlQuotes.identifier(name);
     }
 }

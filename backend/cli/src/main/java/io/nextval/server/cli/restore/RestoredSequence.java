@@ -1,5 +1,6 @@
 package io.nextval.server.cli.restore;
 
+import io.nextval.rules.SqlQuotes;
 import io.nextval.server.cli.backup.DumpPositions;
 import io.nextval.server.cli.backup.live.CounterPages;
 import io.nextval.server.cli.backup.live.Definitions;
@@ -306,11 +307,7 @@ final class RestoredSequence implements Closeable {
         if (to.ended()) {
             // As in a dump, this says that the last value is used too.
             out.takeSql(
-                    "SELECT advance('"
-                            + name.toSql().replace("'", "''")
-                            + "', "
-                            + to.value()
-                            + ")");
+                    "SELECT advance(" + SqlQuotes.literal(name.toSql()) + ", " + to.value() + ")");
         }
     }
 

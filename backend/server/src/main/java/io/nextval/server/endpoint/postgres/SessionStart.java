@@ -1,6 +1,7 @@
 package io.nextval.server.endpoint.postgres;
 
 import io.nextval.jdbc.connection.NextvalConnection;
+import io.nextval.rules.SqlQuotes;
 import io.nextval.server.endpoint.gateway.Gateway;
 import io.nextval.server.endpoint.gateway.GatewayUser;
 import io.nextval.server.endpoint.postgres.protocol.ProtocolErrors;
@@ -110,6 +111,6 @@ final class SessionStart {
                     "unrecognized configuration parameter \"" + name + '"');
         }
         boolean list = name.equalsIgnoreCase("search_path") && !value.isBlank();
-        settings.put(name, list ? value : "'" + value.replace("'", "''") + "'");
+        settings.put(name, list ? value : SqlQuotes.literal(value));
     }
 }

@@ -12,6 +12,7 @@ import io.nextval.jdbc.functions.value.ValueFunction;
 import io.nextval.jdbc.functions.value.ValueFunction.Body;
 import io.nextval.jdbc.functions.value.ValueFunctions;
 import io.nextval.jdbc.functions.value.ValueOrder;
+import io.nextval.rules.SqlQuotes;
 import io.nextval.server.config.ServerVersion;
 import io.nextval.server.query.run.Execution;
 import io.nextval.server.query.value.Values;
@@ -105,7 +106,7 @@ public final class ScalarFunctions {
     }
 
     private static String literal(@Nullable Object[] a) {
-        return a[0] == null ? "NULL" : Quoting.literal(ValueCasts.text(argument(a, 0)));
+        return a[0] == null ? "NULL" : SqlQuotes.postgresLiteral(ValueCasts.text(argument(a, 0)));
     }
 
     private static @Nullable String element(@Nullable Object[] a) {

@@ -1,6 +1,7 @@
 package io.nextval.server.query.plan;
 
 import io.nextval.jdbc.functions.value.ArrayTexts;
+import io.nextval.rules.SqlQuotes;
 import io.nextval.server.query.function.Functions;
 import io.nextval.server.query.function.ObjectNames;
 import io.nextval.server.query.function.RowFunction;
@@ -166,11 +167,11 @@ final class PgForms extends SqlBasicVisitor<@Nullable Void> {
                 && isParameters(call.operand(0))
                 && call.operand(1) instanceof SqlIdentifier field) {
             SqlCall function = call.operand(0);
-            String name = field.getSimple().replace("\"", "\"\"");
+            String name = SqlQuotes.identifier(field.getSimple());
             return SqlStdOperatorTable.SCALAR_QUERY.createCall(
                     position,
                     parameters(
-                            "SELECT \"" + name + "\" FROM (" + PARAMETERS_QUERY + ") p",
+                            "SELECT " + name + " FROM (" + PARAMETERS_QUERY + ") p",
                             function.operand(0)));
         }
         return node;

@@ -1,5 +1,6 @@
 package io.nextval.server.state.sequences;
 
+import io.nextval.rules.SqlQuotes;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.NoticeText;
 import io.nextval.server.state.value.Refusals;
@@ -90,16 +91,17 @@ public final class DamageAnswers {
         String series =
                 counter == null || counter.series().isEmpty()
                         ? ""
-                        : ", series => " + literal(counter.series());
+                        : ", series => " + SqlQuotes.literal(counter.series());
         String date =
                 counter == null || !definition.numbering().needsDate()
                         ? ""
                         : ", on_date => "
-                                + literal(Days.text(Math.max(counter.periodStart(), Days.MIN)));
+                                + SqlQuotes.literal(
+                                        Days.text(Math.max(counter.periodStart(), Days.MIN)));
         return save
                 + widen
                 + "move it forward: SELECT advance("
-                + literal(name(sequence))
+                + SqlQuotes.literal(name(sequence))
                 + ", "
                 + reached
                 + series
@@ -122,10 +124,6 @@ public final class DamageAnswers {
         return Identifier.quoteIfNeeded(sequence.name().schema())
                 + '.'
                 + Identifier.quoteIfNeeded(sequence.name().name());
-    }
-
-    private static String literal(String text) {
-        return '\'' + text.replace("'", "''") + '\'';
     }
 
     static NoticeText duplicates(Sequence sequence, List<Long> numbers) {

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.documents.merge;
 
+import io.nextval.rules.SqlQuotes;
 import io.nextval.server.cli.documents.Acceptance;
 import io.nextval.server.cli.documents.Document;
 import io.nextval.server.cli.documents.Doubt;
@@ -155,7 +156,7 @@ final class Objections {
     }
 
     private static String literal(String text) {
-        return "'" + text.replace("'", "''").replaceAll("\\p{Cntrl}", " ") + "'";
+        return SqlQuotes.literal(text).replaceAll("\\p{Cntrl}", " ");
     }
 
     /** Quoted for a shell, if the name needs it. */

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.importing.source;
 
+import io.nextval.rules.SqlQuotes;
 import io.nextval.sql.error.SqlState;
 
 import org.jspecify.annotations.Nullable;
@@ -164,7 +165,7 @@ public final class SourceReader {
     }
 
     String quoted(String name) {
-        return quote + name.replace(quote, quote + quote) + quote;
+        return SqlQuotes.identifier(name, quote);
     }
 
     /** Reads an integer column; throws if it is NULL. */
