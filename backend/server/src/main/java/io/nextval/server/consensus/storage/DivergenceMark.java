@@ -26,6 +26,8 @@ public final class DivergenceMark {
     private boolean stored;
 
     /**
+     * Reads the mark that an earlier process may have stored.
+     *
      * @param current the group's subdirectory {@code current}
      */
     public synchronized void open(Path current) {

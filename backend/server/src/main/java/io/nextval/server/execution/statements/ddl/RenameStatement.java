@@ -66,6 +66,8 @@ public final class RenameStatement {
     }
 
     /**
+     * Plans the rename.
+     *
      * @param context has the catalog's current schemas and privileges
      */
     public Outcome outcome(Ticket ticket, int group, PlanningContext context) {

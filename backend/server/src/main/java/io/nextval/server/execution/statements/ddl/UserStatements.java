@@ -72,6 +72,8 @@ public final class UserStatements {
     }
 
     /**
+     * Plans a statement that {@link #takes} accepts.
+     *
      * @param sessionSchema the schema of unqualified names
      * @param group the group that the statement was sent to, which is that of its program
      * @throws SqlException 42501 not allowed, 42704 unknown user, 3F000 or 42P01 unknown schema,

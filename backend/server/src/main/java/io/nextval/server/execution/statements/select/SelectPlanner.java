@@ -54,6 +54,8 @@ public final class SelectPlanner {
     }
 
     /**
+     * Makes the program of a SELECT.
+     *
      * @param names values of the parameters that name a sequence, by their 1-based index; if one is
      *     missing the program only asks for it
      * @throws SqlException 3F000 unknown schema, 42602 bad name in a parameter, 0AX00 not served
