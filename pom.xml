@@ -871,6 +871,7 @@
       </properties>
       <modules>
         <module>backend/tests/system</module>
+        <module>backend/tools/test-queue</module>
         <module>examples/quickstart</module>
       </modules>
     </profile>

@@ -201,7 +201,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <forkCount>2</forkCount>
+          <!-- The tests of consensus mostly wait for elections and timeouts. -->
+          <forkCount>3</forkCount>
         </configuration>
       </plugin>
     </plugins>

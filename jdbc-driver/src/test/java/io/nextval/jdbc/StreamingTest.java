@@ -9,6 +9,7 @@ import io.nextval.wire.NextByName;
 import io.nextval.wire.SetValue;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -40,6 +41,7 @@ class StreamingTest {
     }
 
     @Test
+    @Tag("thorough")
     void iteratesOverAHundredMillionNumbersInConstantMemory() throws SQLException {
         long rows = 100_000_000;
         long last = 0;

@@ -14,6 +14,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 
 import org.jspecify.annotations.Nullable;
 
@@ -143,6 +144,7 @@ class ParserPropertyTest {
      * The same texts in every run, unlike those above; a seed that found a mistake is kept here.
      */
     @Example
+    @Tag("thorough")
     void mutationsOfTheKeptSeedsGiveAStatementOrAnSqlError() {
         int parsed = 0;
         for (long seed : new long[] {1, 42, 4711, 20_261_123}) {

@@ -9,6 +9,7 @@ import io.nextval.wire.Granted;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import java.util.concurrent.TimeUnit;
  * earlier value.
  */
 @Timeout(120)
+@Tag("thorough")
 class BlockCacheStressTest {
     private static final int CALLERS = 8;
     private static final int CALLS = 20_000;

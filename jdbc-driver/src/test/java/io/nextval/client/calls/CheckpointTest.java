@@ -17,6 +17,7 @@ import io.nextval.wire.Next;
 import io.nextval.wire.NextByName;
 
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -94,6 +95,7 @@ class CheckpointTest {
     }
 
     @Test
+    @Tag("thorough")
     void endsAConnectionAttemptThatHangs() throws Exception {
         run(HangingAttempt.class);
     }

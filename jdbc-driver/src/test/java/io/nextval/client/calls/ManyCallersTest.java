@@ -19,6 +19,7 @@ import io.nextval.wire.Retry;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,6 +58,7 @@ class ManyCallersTest {
     }
 
     @Test
+    @Tag("thorough")
     void callersBeyondTheWindowSendNothingAndBlockNoOtherSequence() throws Exception {
         SequenceHandle stuck = sequence("stuck");
         SequenceHandle healthy = sequence("healthy");

@@ -19,6 +19,7 @@ import io.nextval.client.tls.TlsSettings.Mode;
 import io.nextval.wire.SequenceRef;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -136,6 +137,7 @@ class SharedBlocksTest {
 
     /** Through a proxy that terminates TLS, the same servers appear with another key. */
     @Test
+    @Tag("thorough")
     void aClientThatVerifiesAProxyDoesNotShareWithOneThatVerifiesTheServers(@TempDir Path folder)
             throws Exception {
         SelfSigned own = SelfSigned.in(folder, "own");

@@ -9,6 +9,7 @@ import io.nextval.client.Deadline;
 import io.nextval.client.sequences.SequenceHandle;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -21,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Calls end at their deadline, and calls with short timeouts fail over as others do. */
 @Timeout(60)
+@Tag("thorough")
 class TimeLimitTest {
     private static final long SECONDS_20 = TimeUnit.SECONDS.toNanos(20);
 

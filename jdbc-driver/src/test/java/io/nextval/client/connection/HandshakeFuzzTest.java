@@ -13,6 +13,7 @@ import io.nextval.client.tls.TlsSettings;
 import io.nextval.fuzz.FuzzSeeds;
 import io.nextval.wire.Welcome;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -61,6 +62,7 @@ class HandshakeFuzzTest {
     }
 
     @Test
+    @Tag("thorough")
     void damagedServersAreTheRightOneOrRefused() throws Exception {
         FuzzSeeds.damaged(
                 FuzzSeeds.files(getClass(), "anyServerIsTheRightOneOrRefused"),

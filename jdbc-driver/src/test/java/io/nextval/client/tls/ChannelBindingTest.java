@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.authority.TestAuthority;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +19,7 @@ import java.util.List;
 
 /** Which hash of a certificate binds a login to its connection. */
 @Timeout(60)
+@Tag("thorough")
 final class ChannelBindingTest {
     @TempDir Path folder;
 

@@ -7,6 +7,7 @@ import io.nextval.authority.TestAuthority.Issued;
 import io.nextval.client.tls.TestServer.Conversation;
 import io.nextval.client.tls.TlsSettings.Mode;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import java.util.concurrent.Semaphore;
  * server through only when a read has timed out.
  */
 @Timeout(120)
+@Tag("thorough")
 final class DrippingTest {
     private static final int BYTES = 700;
 

@@ -38,6 +38,7 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.BigRange;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.LongRange;
@@ -54,6 +55,7 @@ class FrameCodecPropertyTest {
     private static final List<GoldenFrames.Block> BLOCKS = GoldenFrames.read();
 
     @Property(tries = 20_000)
+    @Tag("thorough")
     void randomBytesAfterATypeGiveAFrameOrAWireException(
             @ForAll("types") int type, @ForAll @Size(max = 200) byte[] bytes) {
         byte[] frame = new byte[bytes.length + 1];
@@ -63,6 +65,7 @@ class FrameCodecPropertyTest {
     }
 
     @Property(tries = 20_000)
+    @Tag("thorough")
     void aChangedByteGivesAFrameOrAWireException(
             @ForAll @IntRange(max = 1_000) int block,
             @ForAll @IntRange(max = 1_000) int position,

@@ -11,6 +11,7 @@ import io.nextval.sql.error.SqlState;
 import io.nextval.sql.statement.CreateSequence;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -120,6 +121,7 @@ final class FormatUniquenessTest {
     }
 
     @Test
+    @Tag("thorough")
     void noAcceptedFormatGivesTwoNumbersOneTextOrOneReference() {
         int changed = 0;
         int fixedWidths = 0;

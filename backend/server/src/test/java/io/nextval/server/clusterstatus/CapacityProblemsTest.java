@@ -9,6 +9,7 @@ import io.nextval.server.state.value.Answer;
 import io.nextval.server.text.ReplicatedTexts;
 import io.nextval.sql.error.SqlException;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -18,6 +19,7 @@ import java.util.function.ToIntFunction;
 
 /** The warnings before and at the end of the memory, and whether their remedies work. */
 @Timeout(120)
+@Tag("thorough")
 final class CapacityProblemsTest {
     /** Holds about 7,300 invoices, or a year of 28 on each weekday. */
     private static final long BUDGET = 1_000_000;

@@ -129,6 +129,7 @@ final class ManyCountersTest {
     }
 
     @Test
+    @Tag("thorough")
     void shortcutsGiveTheSameRowsAsAFullScan() throws Exception {
         fill();
         List<String> filters =

@@ -20,6 +20,7 @@ import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.sql.statement.AdvanceCounters;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ import java.util.List;
 
 /** A query by key, code or last number gives the rows of a scan, and reads few accounts. */
 @Timeout(120)
+@Tag("thorough")
 final class NumberLookupTest {
     private static final List<String> SERIES = List.of("a", "a-2026", "b");
     private static final int LAST = 1_500;

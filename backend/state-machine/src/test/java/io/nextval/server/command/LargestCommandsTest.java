@@ -38,6 +38,7 @@ import io.nextval.wire.SlotRun;
 import io.nextval.wire.Ticket;
 
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -58,6 +59,7 @@ import java.util.stream.Stream;
 
 /** No valid command blocks the applying thread, and thus all other callers, for long. */
 @Timeout(300)
+@Tag("thorough")
 class LargestCommandsTest {
     /** CPU time, with a margin for a slow machine and for code that is not compiled yet. */
     private static final Duration LIMIT = Duration.ofSeconds(1);

@@ -16,6 +16,7 @@ import io.nextval.sql.model.SequenceDefinition;
 
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AfterContainer;
 
 import java.util.Objects;
@@ -27,6 +28,7 @@ class AlterPropertyTest {
     private static long refused;
 
     @Property(tries = 10_000)
+    @Tag("thorough")
     void everyAlterMatchesPostgresql(@ForAll long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         GroupState state = readyGroup();

@@ -32,6 +32,7 @@ import io.nextval.sql.model.SequenceOptions;
 import io.nextval.wire.Ticket;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -244,6 +245,7 @@ class EndedNumbersTest {
 
     /** Forgetting accounts frees capacity. */
     @Test
+    @Tag("thorough")
     void drawsAreRefusedWhenAccountsReachTheGroupLimit() {
         create();
         long room = StateLimits.ACCOUNT_BYTES_PER_GROUP_MAX / 16;
@@ -261,6 +263,7 @@ class EndedNumbersTest {
 
     /** A log of release 0.4.0 keeps its refusals, also if a newer node replays it. */
     @Test
+    @Tag("thorough")
     void theFixedLimitEndsAtTheEntryWithTheClusterVersionAndNotBefore() {
         create();
         one(state, new SetClusterVersionCommand(ClusterVersion.V0_4));

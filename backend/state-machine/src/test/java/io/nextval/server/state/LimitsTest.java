@@ -138,6 +138,7 @@ class LimitsTest {
 
     /** Every node stores the answers. If they overflowed its heap, a replay would do so again. */
     @Test
+    @Tag("thorough")
     void limitsTheAnswersOfOneUserAndServesTheOthers() {
         one(state, createSequence(call(1), "orders", plain()));
         for (int client = 0; client < 70; client++) {
@@ -249,6 +250,7 @@ class LimitsTest {
     }
 
     @Test
+    @Tag("thorough")
     void refusesAUserBeyondTheLimitAndRestoresAsManyAsTheLimit() {
         GroupState catalog = GroupState.empty(GroupState.CATALOG_GROUP);
         one(catalog, register(1));

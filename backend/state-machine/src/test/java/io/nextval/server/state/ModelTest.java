@@ -21,6 +21,7 @@ import io.nextval.sql.model.Days;
 import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.sql.model.SequenceOptions;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -32,6 +33,7 @@ import java.util.Set;
  * -Dnextval.histories=N} their number.
  */
 @Timeout(1_800)
+@Tag("thorough")
 final class ModelTest {
 
     private static final long SEED = Long.getLong("nextval.seed", 1);

@@ -17,6 +17,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 
 import io.nextval.testkit.SourceTree;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ import java.util.stream.Stream;
 
 /** Checks the dependencies between modules and packages, and the banned APIs. */
 @Timeout(120)
+@Tag("thorough")
 final class ArchitectureTest {
     private static final String SERVER = "io.nextval.server.";
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nextval.jdbc.functions.value.ValueException;
 import io.nextval.wire.IntervalValue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -29,6 +30,7 @@ final class TimeTextsTest {
                     .split("\\|", -1);
 
     @Test
+    @Tag("thorough")
     void readsAnyTextOrRefusesIt() {
         SplittableRandom random = new SplittableRandom(SEED);
         Map<String, Integer> read = new HashMap<>();

@@ -23,6 +23,7 @@ import io.nextval.sql.model.DataType;
 import io.nextval.testkit.Seed;
 import io.nextval.wire.SlotRun;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,6 +64,7 @@ final class RecoveredGroupsTest {
     /** With the catalog's whole log and no snapshots, nothing is left in doubt. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("thorough")
     void keepsEverySequenceOnceAtItsFurthestPositionOrWarns(boolean gaps) throws IOException {
         Random random = new Random(Seed.next("RecoveredGroupsTest"));
         int repaired = 0;

@@ -6,6 +6,7 @@ import io.nextval.server.command.value.NodeRecord;
 import io.nextval.server.consensus.peers.GroupPeers;
 import io.nextval.server.state.view.KnownNode;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +45,7 @@ class LayoutEnumerationTest {
 
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 4, 5, 6, NODES_MAX})
+    @Tag("thorough")
     void quorumsIntersectAtEveryStepAndTheLayoutConverges(int size) {
         int all = (1 << size) - 1;
         for (int replicas = 3; replicas <= Math.max(3, size); replicas += 2) {

@@ -114,6 +114,7 @@ final class LoadBalancingTest {
     }
 
     @Test
+    @Tag("thorough")
     void settlesUnderRandomLoadsWithOrWithoutADeadNode() {
         for (int run = 0; run < Size.of(4, 10); run++) {
             SimulatedCluster five = cluster("aaaaa", 8);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.testkit.Seed;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -13,6 +14,7 @@ import java.util.stream.LongStream;
 
 /** See "The simulation" in {@code docs/internals/harnesses.md}. */
 @Timeout(1_800)
+@Tag("thorough")
 final class SimulationTest {
     private static final long FIRST = Long.getLong("nextval.seed", 0);
     private static final int RUNS = Integer.getInteger("nextval.simulation.runs", 2_000);

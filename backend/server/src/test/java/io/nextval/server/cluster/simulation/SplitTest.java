@@ -11,6 +11,7 @@ import io.nextval.server.command.SetLeaderZoneCommand;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.Map;
 
 /** When a simulated cluster adds groups and moves slots by itself, and when it does not. */
 @Timeout(120)
+@Tag("thorough")
 final class SplitTest {
     private static final int SEEDS = 3;
 

@@ -7,6 +7,7 @@ import io.nextval.server.consensus.replication.LiveLeader;
 import io.nextval.server.consensus.transport.LiveFollower;
 import io.nextval.server.consensus.transport.PlayedFollower;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** Real candidates, for which Ratis itself would wait ten minutes. */
 @Timeout(60)
+@Tag("thorough")
 class VoteRequestTest {
     private static final Duration LIMIT = Duration.ofSeconds(20);
 

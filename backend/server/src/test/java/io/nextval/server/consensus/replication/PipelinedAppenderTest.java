@@ -7,6 +7,7 @@ import io.nextval.server.consensus.transport.PlayedFollower;
 
 import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ import java.util.regex.Pattern;
  * followers. A scenario ends at the first line whose outcome differs.
  */
 @Timeout(60)
+@Tag("thorough")
 final class PipelinedAppenderTest {
     private static final Duration LIMIT = Duration.ofSeconds(10);
     private static final int PATIENT_MILLIS = 60_000;

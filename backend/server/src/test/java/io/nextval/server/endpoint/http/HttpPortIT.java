@@ -116,6 +116,7 @@ final class HttpPortIT {
     }
 
     @Test
+    @Tag("thorough")
     void timesOutAnIncompleteRequest() throws IOException {
         assertThat(say("GET /health/live").getInputStream().read()).isEqualTo(-1);
     }

@@ -9,6 +9,7 @@ import io.nextval.server.config.ServerLimits;
 import io.nextval.server.config.TlsConfig;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -78,6 +79,7 @@ final class PasswordLoginsTest {
     }
 
     @Test
+    @Tag("thorough")
     void refusesAllOtherLoginsWithTheSameMessage() {
         for (String user : List.of("anna", "bert", "nobody")) {
             for (String password : List.of("", "wrong", "x".repeat(5_000), "\u0000\ud800")) {
@@ -106,6 +108,7 @@ final class PasswordLoginsTest {
     }
 
     @Test
+    @Tag("thorough")
     void refusesPasswordsBeyondThoseThatMayWait() {
         CompletableFuture<Void> later = new CompletableFuture<>();
         answering = later;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +15,7 @@ class PagedTableTest {
     private record Taken(PagedTable.View<Long> view, List<Long> expected) {}
 
     @Property(tries = 300)
+    @Tag("thorough")
     void matchesATreeMapAndKeepsViewsUnchanged(@ForAll long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         PagedTable<Long> table = new PagedTable<>();

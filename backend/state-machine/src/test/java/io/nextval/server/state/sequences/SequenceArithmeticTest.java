@@ -13,6 +13,7 @@ import io.nextval.sql.model.SequenceDefinition;
 
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ import java.util.SplittableRandom;
 class SequenceArithmeticTest {
 
     @Property(tries = 100_000)
+    @Tag("thorough")
     void everyDrawMatchesArbitraryPrecisionArithmetic(@ForAll long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         SequenceDefinition d = definition(random);

@@ -46,6 +46,7 @@ final class KeyedSimulationTest {
     }
 
     @Test
+    @Tag("thorough")
     void rowsWithKeysKeepTheirGuaranteeThroughAllEvents() {
         for (long seed = FIRST; seed < FIRST + RUNS; seed++) {
             run(seed, happenings(seed), table -> table);

@@ -39,6 +39,7 @@ final class NumberingSimulationTest {
     }
 
     @Test
+    @Tag("thorough")
     void documentsKeepTheirGuaranteeThroughAllEvents() {
         for (long seed = FIRST; seed < FIRST + RUNS; seed++) {
             run(seed);

@@ -11,6 +11,7 @@ import io.nextval.server.config.NodeConfig;
 import io.nextval.server.fixtures.ThreeNodes;
 import io.nextval.testkit.FreePorts;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Three nodes advertise an address that refuses connections, and the client reaches only n1. */
 @Timeout(300)
+@Tag("thorough")
 class StatusThroughATunnelIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
