@@ -14,7 +14,6 @@ import io.nextval.server.command.NumberForCommand;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.StateLimits;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,7 +36,6 @@ import java.util.concurrent.CompletableFuture;
  * tests a group's limit.
  */
 @Timeout(600)
-@Tag("thorough")
 class LargeKeysTest {
     private static final int KEYS =
             Integer.getInteger("nextval.keys", StateLimits.KEYS_PER_GROUP_MAX / 20);
