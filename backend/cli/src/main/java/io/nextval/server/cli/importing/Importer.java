@@ -1,5 +1,6 @@
 package io.nextval.server.cli.importing;
 
+import io.nextval.rules.SqlQuotes;
 import io.nextval.server.cli.importing.script.Dump;
 import io.nextval.server.cli.importing.source.FileSource;
 import io.nextval.server.cli.importing.source.Finding;
@@ -9,6 +10,7 @@ import io.nextval.server.cli.importing.source.SourceReader;
 import io.nextval.server.cli.importing.source.SourceSequence;
 import io.nextval.server.cli.importing.source.Unreadable;
 import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.Identifier;
 
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -328,9 +330,9 @@ public final class Importer {
         }
         if (place.cycle()) {
             return "it has CYCLE in the cluster and cannot be advanced safely; stop its"
-                    + " clients and run: SELECT setval('"
-                    + sequence.name()
-                    + "', "
+                    + " clients and run: SELECT setval("
+                    + SqlQuotes.literal(Identifier.quoteIfNeeded(sequence.name()))
+                    + ", "
                     + target
                     + ", false)";
         }

@@ -123,6 +123,20 @@ final class H2ImportIT {
     }
 
     @Test
+    void quotesTheNameInTheStatementThatItSuggests() throws Exception {
+        in(
+                "advice",
+                (source, cluster, from, to) -> {
+                    Sql.run(source, "CREATE SEQUENCE \"Bob's\" START WITH 200");
+                    Sql.run(cluster, "CREATE SEQUENCE \"Bob's\" MAXVALUE 1000 CYCLE");
+                    String advice = "SELECT setval('\"Bob''s\"', 200, false)";
+                    assertThat(ImportRun.of(from, to, "--margin=0").out()).contains(advice);
+                    Sql.run(cluster, advice);
+                    assertThat(Sql.next(cluster, "\"Bob''s\"")).isEqualTo(200);
+                });
+    }
+
+    @Test
     void printsMachineReadableOutput() throws Exception {
         in(
                 "formats",
