@@ -394,7 +394,8 @@ final class ArchitectureTest {
 
     /**
      * These packages may calculate with dates, but not read a clock, a time zone or the default
-     * locale. Only a leader generates a secret, before it writes the command.
+     * locale. Only a leader generates a secret, before it writes the command. {@code Ff1} keeps a
+     * cipher for each thread.
      */
     @ParameterizedTest
     @ValueSource(strings = {RULES, "io.nextval.sql.model", "io.nextval.sql.error"})
@@ -409,7 +410,7 @@ final class ArchitectureTest {
                                 + "|java\\.time\\.(?!(LocalDate|Month|DayOfWeek|DateTimeException|chrono\\.ChronoLocalDate|temporal\\..*)$).*"
                                 + "|java\\.(net|nio\\.channels|nio\\.file|util\\.concurrent)\\..*"
                                 + "|java\\.util\\.(Random|SplittableRandom|Timer|Date|Calendar|TimeZone)"
-                                + "|java\\.lang\\.(Thread|ThreadLocal|Process|Runtime)")
+                                + "|java\\.lang\\.(Thread|Process|Runtime)")
                 .orShould()
                 .callMethodWhere(
                         DescribedPredicate.describe(
@@ -429,6 +430,15 @@ final class ArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .haveSimpleName("SecureRandom")
+                .check(CLASSES);
+        noClasses()
+                .that()
+                .resideInAPackage(pure)
+                .and()
+                .doNotHaveSimpleName("Ff1")
+                .should()
+                .dependOnClassesThat()
+                .haveSimpleName("ThreadLocal")
                 .check(CLASSES);
     }
 
