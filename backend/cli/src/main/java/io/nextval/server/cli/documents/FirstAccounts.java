@@ -25,12 +25,24 @@ import java.util.Set;
  * Decides for every command which rows are <i>old</i>: numbered before Nextval, by hand or by an
  * earlier system. The caller first passes all counters and accounts, in any order. One thread.
  *
- * <p>A row with a number of the sequence is old if its counter shows that, see {@link
- * #isOld(Document)}. A row that no counter can place is old if its key shows that, see {@link
- * #ageOf}. Dates and ids count only where neither a key column nor the record of {@code nextval
- * attach} decides.
+ * <p>The rule, in which the first step that applies decides:
+ *
+ * <ol>
+ *   <li>A row with a number of the sequence is old if its counter shows that: {@link #isOld}.
+ *   <li>A row that no counter can place is old if it has no key although every numbered row has
+ *       one. It is new if it has a key although the old rows of its table have none.
+ *   <li>It is new if it is dated after the numbering began.
+ *   <li>It is old if its id allows that, and otherwise of unknown age.
+ * </ol>
  */
 public final class FirstAccounts {
+    /*
+     * A new row that is taken for an old one hides a discrepancy from an audit, and may let a
+     * restore issue its number again. The opposite error only makes the user look at the row. The
+     * steps therefore go from records to hints: counters and keys are written by Nextval, whereas a date
+     * can be set back and ids need not grow. So the ids can overrule an early date.
+     */
+
     /** Until so many days after its end, a period commonly gets back-dated documents. */
     private static final int BACKDATED_DAYS_MAX = 90;
 
@@ -187,8 +199,8 @@ public final class FirstAccounts {
     }
 
     /**
-     * Whether a document's counter shows that it is old: {@code nextval attach} has taken over its
-     * number, or the counter had passed the number before its first draw.
+     * Step 1: whether {@code nextval attach} has taken over a document's number, or its counter had
+     * passed the number before its first draw.
      */
     public boolean isOld(Document document) {
         return isTakenOver(document)
@@ -216,28 +228,41 @@ public final class FirstAccounts {
         return day < earliestDay && !ids.endsBefore(document.id());
     }
 
-    /**
-     * The age of a described table's row that no counter can place. A row that is dated before the
-     * numbering began may be new and back-dated, so it is old only if its id allows that.
-     */
+    /** The age of a described table's row that no counter can place: steps 2 to 4. */
     public Age ageOf(ForeignRow row) {
-        IdRange ids = numberedIds.getOrDefault(row.table(), drawnIds);
-        int begin = beginning(row.series(), row.day());
-        boolean isOld;
+        Age byKey = ageByKey(row);
+        if (byKey != Age.UNKNOWN) {
+            return byKey;
+        } else if (isDatedAfterTheBeginning(row)) {
+            return Age.NEW;
+        }
+        return idAllowsOld(row) ? Age.OLD : Age.UNKNOWN;
+    }
+
+    /** Step 2. {@code nextval attach} gives no key to a row that already has a number. */
+    private Age ageByKey(ForeignRow row) {
         if (predatesKeys(row) && (takeoverDay != NEVER || firstDrawDay == NEVER)) {
             return Age.OLD;
-        } else if (!row.rowKey().isEmpty() && tablesWithKeylessRows.contains(row.table())) {
-            return Age.NEW; // nextval attach gives no key to a row that already has a number
-        } else if (row.day() == Days.NONE) {
-            isOld = predatesKeys(row) ? !ids.endsBefore(row.id()) : ids.beginsAfter(row.id());
-        } else if (row.day() > begin && isAfterFirstDraw(row.day())) {
-            return Age.NEW;
-        } else if (row.day() < begin || predatesKeys(row)) {
-            isOld = !ids.endsBefore(row.id());
-        } else {
-            isOld = !ids.beginsBefore(row.id());
         }
-        return isOld ? Age.OLD : Age.UNKNOWN;
+        boolean hasKey = !row.rowKey().isEmpty();
+        return hasKey && tablesWithKeylessRows.contains(row.table()) ? Age.NEW : Age.UNKNOWN;
+    }
+
+    /** Step 3. */
+    private boolean isDatedAfterTheBeginning(ForeignRow row) {
+        return row.day() != Days.NONE
+                && row.day() > beginning(row.series(), row.day())
+                && isAfterFirstDraw(row.day());
+    }
+
+    /** Step 4. The less else speaks for an old row, the more its id has to show. */
+    private boolean idAllowsOld(ForeignRow row) {
+        IdRange numbered = numberedIds.getOrDefault(row.table(), drawnIds);
+        boolean isDated = row.day() != Days.NONE;
+        if (predatesKeys(row) || (isDated && row.day() < beginning(row.series(), row.day()))) {
+            return !numbered.endsBefore(row.id());
+        }
+        return isDated ? !numbered.beginsBefore(row.id()) : numbered.beginsAfter(row.id());
     }
 
     /** Unless the numbering has inferred keys, it has numbered no row that lacks one. */

@@ -10,7 +10,7 @@ import io.nextval.server.cli.importing.source.SourceReader;
 import io.nextval.server.cli.importing.source.SourceSequence;
 import io.nextval.server.cli.importing.source.Unreadable;
 import io.nextval.sql.error.SqlState;
-import io.nextval.sql.model.Identifier;
+import io.nextval.sql.model.QualifiedName;
 
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -331,7 +331,8 @@ public final class Importer {
         if (place.cycle()) {
             return "it has CYCLE in the cluster and cannot be advanced safely; stop its"
                     + " clients and run: SELECT setval("
-                    + SqlQuotes.literal(Identifier.quoteIfNeeded(sequence.name()))
+                    + SqlQuotes.literal(
+                            new QualifiedName(cluster.schema(), sequence.name()).toSql())
                     + ", "
                     + target
                     + ", false)";

@@ -114,7 +114,8 @@ final class H2ImportIT {
                             .endsWith(
                                     "its next value would be 206, but its limit in the cluster is MAXVALUE"
                                             + " 100");
-                    assertThat(run.line("ring")).contains("SELECT setval('ring', 206, false)");
+                    assertThat(run.line("ring"))
+                            .contains("SELECT setval('public.ring', 206, false)");
                     assertThat(Sql.next(cluster, "further")).isEqualTo(7000);
                     assertThat(Sql.next(cluster, "small")).isOne();
                     assertThat(ImportRun.of(from, to, "--margin=5").line("near"))
@@ -129,7 +130,7 @@ final class H2ImportIT {
                 (source, cluster, from, to) -> {
                     Sql.run(source, "CREATE SEQUENCE \"Bob's\" START WITH 200");
                     Sql.run(cluster, "CREATE SEQUENCE \"Bob's\" MAXVALUE 1000 CYCLE");
-                    String advice = "SELECT setval('\"Bob''s\"', 200, false)";
+                    String advice = "SELECT setval('public.\"Bob''s\"', 200, false)";
                     assertThat(ImportRun.of(from, to, "--margin=0").out()).contains(advice);
                     Sql.run(cluster, advice);
                     assertThat(Sql.next(cluster, "\"Bob''s\"")).isEqualTo(200);
