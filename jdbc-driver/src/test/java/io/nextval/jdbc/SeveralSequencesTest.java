@@ -17,6 +17,7 @@ import io.nextval.wire.Retry;
 import io.nextval.wire.SetValue;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -148,6 +149,7 @@ class SeveralSequencesTest {
                         + " | set public.a, drawn 1 number of public.a",
                 "select setval('a', 5), nextval('b') | set public.a",
             })
+    @Tag("thorough")
     void saysWhatWasDoneWhenALaterSequenceIsRefused(String text, String done) throws SQLException {
         answerForB(new Failure("53000", Retry.SAFE, "too busy", "", "", 0));
         sql.assertFails("53000", text)
@@ -156,6 +158,7 @@ class SeveralSequencesTest {
     }
 
     @Test
+    @Tag("thorough")
     void neverSaysThatNothingWasConsumedAfterADraw() throws SQLException {
         answerForB(new Redirect(RedirectReason.NOT_READY, 1, ""));
         sql.assertFails("NV001", "select nextval('a'), nextval('b')")

@@ -8,6 +8,7 @@ import io.nextval.wire.Execute;
 import io.nextval.wire.Next;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -50,6 +51,7 @@ final class SeveralStatementsTest {
     }
 
     @Test
+    @Tag("thorough")
     void haveOneQueryTimeoutTogether() throws SQLException {
         sql.cells("select nextval('a')");
         sql.cells("select nextval('b')");
@@ -88,6 +90,7 @@ final class SeveralStatementsTest {
      * A connection's own time is for one statement, so that a long script does not run out of it.
      */
     @Test
+    @Tag("thorough")
     void haveTheNetworkTimeoutEach() throws SQLException {
         sql.connection.setNetworkTimeout(Runnable::run, 1_000);
         sql.cells("select nextval('a')");

@@ -10,6 +10,7 @@ import io.nextval.sql.statement.Statement;
 
 import org.apache.calcite.sql.parser.SqlAbstractParserImpl.Metadata;
 import org.apache.calcite.sql.parser.SqlParser;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -90,6 +91,7 @@ class KeywordsAsNamesTest {
     private record Keyword(String category, boolean bareLabel) {}
 
     @Test
+    @Tag("thorough")
     void everyWordThatPostgresTakesAsANameIsOne() throws IOException {
         List<String> wrong = new ArrayList<>();
         keywords()

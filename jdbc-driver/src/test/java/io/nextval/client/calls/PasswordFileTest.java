@@ -9,6 +9,7 @@ import io.nextval.numbering.ledger.UrlConnector;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -91,6 +92,7 @@ class PasswordFileTest {
     }
 
     @Test
+    @Tag("thorough")
     void aConnectionCanLogInAtEachStepOfARotation() throws Exception {
         Files.writeString(file(), "old horse\n");
         try (Connection connection = DriverManager.getConnection(url())) {

@@ -25,6 +25,7 @@ import io.nextval.wire.Ticket;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -120,6 +121,7 @@ class SharedLinkTest {
     }
 
     @Test
+    @Tag("thorough")
     void aCallEndsInTimeThoughAnotherOneIsStuckInWriting() throws Exception {
         cluster.node(0).pause();
         Exchange unread = new Exchange(link, new Ping(), Thread.currentThread());

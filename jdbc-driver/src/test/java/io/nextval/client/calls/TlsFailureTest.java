@@ -17,6 +17,7 @@ import io.nextval.wire.Goodbye;
 import io.nextval.wire.codec.FrameCodec;
 
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** What a client with TLS reports if the handshake fails. */
 @Timeout(120)
+@Tag("thorough")
 class TlsFailureTest {
     private static final byte[] TOO_SLOW =
             goodbye("08P01", "the handshake did not complete within 10000 ms");

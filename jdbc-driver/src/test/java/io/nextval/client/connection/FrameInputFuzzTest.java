@@ -18,6 +18,7 @@ import io.nextval.wire.Ticket;
 import io.nextval.wire.WireException;
 import io.nextval.wire.codec.FrameCodec;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -73,6 +74,7 @@ class FrameInputFuzzTest {
     }
 
     @Test
+    @Tag("thorough")
     void piecesOfDamagedStreamsDoNotMatter() throws Exception {
         FuzzSeeds.damaged(streams(), 3_000, this::piecesDoNotMatter);
     }

@@ -7,6 +7,7 @@ import io.nextval.authority.TestAuthority;
 import io.nextval.authority.TestAuthority.Issued;
 
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -106,6 +107,7 @@ final class PemFileTest {
     }
 
     @Test
+    @Tag("thorough")
     void refusesAKeyOfAnotherCertificate() {
         Issued other = authority.issue("other", "", "rsa", "2048", "2");
         Issued curve = authority.issue("curve", "");

@@ -10,6 +10,7 @@ import io.nextval.client.tls.TlsSettings.Mode;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -108,6 +109,7 @@ final class TlsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"rsa 2048", "rsa-pss ", "ec secp384r1", "ed25519 "})
+    @Tag("thorough")
     void talksWithKeysOfEveryKind(String kind) throws Exception {
         String[] parts = kind.split(" ", 2);
         Issued own = ours.issue("kind-" + parts[0], "DNS:localhost", parts[0], parts[1], "2");
@@ -276,6 +278,7 @@ final class TlsTest {
     }
 
     @Test
+    @Tag("thorough")
     void readsAndWritesMegabytesConcurrently() throws Exception {
         byte[] sent = new byte[3_000_000];
         new Random(7).nextBytes(sent);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.rules.Per;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -37,6 +38,7 @@ class FormatOverlapTest {
      * The figures are those of release 0.3.0, whose search visited one pair of positions at a time.
      */
     @Test
+    @Tag("thorough")
     void findsTheSameOverlapsAsTheRelease() {
         Random random = new Random(1);
         int pairs = 0;

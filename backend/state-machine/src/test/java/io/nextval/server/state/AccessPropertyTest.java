@@ -20,6 +20,7 @@ import io.nextval.wire.Ticket;
 
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AfterContainer;
 
 import java.util.ArrayList;
@@ -45,6 +46,7 @@ class AccessPropertyTest {
     private long calls;
 
     @Property(tries = 1_500)
+    @Tag("thorough")
     void answersAsPostgresDoes(@ForAll long seed) {
         random = new SplittableRandom(seed);
         state = Requests.readyGroup();

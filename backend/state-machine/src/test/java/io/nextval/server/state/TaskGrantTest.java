@@ -17,6 +17,7 @@ import io.nextval.server.state.value.Refusals;
 import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.value.StateLimits;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -57,6 +58,7 @@ class TaskGrantTest {
     }
 
     @Test
+    @Tag("thorough")
     void grantsOnNoneIfOneIsMissingWhateverTwoNodesDo() {
         for (int order = 0; order < 1 << STEPS; order++) {
             start();

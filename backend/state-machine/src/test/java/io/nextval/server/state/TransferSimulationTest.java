@@ -46,6 +46,7 @@ import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.wire.SlotRun;
 import io.nextval.wire.Ticket;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -230,6 +231,7 @@ class TransferSimulationTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    @Tag("thorough")
     void randomFaultsChangeNoAnswer(long seed) {
         start(seed);
         Fault[] faults = Fault.values();
@@ -260,6 +262,7 @@ class TransferSimulationTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+    @Tag("thorough")
     void eachFaultAtEachStepChangesNoAnswer(Fault fault) {
         for (Task.Transfer transfer :
                 List.of(

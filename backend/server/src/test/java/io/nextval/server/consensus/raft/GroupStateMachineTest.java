@@ -32,6 +32,7 @@ import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.SizeInBytes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -149,6 +150,7 @@ class GroupStateMachineTest {
 
     /** The first snapshot is slow, and must not delay the next ones for longer than it takes. */
     @Test
+    @Tag("thorough")
     void aBulkLoadLeavesLessThanTwoMegabytesToReplay() throws Exception {
         Command[] draws = new Command[1_000];
         Arrays.fill(draws, new NextByNameCommand(new Ticket(1, 1, 1), "public", "s", 1, true));

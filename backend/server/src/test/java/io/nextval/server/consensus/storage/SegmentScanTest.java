@@ -3,6 +3,7 @@ package io.nextval.server.consensus.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,6 +75,7 @@ class SegmentScanTest {
 
     /** Without padding, Ratis would take a length that is too large for the end of the log. */
     @Test
+    @Tag("thorough")
     void refusesEveryCorruptByteWithAndWithoutPadding() throws IOException {
         WrittenSegment log = write(30, 700, 41, 20);
         for (int length : new int[] {log.bytes().length, log.end()}) {

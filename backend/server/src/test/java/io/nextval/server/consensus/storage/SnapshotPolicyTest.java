@@ -2,6 +2,7 @@ package io.nextval.server.consensus.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ final class SnapshotPolicyTest {
     /** A state grows to 1 GB, and the timer asks after so many entries. */
     @ParameterizedTest
     @ValueSource(ints = {1, 1_000, Integer.MAX_VALUE})
+    @Tag("thorough")
     void neitherTheWritesPerEntryNorTheShareOfTheLogGrowWithTheState(int entriesPerPeriod) {
         long snapshot = 1_000_000;
         long entries = 0;
