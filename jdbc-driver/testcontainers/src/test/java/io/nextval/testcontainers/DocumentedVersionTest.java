@@ -30,6 +30,7 @@ class DocumentedVersionTest {
     void everyFileThatNamesTheImageNamesThisVersion() throws IOException {
         assertNamesThisVersion("docs/develop/testing.md");
         assertNamesThisVersion("backend/distribution/docker/compose.yaml");
+        assertNamesThisVersion("backend/distribution/docker/compose-laptop.yaml");
         assertNamesThisVersion("backend/distribution/docker/compose-number.yaml");
         assertNamesThisVersion("backend/distribution/docker/kubernetes.yaml");
         assertNamesThisVersion("backend/distribution/docker/kubernetes-backup.yaml");
