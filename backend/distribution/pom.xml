@@ -175,6 +175,15 @@
                       <arg value="${scram.version}" />
                     </java>
                     <copy file="${project.build.directory}/nextval-${project.version}.tar.gz" todir="${release.directory}" overwrite="true" />
+                    <exec executable="sh" osfamily="unix" failonerror="true">
+                      <arg file="${project.basedir}/src/build/linux-archive" />
+                      <arg file="${release.directory}" />
+                      <arg value="${project.version}" />
+                      <arg file="${java.home}" />
+                    </exec>
+                    <exec executable="cmd" osfamily="windows">
+                      <arg line="/c echo linux-archive: left out, because only Linux can build it" />
+                    </exec>
                     <fileset id="published" dir="${release.directory}" includes="*.tar.gz,*.json" />
                     <checksum algorithm="SHA-256" fileext=".sha256" pattern="{0}  {1}" forceOverwrite="true">
                       <fileset refid="published" />

@@ -125,7 +125,8 @@ final class RootCommand implements Runnable {
                 "The value dumb disables colors and the full-screen view of status" + " --watch.");
         variables.put(
                 "JAVA_HOME",
-                "Java installation to use, version 17 or later. Default: java on the" + " PATH.");
+                "Java installation to use, version 17 or later. Default: java on the PATH."
+                        + " The Linux archive uses its own runtime instead.");
         variables.put(
                 "NEXTVAL_JAVA_OPTS",
                 "Additional JVM options, separated by spaces. They follow those of"

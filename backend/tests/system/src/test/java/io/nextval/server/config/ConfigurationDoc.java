@@ -36,7 +36,8 @@ final class ConfigurationDoc {
 
             ## JVM options
 
-            `JAVA_HOME` selects the JVM. `NEXTVAL_JAVA_OPTS` adds JVM options, which override those
+            `JAVA_HOME` selects the JVM, unless the archive has its own runtime.
+            `NEXTVAL_JAVA_OPTS` adds JVM options, which override those
             in `conf/server.jvm.options`. See [sizing](../operate/sizing.md) for the heap size.
 
             ## System properties
