@@ -8,13 +8,13 @@ import java.util.List;
 
 /** What the application's framework adds to a table. Thread-safe. Called without a connection. */
 public interface TableOwner {
-    /** See {@link DocumentTable#createStatement}. */
+    /** See {@link io.nextval.numbering.DocumentTable#createStatement}. */
     String createStatement(SequenceName sequence);
 
-    /** See {@link DocumentTable#prepare}. */
+    /** See {@link io.nextval.numbering.DocumentTable#prepare}. */
     default void prepare(SequenceName sequence) throws SQLException {}
 
-    /** See {@link DocumentTable#tenants}. */
+    /** See {@link io.nextval.numbering.DocumentTable#tenants}. */
     default List<Object> tenants() {
         return List.of();
     }

@@ -12,8 +12,8 @@ import io.nextval.wire.codec.ByteWriter;
 import java.util.List;
 
 /**
- * One group's part of {@link Task.CreateSequences}. The first phase locks and reports the names
- * that are free; the second creates the sequences. Idempotent.
+ * One group's part of {@link io.nextval.server.command.value.Task.CreateSequences}. The first phase
+ * locks and reports the names that are free; the second creates the sequences. Idempotent.
  *
  * <p>It declares no feature: all nodes were asked before the transaction began, and one of them may
  * be down by now.

@@ -7,7 +7,8 @@ import io.nextval.wire.codec.ByteWriter;
 
 /**
  * The second phase of a cross-group transaction: if {@code commit}, drops what was locked, changes
- * its grants, or completes a {@link Task.Transfer}. Releases the locks. Idempotent.
+ * its grants, or completes a {@link io.nextval.server.command.value.Task.Transfer}. Releases the
+ * locks. Idempotent.
  */
 public record FinishTaskCommand(long task, boolean commit) implements Command {
 

@@ -26,7 +26,7 @@ final class Replay {
     /** A leader's proposer has two entries in flight, and each node adds a few of its own. */
     private static final int UNSURE_ENTRIES = 64;
 
-    /** A group's log, see {@link StoredGroup#read}. */
+    /** A group's log, see {@link io.nextval.server.consensus.raft.StoredGroup#read}. */
     interface Log {
         LogEnd read(Consumer<GroupState> snapshot, Consumer<Batch> entries) throws IOException;
     }

@@ -36,7 +36,7 @@ public final class IdempotencyKeys {
         }
     }
 
-    /** Returns the key's canonical text; throws as {@link KeyText#of} does. */
+    /** Returns the key's canonical text; throws as {@link KeyArgument#text} does. */
     public static String text(
             Expression key, List<@Nullable Object> parameters, ArgumentEvaluator arguments)
             throws SqlException {
