@@ -1,6 +1,6 @@
 # promtool test rules: when each alert of conf/prometheus/nextval.rules.yml fires, and when not.
 # Values are written as start+step x times, _ for none.
-rule_files: [../../main/assembly/conf/prometheus/nextval.rules.yml]
+rule_files: [../../../../../distribution/src/main/assembly/conf/prometheus/nextval.rules.yml]
 evaluation_interval: 15s
 
 tests:
