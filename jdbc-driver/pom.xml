@@ -154,6 +154,10 @@
               </includes>
               <includeExclusively>true</includeExclusively>
               <onlyModified>true</onlyModified>
+              <ignoreMissingClassesByRegularExpressions>
+                <!-- Private classes of the released drivers implement internal interfaces that have moved. -->
+                <ignoreMissingClassesByRegularExpression>io\.nextval\.(routing|numbering)\..*</ignoreMissingClassesByRegularExpression>
+              </ignoreMissingClassesByRegularExpressions>
               <overrideCompatibilityChangeParameters>
                 <overrideCompatibilityChangeParameter>
                   <!-- Reported for a new annotation element even if it has a default. The API has no abstract class. -->
