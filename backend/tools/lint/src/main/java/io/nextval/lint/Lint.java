@@ -14,7 +14,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import javax.tools.Diagnostic;
+import javax.tools.DiagnosticCollector;
 import javax.tools.JavaCompiler;
+import javax.tools.JavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
@@ -87,7 +89,6 @@ public final class Lint {
                         // the classes.
                         "--processor-path=" + System.getProperty("java.class.path"),
                         "-proc:none",
-                        "-Werror",
                         "-Xlint:-removal", // the build checks the compiler's own warnings
                         "-XDcompilePolicy=simple",
                         "--should-stop=ifError=FLOW",
@@ -96,14 +97,22 @@ public final class Lint {
                                 + description.getProperty("errorprone.options", ""));
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, UTF_8)) {
-            return compiler.getTask(
-                            null,
-                            files,
-                            finding -> System.err.println(prefix(finding.getKind()) + finding),
-                            options,
-                            null,
-                            files.getJavaFileObjectsFromStrings(sources))
-                    .call();
+            // With -Werror, the compiler would stop at the first file that has a warning.
+            DiagnosticCollector<JavaFileObject> findings = new DiagnosticCollector<>();
+            boolean compiles =
+                    compiler.getTask(
+                                    null,
+                                    files,
+                                    findings,
+                                    options,
+                                    null,
+                                    files.getJavaFileObjectsFromStrings(sources))
+                            .call();
+            findings.getDiagnostics()
+                    .forEach(finding -> System.err.println(prefix(finding.getKind()) + finding));
+            return compiles
+                    && findings.getDiagnostics().stream()
+                            .allMatch(finding -> finding.getKind() == Diagnostic.Kind.NOTE);
         }
     }
 
