@@ -85,6 +85,7 @@ final class ArchitectureTest {
             new ClassFileImporter()
                     .withImportOption(new ImportOption.DoNotIncludeTests())
                     .withImportOption(location -> !location.contains("testkit"))
+                    .withImportOption(location -> !location.contains("/test-queue/"))
                     .importPackages("io.nextval");
 
     @Test
