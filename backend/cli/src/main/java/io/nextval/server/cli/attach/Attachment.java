@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -118,7 +119,7 @@ public final class Attachment {
         return Subject.refusal(request.table(), problem);
     }
 
-    private void checkOldNumbers(CounterComparison comparison) {
+    private void checkOldNumbers(CounterComparison comparison) throws SQLException {
         TableNumbers numbers = comparison.numbers();
         Document blank = numbers.blank();
         if (blank != null) {
@@ -130,7 +131,8 @@ public final class Attachment {
             throw refusal(
                     "most old numbers are of another period than their rows' dates, or these cannot be read. Check date-column. If it is right, add --accept-old-numbers");
         }
-        List<String> faults = comparison.oldFaults();
+        List<String> faults = new ArrayList<>(comparison.oldFaults());
+        faults.addAll(States.leftOut(subject));
         if (request.acceptsOldNumbers()) {
             findings.notes.addAll(faults);
         } else if (request.applies() && numbers.fitting() == 0 && numbers.unfit().count() > 0) {
@@ -221,7 +223,17 @@ public final class Attachment {
         } else {
             findings.doubts.addAll(comparison.ahead());
             List<String> warnings = warnings(subject.hasKeyColumn());
-            section("Checks of the table as it is", warnings);
+            section(
+                    "Checks of the table as it is",
+                    warnings.stream()
+                            .map(
+                                    each ->
+                                            migration.steps().isEmpty()
+                                                    ? each
+                                                    : each.replace(
+                                                            ". Run nextval attach",
+                                                            ". The migration above corrects that"))
+                            .toList());
             // The migration remedies only the warnings that name this command.
             warnings.stream()
                     .filter(each -> migration.steps().isEmpty() || !each.contains("nextval attach"))
@@ -385,7 +397,7 @@ public final class Attachment {
             findings.notes.add(
                     "add key-column = "
                             + subject.keySql()
-                            + " to the description that the numbering uses");
+                            + " to the table file, or pass --write-table-file");
         }
     }
 

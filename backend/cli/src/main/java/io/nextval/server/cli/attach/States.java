@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Groups the rows without a number by their state, to show which of them {@code when} selects. */
+/** Groups the rows by their state, to show which of them {@code when} selects. */
 final class States {
     private static final int VALUES_MAX = 20;
     private static final int LINES_MAX = 50;
@@ -85,6 +85,37 @@ final class States {
             lines.add("and further states");
         }
         return lines.isEmpty() ? List.of("There are none.") : lines;
+    }
+
+    /**
+     * Returns a fault for each state of numbered rows that {@code when} leaves out. A condition on
+     * anything but a status is not checked, because it may leave out old rows on purpose.
+     */
+    static List<String> leftOut(Subject subject) throws SQLException {
+        String when = subject.columns().when();
+        List<String> names =
+                subject.catalog().mentioned(when).stream().map(Field::name).distinct().toList();
+        if (names.size() != 1 || !USUAL.matcher(names.get(0)).matches()) {
+            return List.of();
+        }
+        String query =
+                "SELECT %s, count(*) FROM %s WHERE %s AND (%s) AND CASE WHEN %s THEN 0 ELSE 1 END = 1 GROUP BY 1 ORDER BY 1 LIMIT %s"
+                        .formatted(
+                                subject.dialect().quoted(names.get(0)),
+                                subject.table(),
+                                subject.description().hasNumber(),
+                                subject.columns().where(),
+                                when,
+                                VALUES_MAX);
+        return subject.session().rows(query).stream()
+                .map(
+                        state ->
+                                "numbered rows whose %s is %s do not meet the condition (when): %s. A row that reaches this state before it has its number never gets one. Write a condition that stays true in all later states, such as finalized_at IS NOT NULL"
+                                        .formatted(
+                                                names.get(0),
+                                                state.get(0).isEmpty() ? "empty" : state.get(0),
+                                                state.get(1)))
+                .toList();
     }
 
     private static boolean hasFewValues(Subject subject, Field field, String rows)

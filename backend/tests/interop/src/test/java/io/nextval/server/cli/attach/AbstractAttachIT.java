@@ -279,6 +279,20 @@ abstract class AbstractAttachIT {
     }
 
     @Test
+    void reportsAConditionThatALaterStateNoLongerMeets() throws Exception {
+        Site site = site("later");
+        site.execute(
+                INSERT
+                        + "(1, 'acme', 'paid', '2026-01-02', 'INV-2026-1'), (2, 'acme', 'open', '2026-01-02', 'INV-2026-2')");
+        String open = "--when=status = 'open'";
+        assertThat(site.run(1, "attach", site.invoice(open, YEARLY)))
+                .contains("numbered rows whose status is paid do not meet the condition (when): 1");
+        site.run(0, "attach", site.invoice(open, YEARLY, "--accept-old-numbers"));
+        site.run(0, "attach", site.invoice(WHEN, YEARLY));
+        site.run(0, "attach", site.invoice(WHEN + " AND id > 2", YEARLY));
+    }
+
+    @Test
     void reportsOldFaultsAndBuildsTheConstraintBesideThem() throws Exception {
         Site site = site("faults");
         site.execute(
