@@ -51,7 +51,7 @@ public record ClusterSettings(
                             + (url == null ? " nor " : " and ")
                             + DATA_SOURCE
                             + (url == null ? " is set" : " are set")
-                            + "; @NextvalSequence requires exactly one of them");
+                            + "; @NextvalSequence requires exactly one of them. In Spring Boot, their names begin with spring.jpa.properties.");
         }
         String user = text(settings.get(USER));
         String password = text(settings.get(PASSWORD));

@@ -84,6 +84,8 @@ public final class EntitySessions {
     }
 
     /**
+     * Runs work that only reads, in a session of its own.
+     *
      * @param tenant that of the database; null if all share one
      */
     public <T> T read(@Nullable Object tenant, Function<Session, T> work) {

@@ -188,7 +188,7 @@ public record JdbcColumns(
             require(
                     types.allowsNull,
                     number,
-                    "must allow NULL, because a document commits without its number. Otherwise name the placeholder that it has until then");
+                    "must allow NULL, because a document commits without its number. Otherwise name the placeholder that it has until then, as in placeholder = ''");
             return null;
         }
         require(

@@ -38,7 +38,7 @@ public final class Passwords {
                     StartupException.EXIT_USAGE,
                     "there is no terminal to ask for the password; set "
                             + variable
-                            + ", and leave out the option that asks for the password");
+                            + ", and leave out the option that asks for the password, such as --password or --from-password");
         }
         return new String(typed);
     }

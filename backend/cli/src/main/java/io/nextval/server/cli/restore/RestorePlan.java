@@ -212,7 +212,7 @@ public final class RestorePlan implements Closeable {
                         StartupException.EXIT_FAILURE,
                         "nothing was written: sequence "
                                 + each.getKey().toSql()
-                                + " of this cluster has skipped a margin or issued later numbers, and never moves back. If the database has lost rows, add --lost-rows. To keep its gap, leave it out with --exclude, and check it with nextval audit. Only if the database has lost no rows, and no client has drawn from it in this cluster, drop it and run the command again");
+                                + " of this cluster has skipped a margin or issued later numbers, and never moves back. If the database has lost rows, add --lost-rows. To keep its gap, leave it out with --exclude, and check it with nextval audit. Only if the database has lost no rows, and no client has drawn from it in this cluster, drop it and run the command again; see docs/reference/disasters.md#repeating-a-restore");
             }
         }
     }

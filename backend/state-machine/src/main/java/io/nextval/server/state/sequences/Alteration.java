@@ -17,6 +17,8 @@ public record Alteration(
         SequenceDefinition definition, long lastValue, boolean isCalled, @Nullable String problem) {
 
     /**
+     * Computes what the command would do to the sequence, without changing it.
+     *
      * @param enforced see {@link Damage#enforced}
      */
     public static Alteration of(Sequence sequence, AlterSequenceCommand command, boolean enforced) {

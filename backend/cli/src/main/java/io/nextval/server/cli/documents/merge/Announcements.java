@@ -183,7 +183,7 @@ final class Announcements implements Closeable {
             lines.add(
                     String.format(
                             Locale.ROOT,
-                            "No action is needed for the documents whose numbers are open (%,d in all). The numbering announces and settles them at its start, so the listener may hear of some again. Close no period until then.",
+                            "No action is needed for the documents whose numbers are open (%,d in all). The numbering announces and settles them at its start, so close no period until then. If you have a listener, it may hear of some again.",
                             keptOpen + reopened));
         }
         if (awaited > 0) {

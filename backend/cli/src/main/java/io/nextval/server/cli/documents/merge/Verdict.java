@@ -186,7 +186,7 @@ public final class Verdict {
     }
 
     private String jumping() {
-        return "Check that these sequences may have a gap. They keep accounts but have no documents, so their NUMBERS JUMP: "
+        return "Check that a gap is acceptable in these sequences. They keep accounts, but you have given no --table-file or --documents for them, so their NUMBERS JUMP: "
                 + some(jumps)
                 + (newCountersJump ? ". New series and future periods jump too." : ".");
     }
@@ -225,7 +225,11 @@ public final class Verdict {
         }
         if (hasEstimated) {
             lines.add(
-                    "An estimated position is safe unless the sequence has issued more values than it skips; see docs/reference/disasters.md#the-margin");
+                    "An estimated position is safe unless the sequence has issued more values than it skips"
+                            + (lostRows
+                                    ? ""
+                                    : ". An --id-file that names all columns with its ids can prove a position instead")
+                            + "; see docs/reference/disasters.md#the-margin");
         }
         lines.addAll(notes);
         lines.replaceAll(line -> "  " + line);
