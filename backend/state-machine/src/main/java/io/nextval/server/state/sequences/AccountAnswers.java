@@ -39,6 +39,8 @@ public final class AccountAnswers {
     }
 
     /**
+     * Refuses to change a number that is already settled or void.
+     *
      * @param reason why the number is void; null if it is settled
      */
     public static Answer contradicted(SequenceName name, long number, @Nullable String reason) {

@@ -44,6 +44,8 @@ public final class Databases {
     private volatile boolean empty = true;
 
     /**
+     * Records a database that uses the sequence.
+     *
      * @param drawn whether the sequence has issued any number
      * @param bytesMax beyond this size, older names are evicted so that the memory does not grow
      */
