@@ -109,16 +109,16 @@ final class LeaderRules {
         if (!preferred.equals(self) && loads.mayReturn(group, this::canReturn)) {
             Rank rank = rank(preferred, group);
             String reason = "node " + preferred + " is the preferred leader";
-            if (rank.isAtLeastAsGoodAs(own)) {
+            boolean canLead = rank.isAtLeastAsGoodAs(own);
+            String obstacle = canLead ? doubtOfPreference() : rank.worstFlaw().of(preferred);
+            if (obstacle.isEmpty()) {
                 return transfer(group, preferred, reason, false);
             }
-            waiting =
-                    blocked(
-                            group,
-                            "transfer leadership to " + preferred,
-                            reason,
-                            rank.worstFlaw().of(preferred));
-            if (choice.spread() && !loads.wasBusy(group.number())) {
+            waiting = blocked(group, "transfer leadership to " + preferred, reason, obstacle);
+            if (!canLead
+                    && choice.spread()
+                    && !loads.wasBusy(group.number())
+                    && !hasPartitionedFollower(group)) {
                 List<String> fewer =
                         choice.peersOf(self).stream()
                                 .filter(id -> led(id) + 1 < led(self))
@@ -142,6 +142,29 @@ final class LeaderRules {
             }
         }
         return waiting;
+    }
+
+    /**
+     * With a leader zone, the preferred leaders depend on the voters of all groups. The nodes may
+     * disagree on those of a group without a leader, and would hand other groups back and forth.
+     *
+     * @return empty if the nodes agree
+     */
+    private String doubtOfPreference() {
+        return health.groups().stream()
+                .filter(group -> !catalog.leaderZone().isEmpty() && group.leader().isEmpty())
+                .map(group -> GroupHealth.name(group.number()) + " has no leader")
+                .findFirst()
+                .orElse("");
+    }
+
+    /**
+     * Another leader might not reach such a follower, and replace it as a voter. That could make
+     * this node the preferred leader, which would then give the vote back.
+     */
+    private boolean hasPartitionedFollower(GroupHealth group) {
+        return group.followers().following().stream()
+                .anyMatch(id -> health.node(id).heartbeat().connectivity() != Connectivity.FULL);
     }
 
     private Optional<Action> withoutVoterInZone(GroupHealth group) {
