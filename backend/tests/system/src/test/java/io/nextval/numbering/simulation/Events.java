@@ -35,7 +35,7 @@ record Events(World world) {
                             database.rowsAgo(
                                     world.random.nextLong(
                                             World.seconds(world.cluster.summarizes() ? 40 : 8))));
-            case COPY -> copy(database, numbered.isEmpty());
+            case COPY -> copy(database);
             case TWIN,
                     STALE_READS,
                     OLD_DRIVER,
@@ -94,13 +94,11 @@ record Events(World world) {
         world.time.after(nanos, () -> world.cluster.setQuota(-1));
     }
 
-    private void copy(ModelDatabase original, boolean hasNoNumbers) {
+    private void copy(ModelDatabase original) {
         ModelDatabase copy = world.open("copy");
         copy.systemIdentifier = original.systemIdentifier;
         copy.refused.addAll(original.refused);
         copy.restore(original.rows());
-        if (hasNoNumbers) {
-            world.guarantee.copiedWithoutNumbers(copy);
-        }
+        world.guarantee.copied(copy);
     }
 }

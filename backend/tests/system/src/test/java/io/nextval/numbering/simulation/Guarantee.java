@@ -135,16 +135,19 @@ final class Guarantee {
         if (world.cluster.summarized().isEmpty()) {
             return;
         }
+        Set<String> names = namesOf(database.rows().values().stream());
+        names.removeAll(namesOf(withShownKeys(database).stream()));
+        lostNames.addAll(names);
+    }
+
+    private List<Row> withShownKeys(ModelDatabase database) {
         Set<String> shown =
                 world.cluster
                         .everyAccount()
                         .filter(this::showsKey)
                         .map(Account::code)
                         .collect(Collectors.toSet());
-        Set<String> names = namesOf(database.rows().values().stream());
-        List<Row> kept = visible(database).filter(row -> shown.contains(row.number())).toList();
-        names.removeAll(namesOf(kept.stream()));
-        lostNames.addAll(names);
+        return visible(database).filter(row -> shown.contains(row.number())).toList();
     }
 
     private boolean showsKey(Account account) {
@@ -217,10 +220,12 @@ final class Guarantee {
                                         || row.date().isAfter(dates.last()));
     }
 
-    /** A copy without any number cannot know the name that its original takes. */
-    void copiedWithoutNumbers(ModelDatabase copy) {
-        lostNames.add(World.MAPPING + '@' + copy.incarnation);
-        lostNames.add(World.NEW_MAPPING + '@' + copy.incarnation);
+    /** A copy cannot know its original's name if the cluster shows no key of its numbers. */
+    void copied(ModelDatabase copy) {
+        if (withShownKeys(copy).isEmpty()) {
+            lostNames.add(World.MAPPING + '@' + copy.incarnation);
+            lostNames.add(World.NEW_MAPPING + '@' + copy.incarnation);
+        }
     }
 
     private Set<String> namesOf(Stream<Row> rows) {

@@ -155,7 +155,7 @@ final class SummaryVerdictIT {
         } else if (id <= 60) {
             return MARCH.plusDays(id <= 30 ? id - 1 : id);
         }
-        return MARCH.plusDays(61 + 3L * (id - 61) - (random.nextInt(6) == 0 ? 20 : 0));
+        return MARCH.plusDays(61 + Math.max(0, 3L * (id - 61) - (random.nextInt(6) == 0 ? 20 : 0)));
     }
 
     private static String token(int id) {
