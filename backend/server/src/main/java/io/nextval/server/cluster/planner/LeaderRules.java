@@ -159,12 +159,15 @@ final class LeaderRules {
     }
 
     /**
-     * Another leader might not reach such a follower, and replace it as a voter. That could make
-     * this node the preferred leader, which would then give the vote back.
+     * A follower that is not ready may be cut off without knowing it. Another leader might not
+     * reach such a follower, and replace it as a voter. That could make this node the preferred
+     * leader, which would then give the vote back.
      */
     private boolean hasPartitionedFollower(GroupHealth group) {
         return group.followers().following().stream()
-                .anyMatch(id -> health.node(id).heartbeat().connectivity() != Connectivity.FULL);
+                .filter(id -> !id.equals(self))
+                .map(id -> rank(id, group))
+                .anyMatch(rank -> rank.has(Flaw.PARTIAL) || rank.has(Flaw.UNABLE));
     }
 
     private Optional<Action> withoutVoterInZone(GroupHealth group) {
