@@ -12,6 +12,7 @@ import io.nextval.client.settings.Password;
 import io.nextval.client.tls.TlsSettings;
 import io.nextval.fuzz.FuzzSeeds;
 import io.nextval.wire.Welcome;
+import io.nextval.wire.WireLimits;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -51,7 +52,7 @@ class HandshakeFuzzTest {
             Conversation talk = new Conversation(socket, deadline);
             try {
                 Welcome welcome = Handshake.introduce(SETTINGS, socket, talk);
-                assertThat(welcome.version()).isBetween(4, 5);
+                assertThat(welcome.version()).isBetween(4, WireLimits.VERSION_MAX);
                 assertThat(socket.proved()).as("proved").isEqualTo(socket.asked());
             } catch (ClientException e) {
                 assertThat(e.sqlState()).matches("28[0-9A-Z]{3}");

@@ -55,13 +55,15 @@ import java.util.List;
 /**
  * For any bytes at the Raft port, however they are fragmented, each complete call gets one reply,
  * and anything else only closes the connection. The Raft server here has no groups and refuses
- * every call. The first byte of an input is the fragment size.
+ * every call; the port itself answers questions. The first byte of an input is the fragment size.
  */
 @Timeout(30)
 class PeerFramesFuzzTest {
     private static final Logger LOG =
             (Logger) LoggerFactory.getLogger("io.nextval.server.consensus");
     private static final RaftPeerId OWN = RaftPeerId.valueOf("n1");
+
+    private static final int QUESTION_REPLY = 8 | PeerCall.REPLY;
 
     private static PeerPort port;
 
@@ -172,8 +174,9 @@ class PeerFramesFuzzTest {
         List<String> found = new ArrayList<>();
         for (ByteBuf out = channel.readOutbound(); out != null; out = channel.readOutbound()) {
             assertThat(out.readInt()).isEqualTo(out.readableBytes());
-            assertThat(out.readUnsignedByte()).isEqualTo((short) PeerCall.ERROR);
-            found.add("refused " + out.readLong());
+            int kind = out.readUnsignedByte();
+            assertThat(kind).isIn(PeerCall.ERROR, QUESTION_REPLY);
+            found.add(kind + " for " + out.readLong());
             out.release();
         }
         found.add(channel.isOpen() ? "open" : "closed");
