@@ -112,6 +112,12 @@ final class WaitingRows {
                 }
             }
         }
+        if (watches.stream()
+                .flatMap(watch -> watch.byId.values().stream())
+                .anyMatch(row -> row.problem().isEmpty())) {
+            report.explain(
+                    "Start the numbering, or read in its log why it holds or refuses the documents that wait.");
+        }
         long others = waited - watched();
         if (others > 0) {
             report.notCompared(
@@ -171,10 +177,7 @@ final class WaitingRows {
     private String waited(Row row) {
         return "it has waited for more than "
                 + Counts.of(limit.toSeconds(), "second")
-                + "; "
-                + (row.problem().isEmpty()
-                        ? "start the numbering, or read in its log why it holds or refuses the row"
-                        : row.problem());
+                + (row.problem().isEmpty() ? "" : "; " + row.problem());
     }
 
     private void addDiscrepancy(UnnumberedRows table, Row row, String detail) {

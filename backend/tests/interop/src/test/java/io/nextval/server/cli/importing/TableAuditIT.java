@@ -111,6 +111,10 @@ final class TableAuditIT {
                     .contains("discrepancies: 1.", "final document without a number", "(id=12)");
         }
         run(0, "audit", "--to=2026-12-29");
+        store("13, 'acme', '" + DAY + "', NULL, TRUE");
+        assertThat(run(1, "audit", "--waiting-seconds=0"))
+                .contains("(id=12)", "(id=13)")
+                .containsOnlyOnce("read in its log");
     }
 
     @Test
