@@ -184,15 +184,15 @@ public enum ServerLimits {
     /** This and the next two end with an upgrade; then only the memory budget applies. */
     KEYS(
             10_000_000,
-            "idempotency keys per group, until all nodes run 0.5.0",
+            "idempotency keys per group, during an upgrade from an old release",
             SqlState.PROGRAM_LIMIT),
 
     ACCOUNT_BYTES_PER_GROUP(
             256 << 20,
-            "bytes of accounts per group, until all nodes run 0.5.0",
+            "bytes of accounts per group, during an upgrade from an old release",
             SqlState.PROGRAM_LIMIT),
     SEQUENCES_PER_GROUP(
-            1_000_000, "sequences per group, until all nodes run 0.5.0", SqlState.PROGRAM_LIMIT),
+            1_000_000, "sequences per group, during an upgrade from an old release", SqlState.PROGRAM_LIMIT),
 
     SCHEMAS(1_024, "schemas", SqlState.PROGRAM_LIMIT),
 

@@ -98,7 +98,7 @@ enum Metric {
             Type.GAUGE,
             "limit",
             "Used fraction of a limit. `limit` is `data` (the memory budget),"
-                    + " `clients`, `answers`, `accounts`, `keys` or `sequences`. The last three are fixed limits of releases before 0.5.0, and are 0 once all nodes are upgraded."),
+                    + " `clients`, `answers`, `accounts`, `keys` or `sequences`. The last three apply during an upgrade from an old release, and are otherwise 0."),
     CAPACITY_DAYS_LEFT(
             Type.GAUGE,
             "",
