@@ -23,6 +23,7 @@ import io.nextval.server.cli.importing.script.lexer.Dialect;
 import io.nextval.server.cli.importing.source.ImportFile;
 import io.nextval.server.cli.importing.source.NameFilter;
 import io.nextval.server.cli.importing.source.ReadOptions;
+import io.nextval.server.cli.options.CapsOption;
 import io.nextval.server.cli.options.ConnectionOptions;
 import io.nextval.server.cli.options.PasswordOptions;
 import io.nextval.server.cli.options.PasswordPromptOption;
@@ -172,6 +173,8 @@ final class ImportCommand implements Callable<Integer> {
                             + " Default: that of nextval restore if the source is Nextval, otherwise 1000.")
     private @Nullable Long margin;
 
+    @Mixin private CapsOption caps = new CapsOption();
+
     @Option(
             names = "--cache",
             paramLabel = "N",
@@ -242,7 +245,8 @@ final class ImportCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, SQLException {
         check();
-        if (from.size() > 1) {
+        caps.check(from, margin);
+        if (from.size() > 1 || caps.isGiven()) {
             return importSeveral();
         }
         Path file = ImportFile.path(from.get(0));
@@ -271,8 +275,12 @@ final class ImportCommand implements Callable<Integer> {
                     sources.add(file.toString(), readAmongOthers(file));
                 }
             }
-            int code = print("each source", sources.write(cluster, writing()));
+            List<Outcome> outcomes = sources.write(cluster, writing());
+            int code = print(from.size() > 1 ? "each source" : "the source", outcomes);
             sources.verdict().forEach(streams::warn);
+            if (caps.isGiven() && !dryRun) {
+                caps.append(sources.caps(outcomes)).forEach(streams::warn);
+            }
             return code;
         }
     }

@@ -70,7 +70,8 @@ public final class SeveralSources implements AutoCloseable {
                 throw notAlone(origin);
             }
             for (Finding finding : source.read(schemas, reading)) {
-                add(new Share(origin, finding, source.ids(finding.name()), null));
+                String name = finding.name();
+                add(new Share(origin, finding, source.ids(name), null, source.sqlName(name)));
             }
         } catch (SQLException e) {
             throw new StartupException(
@@ -91,7 +92,7 @@ public final class SeveralSources implements AutoCloseable {
         String origin = unique(name);
         FileSource file = new FileSource(dump, reading);
         for (Finding finding : file.read(schemas)) {
-            add(new Share(origin, finding, null, file.range(finding)));
+            add(new Share(origin, finding, null, file.range(finding), null));
         }
     }
 
@@ -156,9 +157,18 @@ public final class SeveralSources implements AutoCloseable {
         }
     }
 
+    /** Returns the caps for the outcomes of {@link #write}. All sources must be PostgreSQL. */
+    public Caps caps(List<Outcome> outcomes) {
+        Caps caps = new Caps(origins.size());
+        outcomes.forEach(each -> caps.add(each, shares.getOrDefault(each.name(), List.of())));
+        return caps;
+    }
+
     /** The lines that tell the user about overlapping ids, after {@link #write}. */
     public List<String> verdict() {
-        if (!reading.compareColumns()) {
+        if (origins.size() == 1) {
+            return List.of();
+        } else if (!reading.compareColumns()) {
             return List.of(
                     "No action is needed if you have compared the ids of the sources before. With --no-columns, the import does not compare them.");
         } else if (overlapping.isEmpty() && suspected.isEmpty()) {

@@ -12,8 +12,14 @@ import org.jspecify.annotations.Nullable;
  * @param origin the database or the file, without a password
  * @param ids null unless the source is a database in which the sequence has a known column
  * @param dumped the range of the ids in a dump's data; null if there is none
+ * @param sqlName the quoted schema and name; null unless the source is a PostgreSQL database
  */
-record Share(String origin, Finding finding, @Nullable StoredIds ids, @Nullable IdRange dumped) {
+record Share(
+        String origin,
+        Finding finding,
+        @Nullable StoredIds ids,
+        @Nullable IdRange dumped,
+        @Nullable String sqlName) {
     /** The description for the report. */
     String source() {
         return finding.source() + " in " + origin;

@@ -83,10 +83,7 @@ final class PostgresCatalog implements SourceCatalog {
         }
         List<SourceSequence> found = new ArrayList<>();
         reader.query(
-                "SELECT last_value, is_called FROM "
-                        + reader.quoted(schema)
-                        + "."
-                        + reader.quoted(definition.name),
+                "SELECT last_value, is_called FROM " + reader.qualify(schema, definition.name),
                 row -> found.add(definition.at(source, row)));
         SourceSequence sequence = found.get(0);
         List<IdColumn> columns = new ArrayList<>();

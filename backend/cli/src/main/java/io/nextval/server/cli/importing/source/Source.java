@@ -132,6 +132,11 @@ public final class Source {
         return lastReader == null ? null : lastReader.ids(name);
     }
 
+    /** The quoted schema and name of a PostgreSQL sequence that was read; otherwise null. */
+    public @Nullable String sqlName(String name) {
+        return lastReader == null ? null : lastReader.sqlName(name);
+    }
+
     private String current() throws SQLException {
         boolean catalogs = catalog instanceof MySqlCatalog;
         @Nullable String schema = catalogs ? connection.getCatalog() : connection.getSchema();

@@ -33,6 +33,9 @@ public final class SourceReader {
     /** The columns that were compared with each sequence, by its name in the cluster. */
     private final Map<String, List<IdColumn>> columns = new HashMap<>();
 
+    /** The quoted schema and name of each PostgreSQL sequence, by its name in the cluster. */
+    private final Map<String, String> sqlNames = new HashMap<>();
+
     /** The name of the sequence that is being read. */
     private String current = "";
 
@@ -69,6 +72,17 @@ public final class SourceReader {
     @Nullable StoredIds ids(String name) {
         List<IdColumn> known = columns.get(name);
         return known == null ? null : new StoredIds(connection, this, known);
+    }
+
+    /** Returns the quoted schema and name of the sequence that is being read, and notes them. */
+    String qualify(String schema, String name) {
+        String qualified = quoted(schema) + "." + quoted(name);
+        sqlNames.put(current, qualified);
+        return qualified;
+    }
+
+    @Nullable String sqlName(String name) {
+        return sqlNames.get(name);
     }
 
     /** Reads a sequence unless the filter excludes it. Records an error as a finding. */

@@ -1,0 +1,61 @@
+package io.nextval.server.cli.options;
+
+import static io.nextval.server.cli.options.DatabaseOptions.usage;
+
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
+
+import io.nextval.server.cli.backup.PrivateFile;
+import io.nextval.server.cli.importing.Caps;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine.Option;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+
+/** The option {@code --caps} of {@code nextval import}. */
+public final class CapsOption {
+    @Option(
+            names = "--caps",
+            paramLabel = "FILE",
+            description =
+                    "Append to FILE the ALTER SEQUENCE statements that keep the sources from reaching"
+                            + " the values of the created sequences. The sources must be PostgreSQL databases.")
+    private @Nullable Path file;
+
+    public boolean isGiven() {
+        return file != null;
+    }
+
+    /** Refuses what would leave a created sequence without its cap. */
+    public void check(List<String> sources, @Nullable Long margin) {
+        if (file == null) {
+            return;
+        } else if (!sources.stream().allMatch(source -> source.startsWith("jdbc:postgresql:"))) {
+            throw usage(
+                    "--caps applies only if every --from is a jdbc:postgresql: URL; cap other sources as docs/operate/migrate.md#cut-over-without-downtime says");
+        } else if (margin != null && margin < Caps.DISTANCE_IN_INCREMENTS) {
+            throw usage(
+                    "--caps needs a --margin of at least %d, because a cap must not lie before the source's next value"
+                            .formatted(Caps.DISTANCE_IN_INCREMENTS));
+        }
+        String problem =
+                Files.exists(file) && !Files.isWritable(file)
+                        ? "it is read-only"
+                        : PrivateFile.problem(file);
+        if (!problem.isEmpty()) {
+            throw usage("cannot write to " + file + ": " + problem);
+        }
+    }
+
+    /** Keeps the caps of earlier imports, which a repeated one cannot tell. Returns the advice. */
+    public List<String> append(Caps caps) throws IOException {
+        Files.write(Objects.requireNonNull(file), caps.statements(), CREATE, APPEND);
+        return caps.advice(file.toString());
+    }
+}
