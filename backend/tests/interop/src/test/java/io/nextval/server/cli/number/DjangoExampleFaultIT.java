@@ -27,6 +27,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -150,7 +151,8 @@ final class DjangoExampleFaultIT {
                                         + NUMBERED
                                         + " AND email <> 'old@example.com'"));
         assertThat(Sql.rows(servers.cluster(), OPEN)).isEmpty();
-        assertThat(shop.nextval("audit")).contains((numbers.size() - 3) + " settled, 3 skipped");
+        assertThat(shop.nextval("audit"))
+                .contains(String.format(Locale.ROOT, "%,d settled, 3 skipped", numbers.size() - 3));
         System.out.printf(
                 "%d invoices, %d stale saves over a number%n",
                 numbers.size(), steps.lines().filter("stale save"::equals).count());

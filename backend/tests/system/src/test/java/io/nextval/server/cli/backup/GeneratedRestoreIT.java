@@ -229,7 +229,8 @@ final class GeneratedRestoreIT {
                 assertThat(run.exitCode()).as("%s", run).isEqualTo(1);
                 assertThat(run.out()).contains("discrepancies: " + expected + ".");
                 assertThat(run.out().lines())
-                        .filteredOn(line -> line.startsWith("  date out of order "))
+                        .as("%s", run)
+                        .filteredOn(line -> line.contains("  date out of order  "))
                         .hasSize(expected);
             }
         }
