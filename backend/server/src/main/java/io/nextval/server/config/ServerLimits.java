@@ -192,7 +192,9 @@ public enum ServerLimits {
             "bytes of accounts per group, during an upgrade from an old release",
             SqlState.PROGRAM_LIMIT),
     SEQUENCES_PER_GROUP(
-            1_000_000, "sequences per group, during an upgrade from an old release", SqlState.PROGRAM_LIMIT),
+            1_000_000,
+            "sequences per group, during an upgrade from an old release",
+            SqlState.PROGRAM_LIMIT),
 
     SCHEMAS(1_024, "schemas", SqlState.PROGRAM_LIMIT),
 

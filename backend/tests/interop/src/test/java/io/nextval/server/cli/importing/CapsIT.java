@@ -39,7 +39,10 @@ final class CapsIT {
             Sql.run(eu, SHARED);
             Sql.run(us, SHARED);
             Sql.run(eu, "CREATE SEQUENCE halves MAXVALUE 999", "CREATE SEQUENCE only_eu");
-            Sql.run(us, "CREATE SEQUENCE halves MINVALUE 1000", "SELECT setval('owners_id_seq', 7)");
+            Sql.run(
+                    us,
+                    "CREATE SEQUENCE halves MINVALUE 1000",
+                    "SELECT setval('owners_id_seq', 7)");
             Sql.run(cluster, "CREATE SEQUENCE earlier");
             String first = postgres.getJdbcUrl("postgres", "postgres");
             String second = "--from=" + postgres.getJdbcUrl("postgres", "us");
