@@ -2,7 +2,6 @@ package io.nextval.client.cluster;
 
 import io.nextval.client.CallMetrics;
 import io.nextval.client.ClientException;
-import io.nextval.client.ClientLimits;
 import io.nextval.client.Deadline;
 import io.nextval.client.connection.Exchange;
 import io.nextval.client.connection.Link;
@@ -287,8 +286,7 @@ public final class RetryingCall {
             if (sent != null) {
                 sent.waiter = Thread.currentThread();
                 sent.away = false;
-                long check = System.nanoTime() + checkNanos();
-                sent.link.await(sent, check - deadline.nanos() < 0 ? check : deadline.nanos());
+                sent.link.awaitOrCheck(sent, cluster.answerTimeoutNanos(), deadline);
                 Frame reply = sent.reply();
                 IOException lost = sent.lost();
                 if (reply == null && lost == null) {
@@ -454,11 +452,6 @@ public final class RetryingCall {
                     Retry.SAFE,
                     outage + "; " + ClientException.NOTHING_DONE);
         }
-    }
-
-    /** Returns the interval between checks for an unresponsive node and for cancellation. */
-    private long checkNanos() {
-        return Math.min(cluster.answerTimeoutNanos() / 4, ClientLimits.CANCEL_MILLIS * 1_000_000L);
     }
 
     private @Nullable Exchange send(Deadline deadline, boolean pipelined) throws ClientException {

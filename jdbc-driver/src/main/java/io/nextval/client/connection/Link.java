@@ -55,6 +55,7 @@ import java.util.function.Predicate;
 public final class Link {
     private static final int MASK = ClientLimits.EXCHANGES_MAX - 1;
     private static final int PING_ID = Integer.MAX_VALUE;
+    private static final long CHECK_NANOS_PER_REQUEST = 1_000_000;
 
     private final Endpoint endpoint;
     private final Welcome welcome;
@@ -197,15 +198,36 @@ public final class Link {
 
     /** Returns when the exchange has ended, or around {@code untilNanos}. */
     public void await(Exchange exchange, long untilNanos) {
+        await(exchange, untilNanos, null);
+    }
+
+    /**
+     * Returns when the exchange has ended, when the call is over, or when the caller should check
+     * whether the node still responds. A caller without the reader role waits longer the more
+     * requests are in flight, because the wake-ups of thousands of threads would take the processor
+     * time that the replies need.
+     */
+    public void awaitOrCheck(Exchange exchange, long answerTimeoutNanos, Deadline deadline) {
+        long usual = Math.min(answerTimeoutNanos / 4, ClientLimits.CANCEL_MILLIS * 1_000_000L);
+        long crowded = Math.min(answerTimeoutNanos / 2, inFlight.get() * CHECK_NANOS_PER_REQUEST);
+        await(exchange, System.nanoTime() + Math.max(usual, crowded), deadline);
+    }
+
+    private void await(Exchange exchange, long untilNanos, @Nullable Deadline deadline) {
         boolean interrupted = false;
         try {
             while (!exchange.isDone()) {
                 interrupted |= Thread.interrupted();
                 if (reading.compareAndSet(false, true)) {
-                    read(exchange, untilNanos, tickNanos);
+                    // A cancellation cannot wake a thread that reads.
+                    long endNanos = deadline == null ? untilNanos : deadline.slice(untilNanos);
+                    read(exchange, endNanos, tickNanos);
                     return;
                 }
                 long nanos = untilNanos - System.nanoTime();
+                if (deadline != null) {
+                    nanos = Math.min(nanos, deadline.leftNanos());
+                }
                 if (nanos <= 0) {
                     return;
                 }

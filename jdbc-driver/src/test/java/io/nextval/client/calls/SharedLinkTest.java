@@ -29,9 +29,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -92,6 +98,47 @@ class SharedLinkTest {
         link.await(offered, System.nanoTime() + SECONDS_20);
         assertThat(offered.reply()).isInstanceOf(Redirect.class);
         assertThat(call.giveUp()).isNull();
+    }
+
+    /** A slow machine can only lower the number of wake-ups. */
+    @Test
+    @Tag("thorough")
+    void aThousandWaitingCallersWakeUpRarelyAndCanBeCancelled() throws Exception {
+        int callers = 1_000;
+        cluster.node(0).script(request -> request instanceof Next ? new Ignore() : new Obey());
+        Next ignored = new Next(1, new Ticket(99, 1, 1), 1, 1, false);
+        Map<Long, Deadline> deadlines = new ConcurrentHashMap<>();
+        List<Future<Frame>> calls = new ArrayList<>();
+        for (int i = 0; i < callers; i++) {
+            calls.add(
+                    threads.submit(
+                            () -> {
+                                Deadline deadline = Deadline.after(30 * SECONDS_20);
+                                deadlines.put(Thread.currentThread().getId(), deadline);
+                                return call(ignored).drive(deadline);
+                            }));
+        }
+        await().atMost(20, TimeUnit.SECONDS)
+                .until(() -> Collections.frequency(cluster.node(0).requests(), ignored) >= callers);
+
+        long begin = System.nanoTime();
+        long before = waits(deadlines.keySet());
+        assertThat(call(ignored).drive(Deadline.after(TimeUnit.SECONDS.toNanos(2)))).isNull();
+        long wakeUps = waits(deadlines.keySet()) - before;
+        long seconds = 1 + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begin);
+        deadlines.values().forEach(Deadline::cancel);
+
+        assertThat(wakeUps).isLessThan(2 * callers * seconds);
+        for (Future<Frame> call : calls) {
+            assertThat(call.get()).isNull();
+        }
+    }
+
+    private static long waits(Set<Long> threadIds) {
+        long[] ids = threadIds.stream().mapToLong(Long::longValue).toArray();
+        return Arrays.stream(ManagementFactory.getThreadMXBean().getThreadInfo(ids))
+                .mapToLong(ThreadInfo::getWaitedCount)
+                .sum();
     }
 
     @Test
