@@ -2,6 +2,7 @@ package io.nextval.benchmarks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.testkit.golden.GoldenRunner;
 import io.nextval.testkit.golden.PostgresRules;
 import io.nextval.testkit.golden.PrivilegeMatrix;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
