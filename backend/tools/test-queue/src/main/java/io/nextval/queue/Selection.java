@@ -4,6 +4,8 @@ package io.nextval.queue;
 enum Selection {
     /** The thorough tests of the first tier, which {@code .ci/run} takes for each change. */
     ORDINARY,
+    /** The same without the tests that {@link #REST} repeats, for a run of both tiers. */
+    UNSIZED,
     /** The second tier: the other thorough tests, and the tests that have a larger size. */
     REST,
     /** Any test, whatever its tags. */
@@ -13,6 +15,7 @@ enum Selection {
     String tags(String thorough, String ordinary) {
         return switch (this) {
             case ORDINARY -> "(" + thorough + ") & (" + ordinary + ")";
+            case UNSIZED -> ORDINARY.tags(thorough, ordinary) + " & !sized";
             case REST -> "((" + thorough + ") & !(" + ordinary + ")) | sized";
             case ANY -> "any() | none()";
         };
