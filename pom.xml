@@ -155,8 +155,9 @@
          (.mvn/jvm.config), which builds three modules at a time (.mvn/maven.config). -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
     <!-- Tests block in CompletableFuture.supplyAsync to call a node from several threads. On two cores, Java 25
-         would run those calls one after the other, where Java 17 starts a thread for each. -->
-    <integration-test.threads>-Djava.util.concurrent.ForkJoinPool.common.parallelism=64</integration-test.threads>
+         would run those calls one after the other, where Java 17 starts a thread for each. Java 17 also stops all threads
+         once a second. With thousands of them, that takes seconds, and would stop the proxies between the nodes. -->
+    <integration-test.threads>-Djava.util.concurrent.ForkJoinPool.common.parallelism=64 -XX:+UnlockDiagnosticVMOptions -XX:GuaranteedSafepointInterval=0</integration-test.threads>
     <unit-test.compiler>${test.compiler}</unit-test.compiler>
     <!-- These hold limits of time and look for races: in code that is compiled as a server's is. -->
     <thorough-unit-test.compiler>-XX:FreqInlineSize=50 -XX:InlineSmallCode=500</thorough-unit-test.compiler>
