@@ -128,7 +128,7 @@ class SharedLinkTest {
         long seconds = 1 + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begin);
         deadlines.values().forEach(Deadline::cancel);
 
-        assertThat(wakeUps).isLessThan(2 * callers * seconds);
+        assertThat(wakeUps).isLessThan(2L * callers * seconds);
         for (Future<Frame> call : calls) {
             assertThat(call.get()).isNull();
         }
