@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * The sending side of a {@link Link}. It writes queued frames with one system call, so that they
@@ -41,6 +42,7 @@ final class FrameOutput {
     private final ConcurrentLinkedQueue<Queued> queue = new ConcurrentLinkedQueue<>();
     private final AtomicLong bytesSinceReply = new AtomicLong();
     private final AtomicInteger queued = new AtomicInteger();
+    private final AtomicReference<byte @Nullable []> queuedPing = new AtomicReference<>();
 
     /** Guarded by {@code writing}. Always less than a large write. */
     private final byte[] buffer = new byte[LARGE_BYTES - 1];
@@ -72,7 +74,7 @@ final class FrameOutput {
 
     /** Writes the queued frames, or leaves them to the thread that is writing. */
     void flush() {
-        while (!queue.isEmpty() && writing.tryLock()) {
+        while ((!queue.isEmpty() || queuedPing.get() != null) && writing.tryLock()) {
             try {
                 writeQueued();
             } catch (IOException e) {
@@ -83,6 +85,20 @@ final class FrameOutput {
         }
     }
 
+    /** Notes that the server has sent something, and so is reading. */
+    void replied() {
+        bytesSinceReply.set(0);
+    }
+
+    /**
+     * Writes a ping, also on a link that takes no requests, or leaves it to the thread that is
+     * writing.
+     */
+    void ping(byte[] frame) {
+        queuedPing.set(frame);
+        flush();
+    }
+
     /**
      * Writes a frame after those that are queued. Returns false if no byte of it was written,
      * because the link takes no requests or another thread was writing until the deadline.
@@ -90,27 +106,13 @@ final class FrameOutput {
      * @param deadline null to not wait for another thread
      */
     boolean write(byte[] frame, @Nullable Deadline deadline) {
-        return write(frame, deadline, false);
-    }
-
-    /** Notes that the server has sent something, and so is reading. */
-    void replied() {
-        bytesSinceReply.set(0);
-    }
-
-    /** Writes a ping unless another thread is writing; also on a link that takes no requests. */
-    void ping(byte[] frame) {
-        boolean unused = write(frame, null, true);
-    }
-
-    private boolean write(byte[] frame, @Nullable Deadline deadline, boolean evenIfRetired) {
         if (!(deadline == null ? writing.tryLock() : writing.lock(deadline))) {
             return false;
         }
         boolean sent = false;
         try {
             writeQueued();
-            if (evenIfRetired || link.isOpen()) {
+            if (link.isOpen()) {
                 sent = true;
                 writeGuarded(frame, frame.length);
             }
@@ -125,6 +127,10 @@ final class FrameOutput {
 
     /** Skips the frames of exchanges that were abandoned or lost while they were queued. */
     private void writeQueued() throws IOException {
+        byte[] ping = queuedPing.get() == null ? null : queuedPing.getAndSet(null);
+        if (ping != null) {
+            writeGuarded(ping, ping.length);
+        }
         int length = 0;
         for (Queued next = queue.poll(); next != null; next = queue.poll()) {
             queued.decrementAndGet();

@@ -150,10 +150,22 @@ public final class Link {
      * exchange has ended as {@link NotSent}: the link is closed or full, or another thread was
      * writing until the deadline.
      *
+     * <p>If another thread is writing, that thread also writes a small request. After a failover,
+     * thousands of retries would otherwise take turns at the lock, and a busy machine needs
+     * milliseconds for each turn.
+     *
      * @param deadline null if the caller must not wait for other threads
      */
     public boolean start(Exchange exchange, @Nullable Deadline deadline) {
-        return submit(exchange, frame -> output.write(frame, deadline));
+        boolean sent =
+                submit(
+                        exchange,
+                        frame ->
+                                output.write(frame, null)
+                                        || output.offer(exchange, frame)
+                                        || output.write(frame, deadline));
+        output.flush();
+        return sent;
     }
 
     /** As {@link #start}, but the request may stay queued until the caller calls {@link #flush}. */
@@ -298,16 +310,25 @@ public final class Link {
 
     /**
      * Returns when the unanswered ping was sent. If there is none, sends one and returns {@code
-     * nowNanos}.
+     * nowNanos}. Bytes that wait in the socket count as an answer, because it is not the node's
+     * fault if the reading thread gets no processor time.
      */
     public long pingedSince(long nowNanos) {
         long pinged = pingedNanos;
         if (pinged - lastReadNanos > 0) {
-            return pinged;
+            return hasUnreadBytes() ? nowNanos : pinged;
         }
         pingedNanos = nowNanos;
         output.ping(FrameCodec.encode(PING_ID, new Ping()));
         return nowNanos;
+    }
+
+    private boolean hasUnreadBytes() {
+        try {
+            return socket.getInputStream().available() > 0;
+        } catch (IOException closed) {
+            return false;
+        }
     }
 
     private void read(Exchange own, long untilNanos, long timeoutNanos) {
