@@ -29,11 +29,14 @@ final class CallerSurge {
     /** Limits the history and the keys in the nodes' memory. */
     private static final int DRAWS_MAX = 10 * CALLERS;
 
+    private static final int ENDING_AT_ONCE = 8;
+
     private final Testbed bed;
     private final String keyPrefix;
     private final List<Thread> callers = new ArrayList<>();
     private final Queue<String> failures = new ConcurrentLinkedQueue<>();
     private final AtomicInteger prepared = new AtomicInteger();
+    private final AtomicInteger finished = new AtomicInteger();
     private final AtomicInteger keys = new AtomicInteger();
     private final AtomicInteger drawn = new AtomicInteger();
     private final AtomicInteger calling = new AtomicInteger();
@@ -89,7 +92,28 @@ final class CallerSurge {
             } while (!stopped && keys.get() < DRAWS_MAX);
         } catch (SQLException | RuntimeException | AssertionError e) {
             failures.add(e.toString());
+        } finally {
+            finished.incrementAndGet();
         }
+        while (!Thread.interrupted()) {
+            LockSupport.park();
+        }
+    }
+
+    /**
+     * Ends a few threads at a time. While thousands end at once, Java 17 starts no thread for many
+     * seconds, so the proxies would forward no new connection, and clients would stand still.
+     */
+    private int endThreads() throws InterruptedException {
+        for (int i = 0; i < callers.size(); i++) {
+            callers.get(i).interrupt();
+            callers.get(i).join();
+            if (i % ENDING_AT_ONCE == 0) {
+                // A join returns before the JVM has removed the thread, but a start waits for that.
+                new Thread(() -> {}).start();
+            }
+        }
+        return callers.size();
     }
 
     private void draw(Session session) throws SQLException {
@@ -103,10 +127,10 @@ final class CallerSurge {
     }
 
     private Optional<String> finish() {
-        if (!Patience.within(
-                Testbed.RECOVERY_LIMIT, () -> callers.stream().noneMatch(Thread::isAlive))) {
+        if (!Patience.within(Testbed.RECOVERY_LIMIT, () -> finished.get() == CALLERS)) {
             throw new IllegalStateException(calling + " callers of a surge hang in their calls");
         }
+        var unused = Patience.inBackground(this::endThreads);
         if (!failures.isEmpty()) {
             bed.observe(
                     Violation.Kind.WRONG_ANSWER,
