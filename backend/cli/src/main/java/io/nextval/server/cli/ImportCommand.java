@@ -71,8 +71,8 @@ import java.util.concurrent.Callable;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:All selected sequences were imported, or were already up to date.",
-            "1:Some sequences failed, or the source could not be read. It is safe to run the"
-                    + " import again.",
+            "1:Some sequences failed, --caps left some without a cap, or the source could not be"
+                    + " read. It is safe to run the import again.",
             "2:Invalid arguments, a missing driver, an unknown schema, or a file that is not"
                     + " SQL.",
             "4:Cannot connect to the source or to the cluster."
@@ -278,8 +278,8 @@ final class ImportCommand implements Callable<Integer> {
             List<Outcome> outcomes = sources.write(cluster, writing());
             int code = print(from.size() > 1 ? "each source" : "the source", outcomes);
             sources.verdict().forEach(streams::warn);
-            if (caps.isGiven() && !dryRun) {
-                caps.append(sources.caps(outcomes)).forEach(streams::warn);
+            if (caps.isGiven() && !caps.write(sources.caps(outcomes), dryRun, streams)) {
+                return StartupException.EXIT_FAILURE;
             }
             return code;
         }

@@ -1,7 +1,6 @@
 package io.nextval.server.cli.importing;
 
 import io.nextval.server.cli.importing.source.SourceSequence;
-import io.nextval.server.monitoring.report.Counts;
 import io.nextval.server.text.PlainText;
 
 import java.math.BigInteger;
@@ -33,11 +32,17 @@ public final class Caps {
 
     /** Adds the statements for one sequence of the cluster, or the reason why it has none. */
     void add(Outcome outcome, List<Share> shares) {
-        BigInteger boundary = outcome.next();
-        if (outcome.kind() == Outcome.Kind.LEFT_ALONE || outcome.kind() == Outcome.Kind.MOVED_ON) {
-            leaveOut(outcome, "it was on the cluster before");
-        } else if (outcome.kind() == Outcome.Kind.CREATED && boundary != null) {
-            add(outcome, boundary, shares);
+        switch (outcome.kind()) {
+            case LEFT_ALONE, MOVED_ON, WOULD_MOVE_ON ->
+                    leaveOut(outcome, "it was on the cluster before");
+            case CREATED, WOULD_CREATE -> {
+                if (outcome.next() == null) {
+                    leaveOut(outcome, "it has no next value");
+                } else {
+                    add(outcome, outcome.next(), shares);
+                }
+            }
+            default -> {} // The report shows the failure.
         }
     }
 
@@ -78,17 +83,12 @@ public final class Caps {
         return statements;
     }
 
-    /** The lines that tell the user what to do with the file. */
-    public List<String> advice(String file) {
+    /** The lines that name the sequences without a cap; empty if there is none. */
+    public List<String> missing() {
         List<String> lines = new ArrayList<>();
-        if (!statements.isEmpty()) {
-            lines.add(
-                    "Action is needed before the deployment: run %s in every source. The import added %s to it."
-                            .formatted(file, Counts.of(statements.size(), "cap")));
-        }
         if (!leftOut.isEmpty()) {
             lines.add(
-                    "Action is needed unless these sequences have their caps already: the import added none for them. See docs/operate/migrate.md#cut-over-without-downtime.");
+                    "Action is needed unless these sequences have their caps already: the import cannot write them. See docs/operate/migrate.md#cut-over-without-downtime.");
             leftOut.stream().limit(SHOWN_MAX).forEach(lines::add);
         }
         if (leftOut.size() > SHOWN_MAX) {

@@ -7,6 +7,8 @@ import static java.nio.file.StandardOpenOption.CREATE;
 
 import io.nextval.server.cli.backup.PrivateFile;
 import io.nextval.server.cli.importing.Caps;
+import io.nextval.server.cli.terminal.Streams;
+import io.nextval.server.monitoring.report.Counts;
 
 import org.jspecify.annotations.Nullable;
 
@@ -53,9 +55,22 @@ public final class CapsOption {
         }
     }
 
-    /** Keeps the caps of earlier imports, which a repeated one cannot tell. Returns the advice. */
-    public List<String> append(Caps caps) throws IOException {
-        Files.write(Objects.requireNonNull(file), caps.statements(), CREATE, APPEND);
-        return caps.advice(file.toString());
+    /**
+     * Appends to the file, because a repeated import cannot calculate the caps of an earlier one.
+     *
+     * @return whether every imported sequence has a cap
+     */
+    public boolean write(Caps caps, boolean dryRun, Streams streams) throws IOException {
+        List<String> statements = caps.statements();
+        if (!dryRun) {
+            Files.write(Objects.requireNonNull(file), statements, CREATE, APPEND);
+        }
+        if (!dryRun && !statements.isEmpty()) {
+            streams.warn(
+                    "Action is needed before the deployment: run %s in every source. The import added %s to it."
+                            .formatted(file, Counts.of(statements.size(), "cap")));
+        }
+        caps.missing().forEach(streams::warn);
+        return caps.missing().isEmpty();
     }
 }

@@ -47,19 +47,22 @@ final class CapsIT {
             String first = postgres.getJdbcUrl("postgres", "postgres");
             String second = "--from=" + postgres.getJdbcUrl("postgres", "us");
 
-            assertThat(ImportRun.of(first, TO, second, "--caps=" + file, "--dry-run").exitCode())
-                    .isZero();
+            ImportRun dryRun =
+                    ImportRun.of(first, TO, second, "--caps=" + file, "--margin=10", "--dry-run");
             assertThat(file).doesNotExist();
             ImportRun run = ImportRun.of(first, TO, second, "--caps=" + file, "--margin=10");
 
-            assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
-            assertThat(run.err())
-                    .contains(
-                            "added 4 caps",
-                            "earlier: it was on the cluster before",
-                            "wheel: it has CYCLE",
-                            "halves: its cap is 1008, but",
-                            "must keep its MAXVALUE 999");
+            for (ImportRun each : new ImportRun[] {dryRun, run}) {
+                assertThat(each.exitCode()).as(each.out() + each.err()).isEqualTo(1);
+                assertThat(each.err())
+                        .contains(
+                                "earlier: it was on the cluster before",
+                                "wheel: it has CYCLE",
+                                "halves: its cap is 1008, but",
+                                "must keep its MAXVALUE 999");
+            }
+            assertThat(dryRun.err()).doesNotContain("added");
+            assertThat(run.err()).contains("added 4 caps");
             String script = Files.readString(file);
             for (Connection source : new Connection[] {eu, us}) {
                 Sql.run(source, script);
@@ -76,6 +79,7 @@ final class CapsIT {
             Sql.run(eu, "CREATE SCHEMA billing", "CREATE SEQUENCE billing.bills");
             run = ImportRun.of(first, TO, "--schema=billing", "--caps=" + file);
 
+            assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
             assertThat(run.err()).contains("added 1 cap ").doesNotContain("overlapping");
             assertThat(file)
                     .hasContent(script + "ALTER SEQUENCE \"billing\".\"bills\" MAXVALUE 999;");
