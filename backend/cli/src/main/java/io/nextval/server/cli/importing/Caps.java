@@ -54,7 +54,9 @@ public final class Caps {
                     sequence.increment().multiply(BigInteger.valueOf(DISTANCE_IN_INCREMENTS));
             BigInteger cap = boundary.subtract(distance);
             if (sequence.cycle()) {
-                leaveOut(outcome, "it has CYCLE, so a cap would make it repeat its values sooner");
+                leaveOut(
+                        outcome,
+                        "it has CYCLE, so its cap needs NO CYCLE, or it repeats its values");
                 return;
             } else if (sequence.isPast(cap)) {
                 leaveOut(

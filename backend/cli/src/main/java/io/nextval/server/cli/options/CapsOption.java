@@ -62,10 +62,8 @@ public final class CapsOption {
      */
     public boolean write(Caps caps, boolean dryRun, Streams streams) throws IOException {
         List<String> statements = caps.statements();
-        if (!dryRun) {
-            Files.write(Objects.requireNonNull(file), statements, CREATE, APPEND);
-        }
         if (!dryRun && !statements.isEmpty()) {
+            Files.write(Objects.requireNonNull(file), statements, CREATE, APPEND);
             streams.warn(
                     "Action is needed before the deployment: run %s in every source. The import added %s to it."
                             .formatted(file, Counts.of(statements.size(), "cap")));

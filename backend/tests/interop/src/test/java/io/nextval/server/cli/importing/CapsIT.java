@@ -75,6 +75,12 @@ final class CapsIT {
             assertThat(Sql.next(cluster, "owners_id_seq")).isEqualTo(18);
             assertThat(Sql.next(cluster, "down")).isEqualTo(-11);
 
+            // An empty file would look as if the sources had been capped.
+            Path empty = directory.resolve("second.sql");
+            run = ImportRun.of(first, TO, "--include=earlier", "--caps=" + empty);
+            assertThat(run.exitCode()).as(run.out() + run.err()).isEqualTo(1);
+            assertThat(empty).doesNotExist();
+
             // One source, another schema, and a file that has caps already.
             Sql.run(eu, "CREATE SCHEMA billing", "CREATE SEQUENCE billing.bills");
             run = ImportRun.of(first, TO, "--schema=billing", "--caps=" + file);
