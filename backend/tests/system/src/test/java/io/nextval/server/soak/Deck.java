@@ -74,6 +74,20 @@ final class Deck {
             take(kind -> kind.canFollow(first, scale))
                     .ifPresent(kind -> cards.add(new Card(kind, random.nextLong(), delay)));
         }
+        return episode(cards);
+    }
+
+    /** An episode of exactly these faults. */
+    Episode deal(Situation situation) {
+        List<Card> cards = new ArrayList<>();
+        for (FaultKind kind : situation.faults()) {
+            int delay = cards.isEmpty() ? 0 : random.nextInt(STAGGER_MILLIS_MAX);
+            cards.add(new Card(kind, random.nextLong(), delay));
+        }
+        return episode(cards);
+    }
+
+    private Episode episode(List<Card> cards) {
         nodes += cards.stream().mapToInt(card -> card.kind().growth()).sum();
         return new Episode(
                 List.copyOf(cards),

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -50,8 +51,13 @@ class RandomFaultSoak {
         System.out.println("repeat with -Dnextval.seed=" + seed + settings(scale));
         Equipment equipment = Equipment.detect(clusters.newDirectory());
 
+        List<Situation> named = new ArrayList<>(situations("faults.situations"));
+        situations("faults.kinds").stream()
+                .filter(each -> !always().containsAll(each.faults()))
+                .forEach(named::add);
         SoakReport report =
-                new SoakReport(seed, scale, equipment, always(), run(seed, scale, time, equipment));
+                new SoakReport(
+                        seed, scale, equipment, always(), named, run(seed, scale, time, equipment));
 
         Path page =
                 Files.createDirectories(Path.of("target", "faults"))
@@ -79,6 +85,8 @@ class RandomFaultSoak {
                         .toList();
         List<Integer> sizes =
                 setting("faults.nodes", "3,5,1").stream().map(Integer::valueOf).toList();
+        List<Situation> situations = situations("faults.situations");
+        sizes.forEach(size -> Situation.requireDealable(situations, size, scale));
         long cycles = 1 + time.minusNanos(1).dividedBy(CYCLE_MAX);
         int shares = sizes.stream().mapToInt(RandomFaultSoak::share).sum();
         SplittableRandom seeds = new SplittableRandom(seed);
@@ -87,10 +95,13 @@ class RandomFaultSoak {
             int size = sizes.get(i % sizes.size());
             Duration part = time.multipliedBy(share(size)).dividedBy(shares * cycles);
             Deck deck = new Deck(kinds, size, scale, seeds.nextLong());
+            Consumer<Schedule> episodes =
+                    situations.isEmpty() ? all -> all.runFor(part) : all -> all.runEach(situations);
             try (Testbed bed = new Testbed(clusters, size, equipment)) {
                 System.out.println("cluster of " + size + " in " + bed.directory());
                 rounds.add(
-                        Round.run(bed, deck, always(), part, seed, new Random(seeds.nextLong())));
+                        Round.run(
+                                bed, deck, always(), episodes, seed, new Random(seeds.nextLong())));
             }
             if (rounds.get(i).report().verdict() != Report.Verdict.HELD) {
                 break;
@@ -117,6 +128,10 @@ class RandomFaultSoak {
                 : names.stream()
                         .map(name -> FaultKind.valueOf(name.toUpperCase(Locale.ROOT)))
                         .toList();
+    }
+
+    private static List<Situation> situations(String property) {
+        return Situation.parseAll(System.getProperty(property, ""));
     }
 
     private static List<FaultKind> always() {

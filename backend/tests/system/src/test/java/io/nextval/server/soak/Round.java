@@ -22,19 +22,21 @@ import io.nextval.testkit.history.Violation;
 
 import java.io.IOException;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * The result of running all workloads and a schedule of faults on one cluster.
  *
  * @param size of the cluster at its start
  * @param answersPerSecond from the first second of the round on
+ * @param fired the faults that have fired, for each episode
  * @param silences the longest first
  */
 record Round(
@@ -43,18 +45,25 @@ record Round(
         List<Integer> answersPerSecond,
         List<HealthySpan> healthy,
         List<Schedule.Event> events,
+        List<Set<FaultKind>> fired,
         Tally moves,
         Tally renames,
         List<Explainer.Explained> silences,
         Report report) {
 
     /**
-     * Injects faults until the time is over; stops early if the cluster does not recover.
+     * Injects faults; stops early if the cluster does not recover.
      *
      * @param always faults that are in effect throughout, beside those of the deck
+     * @param episodes runs the episodes of the schedule
      */
     static Round run(
-            Testbed bed, Deck deck, List<FaultKind> always, Duration time, long seed, Random seeds)
+            Testbed bed,
+            Deck deck,
+            List<FaultKind> always,
+            Consumer<Schedule> episodes,
+            long seed,
+            Random seeds)
             throws SQLException {
         bed.start();
         assertThat(bed.logs().events())
@@ -81,9 +90,7 @@ record Round(
         try (Workload workload = new Workload("client", clients, schedule::pauseNanos, recorder)) {
             try {
                 schedule.begin(always, new Random(seeds.nextLong()));
-                do {
-                    schedule.runEpisode();
-                } while (System.nanoTime() - begin < time.toNanos());
+                episodes.accept(schedule);
                 schedule.end();
                 workload.stop();
                 observed.addAll(verify(loads, new Session(bed.url(), recorder, seed)));
@@ -119,6 +126,7 @@ record Round(
                     perSecond(history, begin),
                     healthy,
                     schedule.events(),
+                    schedule.fired(),
                     bed.slotMoves().tally(),
                     bed.renamed().tally(),
                     explainer.explain(report.silences()),

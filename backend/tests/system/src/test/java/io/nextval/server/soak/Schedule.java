@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -84,6 +85,7 @@ final class Schedule {
     private final HistoryRecorder history;
     private final List<String> busySequences;
     private final List<Event> events = new ArrayList<>();
+    private final List<Set<FaultKind>> fired = new ArrayList<>();
     private final List<Active> constant = new ArrayList<>();
     private volatile long burstUntilNanos = System.nanoTime();
 
@@ -147,9 +149,36 @@ final class Schedule {
         bed.awaitWhole();
     }
 
-    /** Throws if a node ends without a cause, or the cluster does not recover. */
-    void runEpisode() {
-        Deck.Episode episode = deck.deal();
+    /** The faults that have fired, for each episode. */
+    List<Set<FaultKind>> fired() {
+        return List.copyOf(fired);
+    }
+
+    /** Runs random episodes until the time is over. */
+    void runFor(Duration time) {
+        long begin = System.nanoTime();
+        do {
+            run(deck.deal());
+        } while (System.nanoTime() - begin < time.toNanos());
+    }
+
+    /** Repeats each situation until all its faults have fired together, within a limit. */
+    void runEach(List<Situation> situations) {
+        bed.victims().hitAsManyAsTheQuorumAllows();
+        for (Situation situation : situations) {
+            for (int attempt = 0; attempt < SoakReport.MISSES_MAX; attempt++) {
+                if (run(deck.deal(situation)).containsAll(situation.faults())) {
+                    break;
+                }
+            }
+        }
+    }
+
+    /**
+     * Returns the faults that have fired. Throws if a node ends without a cause, or the cluster
+     * does not recover.
+     */
+    private Set<FaultKind> run(Deck.Episode episode) {
         List<Active> active = new ArrayList<>();
         Map<FaultKind, Long> repaired = new EnumMap<>(FaultKind.class);
         Map<FaultKind, String> evidence = new EnumMap<>(FaultKind.class);
@@ -197,6 +226,8 @@ final class Schedule {
         assertThat(awaitAnswers(Testbed.RECOVERY_LIMIT))
                 .as("every sequence is answered again")
                 .isTrue();
+        fired.add(Set.copyOf(evidence.keySet()));
+        return evidence.keySet();
     }
 
     private static boolean corrupts(Active fault) {

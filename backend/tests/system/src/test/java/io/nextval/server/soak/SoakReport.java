@@ -13,6 +13,7 @@ import io.nextval.testkit.history.Silence;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,11 +22,17 @@ import java.util.stream.Stream;
  * The verdict of a run and its evidence. {@link #toString} is human-readable.
  *
  * @param always the faults that were in effect throughout; each must have fired in every round
+ * @param named what the run has asked for; each must have fired in some episode
  */
 record SoakReport(
-        long seed, Scale scale, Equipment equipment, List<FaultKind> always, List<Round> rounds) {
+        long seed,
+        Scale scale,
+        Equipment equipment,
+        List<FaultKind> always,
+        List<Situation> named,
+        List<Round> rounds) {
     /** A kind of fault that missed this often, and never fired, is broken. */
-    private static final int MISSES_MAX = 3;
+    static final int MISSES_MAX = 3;
 
     Report.Verdict verdict() {
         List<Report.Verdict> verdicts = rounds.stream().map(r -> r.report().verdict()).toList();
@@ -34,6 +41,7 @@ record SoakReport(
         }
         boolean proven =
                 !verdicts.contains(Report.Verdict.UNKNOWN)
+                        && missing().isEmpty()
                         && always.stream().allMatch(kind -> count(kind, true) == rounds.size())
                         && Stream.of(FaultKind.values()).anyMatch(kind -> count(kind, true) > 0)
                         && Stream.of(FaultKind.values())
@@ -42,6 +50,13 @@ record SoakReport(
                                                 count(kind, true) == 0
                                                         && count(kind, false) >= MISSES_MAX);
         return proven ? Report.Verdict.HELD : Report.Verdict.UNKNOWN;
+    }
+
+    private List<Situation> missing() {
+        List<Set<FaultKind>> fired = rounds.stream().flatMap(r -> r.fired().stream()).toList();
+        return named.stream()
+                .filter(each -> fired.stream().noneMatch(all -> all.containsAll(each.faults())))
+                .toList();
     }
 
     /** How often a kind was injected and fired, or did not. */
@@ -120,7 +135,8 @@ record SoakReport(
                                 Schedule.DDL_SILENCE_MAX.toSeconds())
                 + forwarded()
                 + "; sized for "
-                + scale;
+                + scale
+                + (missing().isEmpty() ? "" : "; named, but never fired: " + missing());
     }
 
     private String forwarded() {

@@ -27,7 +27,7 @@ final class CallerSurge {
     private static final long STACK_BYTES = 256 << 10;
 
     /** Limits the history and the keys in the nodes' memory. */
-    private static final int DRAWS_MAX = 10 * CALLERS;
+    private static final int DRAWS_MAX = Integer.getInteger("faults.surgeDraws", 10 * CALLERS);
 
     private static final int ENDING_AT_ONCE = 8;
 

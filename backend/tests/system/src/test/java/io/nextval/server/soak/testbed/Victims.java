@@ -22,9 +22,16 @@ public final class Victims {
     private final Quorum quorum;
     private final Set<NodeProcess> claimed = ConcurrentHashMap.newKeySet();
 
+    private boolean asManyAsAllowed;
+
     Victims(TestCluster cluster, Quorum quorum) {
         this.cluster = cluster;
         this.quorum = quorum;
+    }
+
+    /** From now on, a fault hits every node that the quorum can spare, and at least one. */
+    public void hitAsManyAsTheQuorumAllows() {
+        asManyAsAllowed = true;
     }
 
     /** The nodes whose process and disk no fault controls now. */
@@ -41,12 +48,12 @@ public final class Victims {
     public List<NodeProcess> choose(List<NodeProcess> candidates, int most, Random random) {
         List<NodeProcess> order = new ArrayList<>(candidates);
         Collections.shuffle(order, random);
-        boolean beyond = random.nextDouble() < BEYOND_THE_QUORUM;
+        boolean beyond = !asManyAsAllowed && random.nextDouble() < BEYOND_THE_QUORUM;
         if (!beyond && quorum.spare() <= 0) {
             order.sort(Comparator.comparing(node -> !quorum.isImpaired(node)));
         }
-        int limit = Math.min(most, beyond ? order.size() : quorum.spare());
-        int count = 1 + random.nextInt(Math.max(1, limit));
+        int limit = Math.max(1, Math.min(most, beyond ? order.size() : quorum.spare()));
+        int count = asManyAsAllowed ? limit : 1 + random.nextInt(limit);
         return List.copyOf(order.subList(0, Math.min(count, order.size())));
     }
 
