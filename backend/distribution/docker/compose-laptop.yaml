@@ -15,11 +15,7 @@ name: nextval-laptop
 
 x-nextval: &nextval
   image: nextval/nextval:0.6.0
-  build:
-    context: ..
-    dockerfile: docker/Dockerfile
-    args:
-      BASE_IMAGE: ${BASE_IMAGE:-eclipse-temurin:25-jre}
+  pull_policy: never
   read_only: true
   tmpfs: /tmp
   cap_drop:
@@ -30,7 +26,7 @@ x-client: &client
 
 services:
   postgres:
-    image: postgres:17
+    image: ${POSTGRES_IMAGE:-postgres:17}
     environment:
       POSTGRES_DB: shop
       POSTGRES_HOST_AUTH_METHOD: trust
@@ -46,6 +42,12 @@ services:
 
   node:
     <<: *nextval
+    # The other services use this image. Docker can refuse to build one tag several times at once.
+    build:
+      context: ..
+      dockerfile: docker/Dockerfile
+      args:
+        BASE_IMAGE: ${BASE_IMAGE:-eclipse-temurin:25-jre}
     hostname: node
     environment:
       NEXTVAL_AUTH: trust
@@ -58,7 +60,7 @@ services:
 
   # Creates the table, and exits.
   table:
-    image: postgres:17
+    image: ${POSTGRES_IMAGE:-postgres:17}
     command:
       - psql
       - --host=postgres

@@ -16,11 +16,7 @@
 # NEXTVAL_TLS_CERT, NEXTVAL_TLS_KEY and NEXTVAL_TLS_CA instead of NEXTVAL_INSECURE.
 x-node: &node
   image: nextval/nextval:0.6.0
-  build:
-    context: ..
-    dockerfile: docker/Dockerfile
-    args:
-      BASE_IMAGE: ${BASE_IMAGE:-eclipse-temurin:25-jre}
+  pull_policy: never
   restart: unless-stopped
   # The image has its own health check, which passes once every group has a leader.
   read_only: true
@@ -37,6 +33,12 @@ x-settings: &settings
 services:
   n1:
     <<: *node
+    # The other services use this image. Docker can refuse to build one tag several times at once.
+    build:
+      context: ..
+      dockerfile: docker/Dockerfile
+      args:
+        BASE_IMAGE: ${BASE_IMAGE:-eclipse-temurin:25-jre}
     hostname: n1
     environment:
       <<: *settings
