@@ -166,7 +166,7 @@
     <nextval.faults.long>false</nextval.faults.long>
     <!-- JUnit's expression for the tags of the tests that run: the quick check. -->
     <tests.run>!thorough</tests.run>
-    <!-- A module's thorough tests, and those of them in the first tier. The others are for .ci/run's second. -->
+    <!-- A module's thorough tests, and those of them in the first part of .ci/run. The later parts take the others. -->
     <thorough.tags>thorough &amp; !kubernetes</thorough.tags>
     <ordinary.tags>!nightly</ordinary.tags>
     <!-- The phase in which the tests of -Dtest and -Dit.test are looked up. -->
@@ -916,7 +916,7 @@
     </profile>
     <profile>
       <!-- Runs the quick tests, and describes each module for .ci/queue and .ci/lint. With -Pthorough, it
-           also builds the modules of that tier. -->
+           also builds the modules of those tests. -->
       <id>queue</id>
       <properties>
         <queued>true</queued>

@@ -20,9 +20,8 @@ import javax.xml.parsers.DocumentBuilderFactory;
  *   java .ci/Costs.java [BUDGET]    the paths of XML reports and of files in target/costs on standard input
  * </pre>
  *
- * Exits with 1 if the tests have started more node processes than the file BUDGET allows. With a
- * budget, the run has the whole first tier, so this also writes target/durations in the format of
- * .ci/durations.
+ * Exits with 1 if the tests have started more node processes than the file BUDGET allows. It also
+ * writes target/durations: .ci/durations with the times of this run.
  */
 final class Costs {
     /** The order of shorter classes makes no difference to the queue. */
@@ -56,8 +55,8 @@ final class Costs {
                 .forEach(entry -> print(entry.getValue(), entry.getKey()));
         Cost total = COSTS.values().stream().reduce(new Cost(0, 0, 0, 0), Cost::plus);
         print(total, "total of " + COSTS.size() + " classes");
+        writeDurations();
         if (args.length > 0) {
-            writeDurations();
             checkBudget(Path.of(args[0]), total.starts);
         }
     }
@@ -101,7 +100,7 @@ final class Costs {
 
     private static void writeDurations() throws IOException {
         for (String line : Files.readAllLines(Path.of(".ci", "durations"))) {
-            if (!line.startsWith("#")) { // keeps the classes of the second tier
+            if (!line.startsWith("#")) { // keeps the classes of the other parts
                 String[] fields = line.split(" ", 2);
                 QUEUED.putIfAbsent(fields[1], Double.valueOf(fields[0]));
             }

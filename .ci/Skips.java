@@ -23,8 +23,9 @@ import javax.xml.parsers.DocumentBuilderFactory;
  *   java .ci/Skips.java step NAME REASON   a step that a script leaves out
  * </pre>
  *
- * Exits with 1 if a skip is not on the list, or if a report has a failed test. For the summary of
- * .ci/run, it appends the lines "ran COUNT" and "failed TEST: MESSAGE" to the file CI_RESULTS.
+ * Exits with 1 if a skip is not on the list, or if a report has a failed test. For the record of
+ * .ci/run, it appends the lines "ran COUNT", "failed TEST: MESSAGE" and "skipped RUN NAME: REASON" to
+ * the file CI_RESULTS.
  */
 final class Skips {
     private record Skip(String name, String reason) {}
@@ -33,6 +34,7 @@ final class Skips {
 
     private static final int MESSAGE_CHARS_MAX = 800;
     private static final List<String> FAILED = new ArrayList<>();
+    private static final List<String> SKIPPED = new ArrayList<>();
     private static int ran;
 
     public static void main(String[] args) throws Exception {
@@ -49,6 +51,7 @@ final class Skips {
                             .findFirst()
                             .orElse(null);
             String what = run + " " + skip.name + ": " + skip.reason;
+            SKIPPED.add(what);
             if (entry == null) {
                 unlisted++;
                 System.out.println("=== SKIPPED, NOT ALLOWED: " + what);
@@ -71,6 +74,7 @@ final class Skips {
         if (file != null) {
             List<String> lines = new ArrayList<>(List.of("ran " + ran));
             FAILED.forEach(test -> lines.add("failed " + test));
+            SKIPPED.forEach(what -> lines.add("skipped " + what));
             Files.write(Path.of(file), lines, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         }
     }

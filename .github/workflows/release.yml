@@ -1,5 +1,5 @@
-# Builds the archives and the image from a tag, and attaches them to a draft release, which the owner
-# then publishes. See .github/CONTRIBUTING.md.
+# Runs the release check on a tag. If it passes, builds the archives and the image, and attaches them to
+# a draft release, which the owner then publishes. See .github/CONTRIBUTING.md.
 name: Release
 
 on:
@@ -9,7 +9,21 @@ on:
 permissions: {}
 
 jobs:
+  part:
+    permissions:
+      contents: read
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [first, system, integrations, faults, packaging]
+    uses: ./.github/workflows/check.yml
+    with:
+      name: ${{ matrix.part }}
+      command: .ci/run ${{ matrix.part }}
+
+  # Without a cache, so that a release contains nothing from an earlier job.
   build:
+    needs: part
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     permissions:
@@ -24,6 +38,11 @@ jobs:
           java-version: | # the last one builds; the other is the Linux archive's runtime
             25
             17
+      - uses: actions/download-artifact@v4
+        with:
+          pattern: record-*
+          merge-multiple: true
+          path: .ci/records
       - run: JAVA25_HOME=$JAVA_HOME_25_X64 .ci/tagged-release build "$GITHUB_REF_NAME"
       - uses: actions/upload-artifact@v4
         with:

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -32,7 +33,11 @@ record Suite(
      */
     record TestClass(String name, boolean hasAlone, boolean leases) {}
 
-    /** The suites of all modules that Maven has described, with the classes of matching names. */
+    /**
+     * The suites of all modules that Maven has described.
+     *
+     * @param names selects classes by their module, a slash and their qualified name
+     */
     static List<Suite> findAll(Path root, Selection selection, Pattern names) throws IOException {
         List<Suite> suites = new ArrayList<>();
         try (Stream<Path> files = Files.walk(root, DEPTH_MAX)) {
@@ -53,7 +58,10 @@ record Suite(
         String tags =
                 selection.tags(
                         get(description, "thorough.tags"), get(description, "ordinary.tags"));
-        List<TestClass> classes = classes(file.resolveSibling("test-classes"), names);
+        List<TestClass> classes =
+                classes(
+                        file.resolveSibling("test-classes"),
+                        name -> names.matcher(module + "/" + name).matches());
         List<Suite> suites = new ArrayList<>();
         for (boolean unit : new boolean[] {true, false}) {
             List<TestClass> some =
@@ -87,7 +95,8 @@ record Suite(
                 description.getProperty(key), () -> DESCRIPTION + " lacks " + key);
     }
 
-    private static List<TestClass> classes(Path directory, Pattern names) throws IOException {
+    private static List<TestClass> classes(Path directory, Predicate<String> selected)
+            throws IOException {
         List<TestClass> classes = new ArrayList<>();
         if (!Files.isDirectory(directory)) {
             return classes;
@@ -101,7 +110,7 @@ record Suite(
                                 .toString()
                                 .replaceFirst("\\.class$", "")
                                 .replace(File.separatorChar, '.');
-                if (!name.contains("$") && names.matcher(name).matches()) {
+                if (!name.contains("$") && selected.test(name)) {
                     // The constant pool shows this without a JVM that has the module's class path.
                     String bytes = Files.readString(file, StandardCharsets.ISO_8859_1);
                     classes.add(

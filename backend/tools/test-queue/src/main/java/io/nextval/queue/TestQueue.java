@@ -53,7 +53,8 @@ public final class TestQueue {
                 "no class that matches " + args[1] + " has tests in the selection " + args[0];
         try {
             String names = Pattern.compile(args[1]).pattern();
-            suites = Suite.findAll(root, selection, Pattern.compile("(?:.*\\.)?(?:" + names + ")"));
+            suites =
+                    Suite.findAll(root, selection, Pattern.compile("(?:.*[./])?(?:" + names + ")"));
         } catch (PatternSyntaxException e) {
             problem = args[1] + " is not a regular expression: " + e.getDescription();
         }

@@ -38,7 +38,7 @@ import java.util.stream.Stream;
  * -Ddrill.outageSeconds=120}.
  */
 @Timeout(400)
-@Tag("sized")
+@Tag("nightly")
 final class InvoicesFaultIT {
     private static final String FAST_START = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
     private static final int KILLED = 137;

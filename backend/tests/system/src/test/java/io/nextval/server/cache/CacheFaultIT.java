@@ -23,7 +23,6 @@ import java.util.List;
  */
 @Timeout(240)
 @Tag("thorough")
-@Tag("sized")
 class CacheFaultIT {
     private static final String VALIDITY = "--block_validity=1000";
     private static final Duration PAUSE = Duration.ofMillis(2_500);

@@ -22,7 +22,6 @@ import java.util.List;
 /** All nodes are killed at once while calls are in flight, and then restarted. */
 @Timeout(180)
 @Tag("thorough")
-@Tag("sized")
 class AllKilledFaultIT {
     private static final List<String> SEQUENCES = List.of("orders", "bills", "tickets");
 

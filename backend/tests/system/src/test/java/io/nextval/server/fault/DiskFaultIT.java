@@ -44,7 +44,6 @@ import java.util.stream.Stream;
 /** Disks that hang, are slow, fail or fill up under running nodes. */
 @Timeout(240)
 @Tag("thorough")
-@Tag("sized")
 class DiskFaultIT {
     private static final Duration WAIT_MAX = Duration.ofSeconds(5);
     private static final Duration PATIENCE = Duration.ofSeconds(30);

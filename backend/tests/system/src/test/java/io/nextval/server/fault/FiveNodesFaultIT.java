@@ -30,7 +30,6 @@ import java.util.stream.IntStream;
 /** Five nodes tolerate two failures by default, in a new cluster and in an upgraded one. */
 @Timeout(400)
 @Tag("thorough")
-@Tag("sized")
 class FiveNodesFaultIT {
     private static final List<String> SEQUENCES =
             IntStream.range(0, 20).mapToObj(i -> "s" + i).toList();

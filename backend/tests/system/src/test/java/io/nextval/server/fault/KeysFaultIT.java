@@ -40,7 +40,6 @@ import java.util.stream.LongStream;
 /** Keys keep their numbers across node failures, and the numbers have no gaps. */
 @Timeout(400)
 @Tag("thorough")
-@Tag("sized")
 class KeysFaultIT {
     private static final int CALLERS = 8;
     private static final int KILLS = 2;

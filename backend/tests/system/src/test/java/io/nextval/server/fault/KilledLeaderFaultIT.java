@@ -24,7 +24,6 @@ import java.util.List;
 /** How long a caller waits when its leader is killed. */
 @Timeout(300)
 @Tag("thorough")
-@Tag("sized")
 class KilledLeaderFaultIT {
     private static final int KILLS = 6;
 

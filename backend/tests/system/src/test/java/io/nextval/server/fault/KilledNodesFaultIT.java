@@ -14,7 +14,6 @@ import io.nextval.testkit.history.Outcome;
 import io.nextval.testkit.history.Report;
 import io.nextval.testkit.history.SequenceRule;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -25,7 +24,6 @@ import java.util.List;
 
 /** One node after the other is killed and restarted while callers draw numbers. */
 @Timeout(240)
-@Tag("sized")
 class KilledNodesFaultIT {
     private static final List<String> SEQUENCES = List.of("orders", "bills", "tickets");
     private static final int ANSWERS_BETWEEN_FAULTS = Size.of(200, 500);

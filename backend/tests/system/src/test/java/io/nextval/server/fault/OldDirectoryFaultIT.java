@@ -29,7 +29,6 @@ import java.util.List;
 /** A node starts from an old copy of its data directory, as after a file-level restore. */
 @Timeout(300)
 @Tag("thorough")
-@Tag("sized")
 class OldDirectoryFaultIT {
     private static final int BAD_DATA = 3;
     private static final int KILL_NINE = 137;

@@ -30,7 +30,6 @@ import java.util.stream.IntStream;
 /** During a failover, psql waits briefly and loses no number. */
 @Timeout(240)
 @Tag("thorough")
-@Tag("sized")
 class PostgresFaultIT {
     private static final Pattern ADDRESS = Pattern.compile("postgres 127\\.0\\.0\\.1:(\\d+)");
     private static final Path PSQL = Path.of("/usr/bin/psql");

@@ -30,7 +30,6 @@ import java.util.concurrent.TimeUnit;
 /** Nodes join and leave under load, and callers notice no more than a pause. */
 @Timeout(400)
 @Tag("thorough")
-@Tag("sized")
 class ReplacedNodesFaultIT {
     private static final List<String> SEQUENCES = List.of("orders", "bills", "tickets");
     private static final int ANSWERS_BETWEEN_CHANGES = Size.of(100, 300);

@@ -33,7 +33,6 @@ import java.util.List;
  */
 @Tag("thorough")
 @Timeout(300)
-@Tag("sized")
 class StatusFaultIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final List<String> ORDERS = List.of("orders");

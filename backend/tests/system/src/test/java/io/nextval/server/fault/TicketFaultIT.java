@@ -32,7 +32,6 @@ import java.util.Optional;
 /** A retried request id gets its first answer, whatever has happened to the nodes since. */
 @Timeout(300)
 @Tag("thorough")
-@Tag("sized")
 class TicketFaultIT {
     /** Enough for more than three snapshots. */
     private static final int ENTRIES = Size.of(175, 700);

@@ -40,7 +40,6 @@ import java.util.stream.IntStream;
  */
 @Timeout(600)
 @Tag("thorough")
-@Tag("sized")
 class UpgradeFaultIT {
     private static final List<String> SEQUENCES = List.of("orders", "bills", "tickets");
     private static final int ANSWERS_BETWEEN_CHANGES = Size.of(100, 300);

@@ -12,11 +12,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Reads from the sources, the poms and {@code .ci} which tier of CI runs a test. A test that an
+ * Reads from the sources, the poms and {@code .ci} which part of CI runs a test. A test that an
  * assumption skips needs no check here, because such a skip fails CI unless it is listed.
  */
 final class TestsOfCi {
-    static final String SECOND_TIER = "it is in the second tier";
+    static final String LATER_PART = "it is in a later part";
 
     private static final Pattern OTHER_PROFILE =
             Pattern.compile(
@@ -58,11 +58,11 @@ final class TestsOfCi {
     }
 
     /**
-     * The classes with tests that neither tier runs, because of their name or their module. A tag
-     * cannot hide a test: the second tier takes every thorough test that the first leaves out.
-     * Benchmarks are not tests.
+     * The classes with tests that no part runs, because of their name or their module. A tag cannot
+     * hide a test: the later parts take every thorough test that the first leaves out. Benchmarks
+     * are not tests.
      */
-    List<String> classesWithoutATier() throws IOException {
+    List<String> classesWithoutAPart() throws IOException {
         List<String> classes = new ArrayList<>();
         for (Path file : testSources(root)) {
             String type = file.getFileName().toString().replace(".java", "");
@@ -111,10 +111,10 @@ final class TestsOfCi {
     }
 
     /**
-     * Why the first tier does not run a method of the class with this simple name; empty if it
+     * Why the first part does not run a method of the class with this simple name; empty if it
      * does.
      */
-    Optional<String> whyNotInTheFirstTier(String type, String method) throws IOException {
+    Optional<String> whyNotInTheFirstPart(String type, String method) throws IOException {
         if (!type.matches(classNames)) {
             return Optional.of("CI runs no class of this kind");
         }
@@ -123,7 +123,7 @@ final class TestsOfCi {
                 String source = Files.readString(file);
                 int declaration = source.indexOf("void " + method + "(");
                 if (declaration >= 0) {
-                    return whyNotInTheFirstTier(
+                    return whyNotInTheFirstPart(
                             annotations(source, declaration), name(file), method);
                 }
             }
@@ -131,15 +131,17 @@ final class TestsOfCi {
         return Optional.of("no module that CI builds has it");
     }
 
-    private Optional<String> whyNotInTheFirstTier(String annotations, String type, String method) {
+    private Optional<String> whyNotInTheFirstPart(String annotations, String type, String method) {
         if (!TEST.matcher(annotations).find()) {
             return Optional.of("it is not a test");
         }
         if (annotations.matches("(?s).*@Disabled\\b.*")) {
             return Optional.of("it is disabled");
         }
-        if (excludedTags.stream().anyMatch(tag -> annotations.contains("@Tag(\"" + tag + "\")"))) {
-            return Optional.of(SECOND_TIER);
+        if (type.endsWith("Soak")
+                || excludedTags.stream()
+                        .anyMatch(tag -> annotations.contains("@Tag(\"" + tag + "\")"))) {
+            return Optional.of(LATER_PART);
         }
         for (String skip : allowedSkips) {
             if ((type + "#" + method)

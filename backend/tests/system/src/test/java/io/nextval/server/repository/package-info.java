@@ -1,4 +1,4 @@
-/** Checks of the repository itself: the tiers of CI, its scripts, and the planted bugs. */
+/** Checks of the repository itself: the parts of CI, its scripts, and the planted bugs. */
 @NullMarked
 package io.nextval.server.repository;
 

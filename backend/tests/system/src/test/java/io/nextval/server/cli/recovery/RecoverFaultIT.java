@@ -36,7 +36,6 @@ import java.util.stream.Stream;
 /** A cluster under load loses its quorum permanently, and is recovered from one directory. */
 @Timeout(300)
 @Tag("thorough")
-@Tag("sized")
 final class RecoverFaultIT {
     private static final List<String> SEQUENCES = List.of("orders", "bills", "fast");
 

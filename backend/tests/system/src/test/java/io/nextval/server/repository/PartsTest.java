@@ -21,11 +21,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Every test belongs to a tier of CI, and the first tier has a test for each guarantee and each
+ * Every test belongs to a part of CI, and the first part has a test for each guarantee and each
  * planted bug. The documents cite a test as {@code Class#method}.
  */
 @Timeout(30)
-class TiersTest {
+class PartsTest {
     private static final Path ROOT = SourceTree.ROOT;
     private static final Pattern NAME =
             Pattern.compile("\\b([A-Z]\\w+(?:Test|IT|Soak|Bench))#(\\w+)");
@@ -33,8 +33,8 @@ class TiersTest {
     private static final Pattern GUARANTEE = Pattern.compile("(?m)^## (\\d+)\\. ");
 
     @Test
-    void everyTestClassBelongsToATier() throws IOException {
-        assertThat(new TestsOfCi(ROOT).classesWithoutATier()).isEmpty();
+    void everyTestClassBelongsToAPart() throws IOException {
+        assertThat(new TestsOfCi(ROOT).classesWithoutAPart()).isEmpty();
     }
 
     @Test
@@ -62,25 +62,25 @@ class TiersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"docs/internals/guarantee-tests.md", "docs/internals/raft.md"})
-    void aTierRunsEveryCitedTest(String page) throws IOException {
-        assertThat(outsideTheFirstTier(ROOT, read(page)))
-                .allMatch(problem -> problem.endsWith(TestsOfCi.SECOND_TIER));
+    void aPartRunsEveryCitedTest(String page) throws IOException {
+        assertThat(outsideTheFirstPart(ROOT, read(page)))
+                .allMatch(problem -> problem.endsWith(TestsOfCi.LATER_PART));
     }
 
     @Test
-    void theFirstTierRunsTheTestOfEveryPlantedBug() throws IOException {
-        assertThat(outsideTheFirstTier(ROOT, read("backend/tests/planted-bugs"))).isEmpty();
+    void theFirstPartRunsTheTestOfEveryPlantedBug() throws IOException {
+        assertThat(outsideTheFirstPart(ROOT, read("backend/tests/planted-bugs"))).isEmpty();
     }
 
     @Test
-    void theFirstTierTestsEveryGuarantee() throws IOException {
+    void theFirstPartTestsEveryGuarantee() throws IOException {
         TestsOfCi ci = new TestsOfCi(ROOT);
         List<String> tested = new ArrayList<>();
         for (String row : read("docs/internals/guarantee-tests.md").lines().toList()) {
             Matcher name = NAME.matcher(row);
             if (row.startsWith("| ")
                     && name.find()
-                    && ci.whyNotInTheFirstTier(name.group(1), name.group(2)).isEmpty()) {
+                    && ci.whyNotInTheFirstPart(name.group(1), name.group(2)).isEmpty()) {
                 tested.addAll(List.of(row.substring(2, row.indexOf(" |")).split(", ", -1)));
             }
         }
@@ -103,20 +103,22 @@ class TiersTest {
     }
 
     @Test
-    void reportsCitedTestsThatTheFirstTierLeavesOut() throws IOException {
+    void reportsCitedTestsThatTheFirstPartLeavesOut() throws IOException {
         String text =
                 """
                 KubernetesFaultIT#eachCommandDoesWhatThePageSays
                 UpgradeFaultIT#upgradesFromOlderReleases
-                TiersTest#aTierRunsEveryCitedTest
-                TiersTest#renamed
-                TiersTest#write
+                RandomFaultSoak#theGuaranteesHold
+                PartsTest#aPartRunsEveryCitedTest
+                PartsTest#renamed
+                PartsTest#write
                 EtcdBench#measures
                 """;
-        assertThat(outsideTheFirstTier(ROOT, text))
+        assertThat(outsideTheFirstPart(ROOT, text))
                 .containsExactly(
-                        "eachCommandDoesWhatThePageSays: it is in the second tier",
-                        "upgradesFromOlderReleases: it is in the second tier",
+                        "eachCommandDoesWhatThePageSays: it is in a later part",
+                        "upgradesFromOlderReleases: it is in a later part",
+                        "theGuaranteesHold: it is in a later part",
                         "renamed: no module that CI builds has it",
                         "write: it is not a test",
                         "measures: CI runs no class of this kind");
@@ -148,21 +150,21 @@ class TiersTest {
                 """);
 
         assertThat(
-                        outsideTheFirstTier(
+                        outsideTheFirstPart(
                                 root, "BuiltIT#off BuiltIT#runs BuiltIT#skipped OtherIT#elsewhere"))
                 .containsExactly(
                         "off: it is disabled",
                         "skipped: CI may skip it",
                         "elsewhere: no module that CI builds has it");
-        assertThat(new TestsOfCi(root).classesWithoutATier())
+        assertThat(new TestsOfCi(root).classesWithoutAPart())
                 .containsExactlyInAnyOrder("OtherIT", "MisnamedTests");
     }
 
-    private static List<String> outsideTheFirstTier(Path root, String text) throws IOException {
+    private static List<String> outsideTheFirstPart(Path root, String text) throws IOException {
         TestsOfCi ci = new TestsOfCi(root);
         List<String> problems = new ArrayList<>();
         for (MatchResult name : NAME.matcher(text).results().toList()) {
-            ci.whyNotInTheFirstTier(name.group(1), name.group(2))
+            ci.whyNotInTheFirstPart(name.group(1), name.group(2))
                     .ifPresent(reason -> problems.add(name.group(2) + ": " + reason));
         }
         return problems;
