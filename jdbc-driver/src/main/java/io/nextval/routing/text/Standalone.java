@@ -80,7 +80,32 @@ final class Standalone {
             }
             out.append(", ");
             index++;
+            if (seriesInSubquery()) {
+                return true;
+            }
         }
+    }
+
+    /**
+     * Reads the last item and the FROM clause of Ebean's query: {@code s.generate_series from
+     * (select generate_series from generate_series(1,20) ) as s}.
+     */
+    private boolean seriesInSubquery() {
+        int open = index + 9;
+        if (!sql.isSymbol(index + 1, ".")
+                || !sql.areWords(index + 2, "generate_series", "from")
+                || !sql.isSymbol(index + 4, "(")
+                || !sql.areWords(index + 5, "select", "generate_series", "from", "generate_series")
+                || !sql.isSymbol(open, "(")) {
+            return false;
+        }
+        int close = sql.closing(open);
+        if (!sql.isSymbol(close + 1, ")") || !sql.areWords(close + 2, "as", sql.word(index))) {
+            return false;
+        }
+        out.append("generate_series FROM generate_series").append(sql.text(open, close + 1));
+        index = close + 4;
+        return true;
     }
 
     private boolean item() {

@@ -100,6 +100,13 @@ final class PostgresIT {
     }
 
     @Test
+    void ebeansQueryComesFromTheCluster() throws SQLException {
+        String query =
+                "select nextval('orders'), s.generate_series from (select generate_series from generate_series(1,3) ) as s";
+        assertThat(Numbers.of(connection, query)).containsExactly(100L, 101L, 102L);
+    }
+
+    @Test
     void currvalAndLastvalTrackThisConnectionsLocalAndGlobalDraws() throws SQLException {
         assertThatThrownBy(() -> Numbers.of(connection, "SELECT lastval()"))
                 .hasFieldOrPropertyWithValue("SQLState", "55000");
