@@ -10,6 +10,7 @@ import io.nextval.server.cli.backup.records.DumpSource;
 import io.nextval.server.cli.connect.Passwords;
 import io.nextval.server.cli.connect.SourceDatabase;
 import io.nextval.server.cli.connect.Target;
+import io.nextval.server.cli.importing.Caps;
 import io.nextval.server.cli.importing.DumpLoader;
 import io.nextval.server.cli.importing.DumpScript;
 import io.nextval.server.cli.importing.ImportOptions;
@@ -264,6 +265,7 @@ final class ImportCommand implements Callable<Integer> {
         } else if (files.size() == from.size()) {
             refuseDatabaseOptions(files.get(0));
         }
+        Caps statements = caps.begin(from.size());
         String password = files.size() == from.size() ? null : sourcePassword();
         try (Connection cluster = open(target());
                 SeveralSources sources = new SeveralSources(schemas, reading())) {
@@ -275,10 +277,10 @@ final class ImportCommand implements Callable<Integer> {
                     sources.add(file.toString(), readAmongOthers(file));
                 }
             }
-            List<Outcome> outcomes = sources.write(cluster, writing());
+            List<Outcome> outcomes = sources.write(cluster, writing(), statements);
             int code = print(from.size() > 1 ? "each source" : "the source", outcomes);
             sources.verdict().forEach(streams::warn);
-            if (caps.isGiven() && !caps.write(sources.caps(outcomes), dryRun, streams)) {
+            if (statements != null && !caps.write(statements, dryRun, streams)) {
                 return StartupException.EXIT_FAILURE;
             }
             return code;

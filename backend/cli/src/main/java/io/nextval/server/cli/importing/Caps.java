@@ -4,6 +4,7 @@ import io.nextval.server.cli.importing.source.SourceSequence;
 import io.nextval.server.text.PlainText;
 
 import java.math.BigInteger;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,11 +24,37 @@ public final class Caps {
     private static final int SHOWN_MAX = 20;
 
     private final int sources;
+    private final String earlier;
     private final List<String> statements = new ArrayList<>();
     private final List<String> leftOut = new ArrayList<>();
 
-    Caps(int sources) {
+    /**
+     * Creates an empty list of caps.
+     *
+     * @param earlier the statements that earlier imports have written to the same file
+     */
+    public Caps(int sources, String earlier) {
         this.sources = sources;
+        this.earlier = earlier;
+    }
+
+    /** Returns the sequence to import, with a refusal if it would inherit an earlier cap. */
+    MergedSequence prepare(MergedSequence merged, List<Share> shares, TargetCluster cluster)
+            throws SQLException {
+        if (merged.refusal() != null || !(merged.finding() instanceof SourceSequence sequence)) {
+            return merged;
+        }
+        boolean capped =
+                shares.stream()
+                        .map(share -> " " + share.sqlName() + " " + sequence.bound())
+                        .anyMatch(
+                                cap -> earlier.contains(cap + ";") || earlier.contains(cap + " "));
+        if (capped && cluster.place(sequence.name()) == null) {
+            return merged.refused(
+                    "its %s is the cap of an earlier import; name that import's cluster in --to. If no application has drawn from that cluster, remove the cap from each source and from the file instead"
+                            .formatted(sequence.bound()));
+        }
+        return merged;
     }
 
     /** Adds the statements for one sequence of the cluster, or the reason why it has none. */
@@ -48,6 +75,7 @@ public final class Caps {
 
     private void add(Outcome outcome, BigInteger boundary, List<Share> shares) {
         Map<String, Integer> sourcesByClause = new LinkedHashMap<>();
+        String start = "";
         for (Share share : shares) {
             SourceSequence sequence = (SourceSequence) share.finding();
             BigInteger distance =
@@ -64,17 +92,33 @@ public final class Caps {
                         "its cap is %s, but %s must keep its %s"
                                 .formatted(cap, share.origin(), sequence.bound()));
                 return;
+            } else if (cap.equals(sequence.ascending() ? sequence.minimum() : sequence.maximum())) {
+                leaveOut(outcome, "its cap would leave it one value, which PostgreSQL refuses");
+                return;
+            }
+            if (sequence.start().compareTo(cap) == sequence.increment().signum()) {
+                start = " START WITH " + cap; // PostgreSQL refuses a START outside the bounds.
             }
             String bound = sequence.ascending() ? " MAXVALUE " : " MINVALUE ";
             sourcesByClause.merge(share.sqlName() + bound + cap, 1, Integer::sum);
         }
-        sourcesByClause.forEach(
-                (clause, count) ->
-                        statements.add(
-                                "ALTER SEQUENCE "
-                                        + (count < sources ? "IF EXISTS " : "")
-                                        + clause
-                                        + ";"));
+        for (Map.Entry<String, Integer> clause : sourcesByClause.entrySet()) {
+            String ifExists = clause.getValue() < sources ? "IF EXISTS " : "";
+            statements.add(withLockTimeout("ALTER SEQUENCE " + ifExists + clause.getKey() + start));
+        }
+    }
+
+    /**
+     * Inserts queue behind an ALTER SEQUENCE that waits for an open transaction. A DO block scopes
+     * SET LOCAL without BEGIN, so neither a setting nor a failed transaction stays in the session.
+     */
+    private static String withLockTimeout(String statement) {
+        String quote = "$$";
+        while (statement.contains(quote)) {
+            quote = "$_" + quote.substring(1);
+        }
+        return "DO %1$s BEGIN SET LOCAL lock_timeout = '1s'; %2$s; END %1$s;"
+                .formatted(quote, statement);
     }
 
     private void leaveOut(Outcome outcome, String reason) {

@@ -205,6 +205,12 @@ public final class Importer {
         if (conflict != null) {
             return Outcome.failed(sequence, place, conflict);
         }
+        if (!sequence.cycle()
+                && sequence.isPast(place.next())
+                && !place.isBehind(sequence.next())) {
+            // A cap keeps the source from the cluster's values, so it needs no margin.
+            return moveOn(sequence, sequence.next(), place);
+        }
         Outcome outcome = moveOn(sequence, target, place);
         if (outcome.kind() == Outcome.Kind.LEFT_ALONE
                 && BigInteger.valueOf(place.start()).equals(target)
@@ -309,7 +315,10 @@ public final class Importer {
             return "it is exhausted in the source, at " + sequence.bound();
         }
         if (sequence.isPast(target)) {
-            return marginBeyond(sequence, options.margin());
+            return marginBeyond(sequence, options.margin())
+                    + (sequence.isColumn()
+                            ? ""
+                            : ", unless that limit is the cap of an earlier import, which a new sequence would inherit");
         }
         return "";
     }

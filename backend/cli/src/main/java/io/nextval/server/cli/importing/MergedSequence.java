@@ -72,6 +72,10 @@ record MergedSequence(Finding finding, @Nullable String refusal, List<String> re
         return new MergedSequence(merged, refusal, remarks);
     }
 
+    MergedSequence refused(String reason) {
+        return new MergedSequence(finding, reason, remarks);
+    }
+
     private static <T> Stream<T> values(List<SourceSequence> all, Function<SourceSequence, T> of) {
         return all.stream().map(of).distinct();
     }

@@ -8,6 +8,8 @@ import io.nextval.server.cli.importing.source.ReadOptions;
 import io.nextval.server.cli.importing.source.Source;
 import io.nextval.server.config.StartupException;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -108,14 +110,23 @@ public final class SeveralSources implements AutoCloseable {
         return origin;
     }
 
-    /** Compares the ids of the sources, and then imports. Returns one outcome for each name. */
-    public List<Outcome> write(Connection target, ImportOptions options) throws SQLException {
+    /**
+     * Compares the ids of the sources, and then imports. Returns one outcome for each name.
+     *
+     * @param caps receives the statements for the sources; null if none are wanted
+     */
+    public List<Outcome> write(Connection target, ImportOptions options, @Nullable Caps caps)
+            throws SQLException {
+        TargetCluster cluster = new TargetCluster(target);
         List<Finding> findings = new ArrayList<>();
         Map<String, String> refusals = new HashMap<>();
         Map<String, List<String>> remarks = new HashMap<>();
         for (Map.Entry<String, List<Share>> named : shares.entrySet()) {
             String name = named.getKey();
             MergedSequence merged = MergedSequence.of(name, named.getValue());
+            if (caps != null) {
+                merged = caps.prepare(merged, named.getValue(), cluster);
+            }
             findings.add(merged.finding());
             List<String> own = new ArrayList<>(merged.remarks());
             remarks.put(name, own);
@@ -126,11 +137,14 @@ public final class SeveralSources implements AutoCloseable {
                 compare(name, named.getValue(), own);
             }
         }
-        Importer importer = new Importer(new TargetCluster(target), options, refusals, Map.of());
+        Importer importer = new Importer(cluster, options, refusals, Map.of());
         List<Outcome> outcomes = new ArrayList<>();
         for (Outcome outcome : Importer.write(findings, importer)) {
             List<String> more = remarks.getOrDefault(outcome.name(), List.of());
             outcomes.add(more.isEmpty() ? outcome : outcome.with(String.join("; ", more)));
+            if (caps != null) {
+                caps.add(outcome, shares.getOrDefault(outcome.name(), List.of()));
+            }
         }
         return outcomes;
     }
@@ -155,13 +169,6 @@ public final class SeveralSources implements AutoCloseable {
             warnings.add("  " + name + ": " + text);
             remarks.add(text);
         }
-    }
-
-    /** Returns the caps for the outcomes of {@link #write}. All sources must be PostgreSQL. */
-    public Caps caps(List<Outcome> outcomes) {
-        Caps caps = new Caps(origins.size());
-        outcomes.forEach(each -> caps.add(each, shares.getOrDefault(each.name(), List.of())));
-        return caps;
     }
 
     /** The lines that tell the user about overlapping ids, after {@link #write}. */

@@ -2,6 +2,7 @@ package io.nextval.server.cli.options;
 
 import static io.nextval.server.cli.options.DatabaseOptions.usage;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 
@@ -53,6 +54,15 @@ public final class CapsOption {
         if (!problem.isEmpty()) {
             throw usage("cannot write to " + file + ": " + problem);
         }
+    }
+
+    /** Returns an empty list of caps; null without the option. */
+    public @Nullable Caps begin(int sources) throws IOException {
+        if (file == null) {
+            return null;
+        }
+        return new Caps(
+                sources, Files.exists(file) ? new String(Files.readAllBytes(file), UTF_8) : "");
     }
 
     /**

@@ -9,4 +9,9 @@ public sealed interface Finding permits SourceSequence, Unreadable {
 
     /** Its name in the cluster. */
     String name();
+
+    /** Whether it is the counter of a column, rather than a named sequence. */
+    default boolean isColumn() {
+        return source().startsWith("column ");
+    }
 }

@@ -3,20 +3,27 @@ package io.nextval.server.cli.importing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nextval.testkit.SourceTree;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /** {@code nextval import --caps}, whose statements PostgreSQL then runs. */
 @Timeout(120)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class CapsIT {
     private static final String TO = "jdbc:nextval:mem:import-caps";
     private static final String[] SHARED = {
@@ -27,15 +34,25 @@ final class CapsIT {
         "CREATE SEQUENCE earlier"
     };
 
+    private final EmbeddedPostgres postgres;
+
     @TempDir private Path directory = Path.of("");
+
+    CapsIT() throws IOException {
+        postgres = EmbeddedPostgres.start();
+    }
+
+    @AfterAll
+    void stop() throws IOException {
+        postgres.close();
+    }
 
     @Test
     void everySourceStopsBeforeTheValuesOfTheCluster() throws Exception {
         Path file = directory.resolve("caps.sql");
-        try (EmbeddedPostgres postgres = EmbeddedPostgres.start();
-                Connection cluster = DriverManager.getConnection(TO);
-                Connection eu = postgres.getPostgresDatabase().getConnection();
-                Connection us = newDatabase(postgres, eu, "us")) {
+        try (Connection cluster = DriverManager.getConnection(TO);
+                Connection eu = newDatabase("eu");
+                Connection us = newDatabase("us")) {
             Sql.run(eu, SHARED);
             Sql.run(us, SHARED);
             Sql.run(eu, "CREATE SEQUENCE halves MAXVALUE 999", "CREATE SEQUENCE only_eu");
@@ -44,8 +61,8 @@ final class CapsIT {
                     "CREATE SEQUENCE halves MINVALUE 1000",
                     "SELECT setval('owners_id_seq', 7)");
             Sql.run(cluster, "CREATE SEQUENCE earlier");
-            String first = postgres.getJdbcUrl("postgres", "postgres");
-            String second = "--from=" + postgres.getJdbcUrl("postgres", "us");
+            String first = url("eu");
+            String second = "--from=" + url("us");
 
             ImportRun dryRun =
                     ImportRun.of(first, TO, second, "--caps=" + file, "--margin=10", "--dry-run");
@@ -87,15 +104,135 @@ final class CapsIT {
 
             assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
             assertThat(run.err()).contains("added 1 cap ").doesNotContain("overlapping");
-            assertThat(file)
-                    .hasContent(script + "ALTER SEQUENCE \"billing\".\"bills\" MAXVALUE 999;");
+            assertThat(file).content().startsWith(script);
+            Sql.run(eu, Files.readString(file));
+            assertThat(lastValue(eu, "billing.bills")).isEqualTo(999);
         }
     }
 
-    private static Connection newDatabase(EmbeddedPostgres postgres, Connection admin, String name)
-            throws SQLException {
-        Sql.run(admin, "CREATE DATABASE " + name);
-        return postgres.getDatabase("postgres", name).getConnection();
+    @Test
+    void aCapGivesUpBehindAnOpenTransactionAndLeavesNoSetting() throws Exception {
+        try (Connection source = newDatabase("busy");
+                Connection batch = DriverManager.getConnection(url("busy"))) {
+            Sql.run(source, "CREATE SEQUENCE \"a$$; $_$\"", "SET statement_timeout = '20s'");
+            String script = caps("busy");
+            String timeout = "SELECT setting FROM pg_settings WHERE name = 'lock_timeout'";
+            batch.setAutoCommit(false);
+            Sql.next(batch, "\"a$$; $_$\"");
+
+            assertThatThrownBy(() -> Sql.run(source, script)).hasMessageContaining("lock timeout");
+            assertThat(Sql.number(source, timeout)).isZero();
+
+            batch.commit();
+            Sql.run(source, script);
+            assertThat(Sql.number(source, timeout)).isZero();
+            assertThat(lastValue(source, "\"a$$; $_$\"")).isEqualTo(9);
+        }
+    }
+
+    @Test
+    void capsASequenceThatWasRestartedBeforeItsStart() throws Exception {
+        try (Connection source = newDatabase("restarted")) {
+            Sql.run(
+                    source,
+                    "CREATE SEQUENCE rising START 5000",
+                    "CREATE SEQUENCE falling INCREMENT -1 START -5000",
+                    "SELECT setval('rising', 5), setval('falling', -5)");
+
+            Sql.run(source, caps("restarted"));
+
+            assertThat(lastValue(source, "rising")).isEqualTo(14);
+            assertThat(lastValue(source, "falling")).isEqualTo(-14);
+        }
+    }
+
+    @Test
+    void writesNoCapThatEqualsTheOtherBound() throws Exception {
+        try (Connection source = newDatabase("narrow")) {
+            Sql.run(source, "CREATE SEQUENCE unused");
+            String caps = "--caps=" + directory.resolve("narrow.sql");
+
+            ImportRun run = ImportRun.of(url("narrow"), TO, caps, "--margin=2");
+
+            assertThat(run.exitCode()).isEqualTo(1);
+            assertThat(run.err()).contains("unused: its cap would leave it one value");
+        }
+    }
+
+    @Test
+    void aRepeatedImportLeavesACappedSequenceAlone() throws Exception {
+        try (Connection source = newDatabase("repeated")) {
+            Sql.run(source, "CREATE SEQUENCE visits");
+            Sql.run(source, caps("repeated"));
+            Sql.next(source, "visits");
+
+            ImportRun inUse = ImportRun.of(url("repeated"), TO, "--margin=10");
+            lastValue(source, "visits");
+            ImportRun usedUp = ImportRun.of(url("repeated"), TO, "--margin=10");
+
+            assertThat(inUse.line("visits")).contains("| 11 | left alone");
+            assertThat(usedUp.line("visits")).contains("| 11 | left alone");
+        }
+    }
+
+    @Test
+    void aCapIsNotCopiedToAnotherCluster() throws Exception {
+        String other = TO + "-other";
+        try (Connection source = newDatabase("rehearsed")) {
+            Sql.run(source, "CREATE SEQUENCE trials");
+            Sql.run(source, caps("rehearsed"));
+            String caps = "--caps=" + directory.resolve("rehearsed.sql");
+
+            assertThat(ImportRun.of(url("rehearsed"), other, "--margin=10").line("trials"))
+                    .contains("failed", "the cap of an earlier import");
+            assertThat(ImportRun.of(url("rehearsed"), other, "--margin=5", caps).line("trials"))
+                    .contains("failed: its MAXVALUE 9 is the cap of an earlier import");
+
+            Sql.run(source, "ALTER SEQUENCE trials NO MAXVALUE");
+            assertThat(ImportRun.of(url("rehearsed"), other, "--margin=5", caps).line("trials"))
+                    .endsWith("| 6 | created");
+        }
+    }
+
+    @Test
+    void theGuidesStatementUsesUpSequencesOfBothDirections() throws Exception {
+        String statement =
+                Files.readAllLines(SourceTree.DOCS.resolve("start/existing-application.md"))
+                        .stream()
+                        .dropWhile(line -> !line.startsWith("SELECT setval("))
+                        .takeWhile(line -> !line.equals("```"))
+                        .collect(Collectors.joining("\n"));
+        try (Connection source = newDatabase("guide")) {
+            Sql.run(
+                    source,
+                    "CREATE SEQUENCE owners_id_seq MAXVALUE 9",
+                    "CREATE SEQUENCE owners_seq INCREMENT -1 MINVALUE -9",
+                    statement);
+
+            for (String sequence : List.of("owners_id_seq", "owners_seq")) {
+                assertThatThrownBy(() -> Sql.next(source, sequence))
+                        .hasMessageContaining("nextval: reached");
+            }
+        }
+    }
+
+    /** Imports a database with a margin of 10, and returns its caps. */
+    private String caps(String database) throws IOException {
+        Path file = directory.resolve(database + ".sql");
+        ImportRun run = ImportRun.of(url(database), TO, "--caps=" + file, "--margin=10");
+        assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
+        return Files.readString(file);
+    }
+
+    private String url(String database) {
+        return postgres.getJdbcUrl("postgres", database);
+    }
+
+    private Connection newDatabase(String name) throws SQLException {
+        try (Connection admin = DriverManager.getConnection(url("postgres"))) {
+            Sql.run(admin, "CREATE DATABASE " + name);
+        }
+        return DriverManager.getConnection(url(name));
     }
 
     /** Draws from a sequence until PostgreSQL refuses. */

@@ -104,7 +104,7 @@ final class H2ImportIT {
                                     "failed: not read: it is exhausted in the source, or this user may"
                                             + " not");
                     assertThat(run.line("near"))
-                            .endsWith(
+                            .contains(
                                     "the margin of 6 values goes beyond MAXVALUE 50; use a smaller"
                                             + " --margin");
                     assertThat(run.line("further")).endsWith("| 7000 | 7000 | left alone");
