@@ -183,14 +183,14 @@ public final class Importer {
             if (!problem.isEmpty()) {
                 return Outcome.failed(sequence, null, problem);
             }
+            SourceSequence created = ColumnLimits.narrowed(sequence);
             if (options.dryRun()) {
-                return Outcome.of(
-                        sequence, null, target, Outcome.Kind.WOULD_CREATE, sequence.note());
+                return Outcome.of(created, null, target, Outcome.Kind.WOULD_CREATE, created.note());
             }
             try {
-                cluster.create(sequence, target, options.cache());
-                keepStart(sequence, target);
-                return Outcome.of(sequence, null, target, Outcome.Kind.CREATED, sequence.note());
+                cluster.create(created, target, options.cache());
+                keepStart(created, target);
+                return Outcome.of(created, null, target, Outcome.Kind.CREATED, created.note());
             } catch (SQLException e) {
                 place =
                         SqlState.DUPLICATE_TABLE.equals(e.getSQLState())
@@ -234,8 +234,10 @@ public final class Importer {
                             + " in the source; make them equal");
         }
         if (!before.isBehind(target)) {
-
-            return Outcome.of(sequence, before, before.next(), Outcome.Kind.LEFT_ALONE, "");
+            String problem = ColumnLimits.problem(sequence, before.next());
+            return problem.isEmpty()
+                    ? Outcome.of(sequence, before, before.next(), Outcome.Kind.LEFT_ALONE, "")
+                    : Outcome.failed(sequence, before, problem);
         }
         String problem = problem(sequence, target, before);
         if (!problem.isEmpty()) {
@@ -320,7 +322,7 @@ public final class Importer {
                             ? ""
                             : ", unless that limit is the cap of an earlier import, which a new sequence would inherit");
         }
-        return "";
+        return ColumnLimits.problem(sequence, target);
     }
 
     static String marginBeyond(SourceSequence sequence, long margin) {

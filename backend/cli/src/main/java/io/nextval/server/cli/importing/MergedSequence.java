@@ -60,7 +60,8 @@ record MergedSequence(Finding finding, @Nullable String refusal, List<String> re
                         furthest.next(),
                         values(all, SourceSequence::note)
                                 .filter(note -> !note.isEmpty())
-                                .collect(Collectors.joining("; ")));
+                                .collect(Collectors.joining("; ")),
+                        all.stream().flatMap(each -> each.columns().stream()).toList());
         String refusal = refusal(shares, all);
         List<String> remarks = new ArrayList<>();
         if (refusal == null && all.size() > 1) {

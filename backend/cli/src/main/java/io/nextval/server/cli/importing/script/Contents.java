@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** What a file has defined so far, and what its names refer to. */
 final class Contents {
@@ -296,6 +297,8 @@ final class Contents {
         for (Table table : tables.all()) {
             for (Column column : table.temporary ? List.<Column>of() : table.columns) {
                 column.sequences().forEach(counter -> counter.values.addAll(column.values));
+                Stream.concat(column.sequences().stream(), Stream.ofNullable(column.identity))
+                        .forEach(counter -> counter.fills(table, column));
             }
         }
         nameAfterColumns();

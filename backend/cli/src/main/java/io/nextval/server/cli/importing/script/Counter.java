@@ -7,6 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 import java.math.BigInteger;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** The state of a sequence or auto-increment column at the current point of a file. */
 final class Counter extends Named {
@@ -36,6 +38,9 @@ final class Counter extends Named {
 
     /** The values of all its columns, at the end of the file. */
     final Extremes values = new Extremes();
+
+    /** The types of these columns, by table and column. */
+    private final Map<String, String> columnTypes = new TreeMap<>();
 
     private final Dialect dialect;
 
@@ -71,6 +76,13 @@ final class Counter extends Named {
         start = other.start;
         failed = other.failed;
         follows = other.follows == null ? null : column;
+    }
+
+    /** Records a column that it fills at the end of the file. */
+    void fills(Table table, Column column) {
+        columnTypes.put(
+                table.place.object() + "." + column.name,
+                column.type + (column.unsigned ? " unsigned" : ""));
     }
 
     /** Sets the last issued value. */
@@ -278,6 +290,7 @@ final class Counter extends Named {
                 said,
                 values.least(),
                 values.greatest(),
+                columnTypes,
                 doubt);
     }
 }

@@ -3,6 +3,7 @@ package io.nextval.server.cli.importing.script;
 import org.jspecify.annotations.Nullable;
 
 import java.math.BigInteger;
+import java.util.Map;
 
 /**
  * A sequence or a numbered column, as a file describes it. Values may exceed 64 bits.
@@ -18,6 +19,7 @@ import java.math.BigInteger;
  * @param said whether the file gives its position; otherwise {@code next} is its start
  * @param least the least value of its columns in the file's data; null if there is none
  * @param greatest the greatest one
+ * @param columnTypes the type of each column that it fills, by table and column
  * @param doubt why {@code next} is not known, or may be wrong; empty if it is neither
  */
 public record Found(
@@ -37,6 +39,7 @@ public record Found(
         boolean said,
         @Nullable BigInteger least,
         @Nullable BigInteger greatest,
+        Map<String, String> columnTypes,
         String doubt) {
 
     /** A placeholder for the sequences that an unrecognised statement may define. */
@@ -44,7 +47,7 @@ public record Found(
         BigInteger one = BigInteger.ONE;
         return new Found(
                 "", "", "", null, false, "bigint", one, one, one, false, one, null, null, false,
-                null, null, reason);
+                null, null, Map.of(), reason);
     }
 
     /** Whether this is no sequence, but a part of the file that may define some. */

@@ -134,15 +134,24 @@ public final class FileSource {
                             found.start(),
                             last(found, next),
                             next,
-                            found.doubt());
+                            found.doubt(),
+                            List.of());
             boolean compares = options.compareColumns() || !found.said();
             @Nullable BigInteger extreme = sequence.ascending() ? found.greatest() : found.least();
-            return compares && extreme != null
-                    ? sequence.beyond(new BigDecimal(extreme))
-                    : sequence;
+            return sequence.beyond(compares && extreme != null ? new BigDecimal(extreme) : null)
+                    .filling(columns(found));
         } catch (IllegalArgumentException e) {
             return new Unreadable(source, name, String.valueOf(e.getMessage()));
         }
+    }
+
+    /** Other dialects give the same type names other ranges. */
+    private List<ColumnRange> columns(Found found) {
+        List<ColumnRange> columns = new ArrayList<>();
+        if (dump.dialect() == Dialect.POSTGRESQL || dump.dialect() == Dialect.MYSQL) {
+            found.columnTypes().forEach((name, type) -> columns.add(ColumnRange.of(name, type)));
+        }
+        return columns;
     }
 
     /**

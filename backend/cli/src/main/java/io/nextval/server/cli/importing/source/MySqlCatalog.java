@@ -123,6 +123,7 @@ final class MySqlCatalog implements SourceCatalog {
         Finding sequence(SourceReader reader, String schema, String source, String name)
                 throws SQLException {
             BigInteger first = next == null ? BigInteger.ONE : new BigInteger(next);
+            ColumnRange range = ColumnRange.of(schema + "." + table + "." + column, type);
             SourceSequence sequence =
                     new SourceSequence(
                             source,
@@ -130,26 +131,13 @@ final class MySqlCatalog implements SourceCatalog {
                             SourceSequence.BIGINT,
                             BigInteger.ONE,
                             BigInteger.ONE,
-                            maximum(),
+                            range.greatest(),
                             false,
                             BigInteger.ONE,
                             first.equals(BigInteger.ONE) ? null : first.subtract(BigInteger.ONE),
                             first);
-            return sequence.beyond(reader.extreme(schema, table, column, true));
-        }
-
-        private BigInteger maximum() {
-            int bits =
-                    switch (type.replaceFirst("[^a-z].*", "")) {
-                        case "tinyint" -> 8;
-                        case "smallint" -> 16;
-                        case "mediumint" -> 24;
-                        case "int", "integer" -> 32;
-                        default -> 64;
-                    };
-            return BigInteger.ONE
-                    .shiftLeft(type.contains("unsigned") ? bits : bits - 1)
-                    .subtract(BigInteger.ONE);
+            return sequence.beyond(reader.extreme(schema, table, column, true))
+                    .filling(List.of(range));
         }
     }
 }

@@ -28,10 +28,17 @@ final class PostgresCatalog implements SourceCatalog {
             ORDER BY c.relname\
             """;
 
+    private static final String SELECT_COLUMN =
+            """
+            SELECT n.nspname AS schema, t.relname AS table, a.attname AS column,
+                   CASE y.typtype WHEN 'd' THEN format_type(y.typbasetype, y.typtypmod)
+                                  ELSE format_type(y.oid, a.atttypmod) END AS type
+            """;
+
     /** The columns whose values are those of a sequence. */
     private static final String COLUMNS =
-            """
-            SELECT n.nspname AS schema, t.relname AS table, a.attname AS column
+            SELECT_COLUMN
+                    + """
             FROM (SELECT refobjid AS relation, refobjsubid AS number
                   FROM pg_catalog.pg_depend
                   WHERE classid = 'pg_catalog.pg_class'::regclass AND objid = ?::oid
@@ -53,6 +60,21 @@ final class PostgresCatalog implements SourceCatalog {
             JOIN pg_catalog.pg_type y ON y.oid = a.atttypid
             WHERE y.typcategory = 'N'
             ORDER BY 1, 2, 3\
+            """;
+
+    /** The primary key that an ORM fills from a sequence with the name of its table. */
+    private static final String NAMESAKE_KEY =
+            SELECT_COLUMN
+                    + """
+            FROM pg_catalog.pg_class t
+            JOIN pg_catalog.pg_namespace n ON n.oid = t.relnamespace
+            JOIN pg_catalog.pg_index i ON i.indrelid = t.oid AND i.indisprimary AND i.indnatts = 1
+            JOIN pg_catalog.pg_attribute a ON a.attrelid = t.oid AND a.attnum = i.indkey[0]
+            JOIN pg_catalog.pg_type y ON y.oid = a.atttypid
+            WHERE n.nspname = ?
+              AND t.relname IN (substring(? FROM '^(.*)_seq$')::name, substring(? FROM '^(.*)_id_seq$')::name)
+              AND y.typcategory = 'N' AND NOT a.atthasdef AND a.attidentity = ''
+            ORDER BY 2\
             """;
 
     @Override
@@ -87,18 +109,15 @@ final class PostgresCatalog implements SourceCatalog {
                 row -> found.add(definition.at(source, row)));
         SourceSequence sequence = found.get(0);
         List<IdColumn> columns = new ArrayList<>();
-        if (reader.options().compareColumns()) {
-            reader.query(
-                    COLUMNS,
-                    row ->
-                            columns.add(
-                                    new IdColumn(
-                                            row.getString("schema"),
-                                            row.getString("table"),
-                                            row.getString("column"))),
-                    definition.id,
-                    definition.id);
-        }
+        List<ColumnRange> ranges = new ArrayList<>();
+        reader.query(
+                COLUMNS,
+                row -> {
+                    columns.add(column(row));
+                    ranges.add(range(row));
+                },
+                definition.id,
+                definition.id);
         for (IdColumn column : columns) {
             sequence =
                     sequence.beyond(
@@ -108,7 +127,26 @@ final class PostgresCatalog implements SourceCatalog {
                                     column.column(),
                                     sequence.ascending()));
         }
-        return sequence;
+        if (columns.isEmpty()) {
+            String name = definition.name;
+            reader.query(NAMESAKE_KEY, row -> ranges.add(range(row)), schema, name, name);
+            // A name is no proof: a key that cannot take the next value has another source.
+            BigInteger next = sequence.next();
+            ranges.removeIf(range -> !range.contains(next));
+        }
+        return sequence.filling(ranges);
+    }
+
+    private static IdColumn column(ResultSet row) throws SQLException {
+        return new IdColumn(
+                row.getString("schema"), row.getString("table"), row.getString("column"));
+    }
+
+    private static ColumnRange range(ResultSet row) throws SQLException {
+        IdColumn column = column(row);
+        return ColumnRange.of(
+                String.join(".", column.schema(), column.table(), column.column()),
+                row.getString("type"));
     }
 
     private record Definition(

@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
+import java.util.List;
 
 /**
  * A sequence or auto-increment column of the source. Values may exceed 64 bits: Oracle's bounds
@@ -15,6 +16,7 @@ import java.math.RoundingMode;
  * @param last the last issued value that the source reports; null if there is none
  * @param next the value that the source would issue next, past a bound if there is none left
  * @param note a remark for the user; may be empty
+ * @param columns the columns that it is known to fill
  */
 public record SourceSequence(
         String source,
@@ -27,7 +29,8 @@ public record SourceSequence(
         BigInteger start,
         @Nullable BigInteger last,
         BigInteger next,
-        String note)
+        String note,
+        List<ColumnRange> columns)
         implements Finding {
     public static final String BIGINT = "bigint";
 
@@ -37,7 +40,7 @@ public record SourceSequence(
         }
     }
 
-    /** Creates a sequence without a note. */
+    /** Creates a sequence without a note and without columns. */
     public SourceSequence(
             String source,
             String name,
@@ -49,7 +52,9 @@ public record SourceSequence(
             BigInteger start,
             @Nullable BigInteger last,
             BigInteger next) {
-        this(source, name, type, increment, minimum, maximum, cycle, start, last, next, "");
+        this(
+                source, name, type, increment, minimum, maximum, cycle, start, last, next, "",
+                List.of());
     }
 
     public boolean ascending() {
@@ -84,7 +89,47 @@ public record SourceSequence(
                 start,
                 seen,
                 next.add(steps.multiply(increment)),
-                note);
+                note,
+                columns);
+    }
+
+    /**
+     * Returns this sequence with its columns. A column that it has outgrown is no longer in use,
+     * unless it has outgrown all of them.
+     */
+    SourceSequence filling(List<ColumnRange> all) {
+        List<ColumnRange> used = all.stream().filter(column -> column.contains(next)).toList();
+        return new SourceSequence(
+                source,
+                name,
+                type,
+                increment,
+                minimum,
+                maximum,
+                cycle,
+                start,
+                last,
+                next,
+                note,
+                used.isEmpty() ? all : used);
+    }
+
+    /** Returns this sequence with a closer bound, and with a note that gives the reason. */
+    public SourceSequence endingAt(BigInteger bound, String reason) {
+        String remark = (ascending() ? "MAXVALUE " : "MINVALUE ") + bound + " " + reason;
+        return new SourceSequence(
+                source,
+                name,
+                type,
+                increment,
+                ascending() ? minimum : bound,
+                ascending() ? bound : maximum,
+                cycle,
+                ascending() ? start.min(bound) : start.max(bound),
+                last,
+                next,
+                note.isEmpty() ? remark : note + "; " + remark,
+                columns);
     }
 
     /** The first value for the cluster: {@code margin} values after the source's next value. */

@@ -136,6 +136,83 @@ final class PostgresShapesIT {
     }
 
     @Test
+    void staysWithinTheRangeOfTheColumns() throws Exception {
+        String linked =
+                """
+                CREATE SEQUENCE regions;
+                CREATE TABLE region (id smallint DEFAULT nextval('regions'));
+                CREATE TABLE reading (id integer);
+                CREATE SEQUENCE readings OWNED BY reading.id;
+                CREATE SEQUENCE widened;
+                CREATE TABLE wide (id smallint DEFAULT nextval('widened'));
+                ALTER TABLE wide ALTER id TYPE bigint;
+                CREATE SEQUENCE shared START 40000;
+                CREATE TABLE retired (id smallint DEFAULT nextval('shared'));
+                CREATE TABLE used (id bigint DEFAULT nextval('shared'));
+                """;
+        Path script = Files.writeString(directory.resolve("columns.sql"), linked);
+        in(
+                "columns",
+                (source, cluster, from, to) -> {
+                    Sql.run(source, linked);
+                    for (ImportRun run :
+                            List.of(
+                                    ImportRun.of(
+                                            script.toString(),
+                                            to,
+                                            "--margin=40000",
+                                            "--dry-run",
+                                            "--dialect=postgresql"),
+                                    ImportRun.of(from, to, "--margin=40000", "--no-columns"))) {
+                        assertThat(run.exitCode()).isEqualTo(1);
+                        assertThat(run.out()).contains("4 sequences: 3 ", "1 failed");
+                        assertThat(run.line("regions"))
+                                .contains("failed", "region.id", "-32768 to 32767", "widen");
+                        assertThat(run.line("readings"))
+                                .contains("MAXVALUE 2147483647", "reading.id");
+                    }
+                    assertThat(maximum(cluster, "readings")).isEqualTo(Integer.MAX_VALUE);
+                    assertThat(maximum(cluster, "widened")).isEqualTo(Long.MAX_VALUE);
+                    assertThat(maximum(cluster, "shared")).isEqualTo(Long.MAX_VALUE);
+
+                    Sql.run(cluster, "CREATE SEQUENCE regions START 50000");
+                    assertThat(ImportRun.of(from, to).line("regions"))
+                            .contains("failed", "region.id");
+                });
+    }
+
+    @Test
+    void findsTheColumnOfHibernatesSequenceByItsName() throws Exception {
+        in(
+                "hibernate",
+                (source, cluster, from, to) -> {
+                    Sql.run(
+                            source,
+                            "CREATE SEQUENCE sample_seq INCREMENT 50 START 2100000001",
+                            "CREATE TABLE sample (id integer PRIMARY KEY)",
+                            "CREATE SEQUENCE code_id_seq",
+                            "CREATE DOMAIN six_digits AS numeric(6)",
+                            "CREATE TABLE code (id six_digits PRIMARY KEY)",
+                            "CREATE SEQUENCE unrelated_seq START 40000",
+                            "CREATE TABLE unrelated (id smallint PRIMARY KEY)");
+
+                    ImportRun run = ImportRun.of(from, to, "--margin=1000000");
+                    assertThat(run.line("sample_seq")).contains("failed", "public.sample.id");
+                    assertThat(run.line("code_id_seq")).contains("failed", "to 999999");
+                    assertThat(run.line("unrelated_seq")).endsWith("created");
+
+                    assertThat(ImportRun.of(from, to).exitCode()).isZero();
+                    // The optimizer pooled-lo uses the 49 ids above a value.
+                    assertThat(maximum(cluster, "sample_seq")).isEqualTo(Integer.MAX_VALUE - 49);
+                });
+    }
+
+    private static long maximum(Connection cluster, String sequence) throws SQLException {
+        return Sql.number(
+                cluster, "SELECT max_value FROM nextval.sequences WHERE name = '" + sequence + "'");
+    }
+
+    @Test
     void keepsNamesThatNeedQuotes() throws Exception {
         in(
                 "names",
