@@ -11,6 +11,7 @@ import io.nextval.server.cli.connect.Passwords;
 import io.nextval.server.cli.connect.SourceDatabase;
 import io.nextval.server.cli.connect.Target;
 import io.nextval.server.cli.importing.Caps;
+import io.nextval.server.cli.importing.ColumnAdvice;
 import io.nextval.server.cli.importing.DumpLoader;
 import io.nextval.server.cli.importing.DumpScript;
 import io.nextval.server.cli.importing.ImportOptions;
@@ -265,7 +266,6 @@ final class ImportCommand implements Callable<Integer> {
         } else if (files.size() == from.size()) {
             refuseDatabaseOptions(files.get(0));
         }
-        Caps statements = caps.begin(from.size());
         String password = files.size() == from.size() ? null : sourcePassword();
         try (Connection cluster = open(target());
                 SeveralSources sources = new SeveralSources(schemas, reading())) {
@@ -277,6 +277,7 @@ final class ImportCommand implements Callable<Integer> {
                     sources.add(file.toString(), readAmongOthers(file));
                 }
             }
+            Caps statements = caps.begin(sources.origins());
             List<Outcome> outcomes = sources.write(cluster, writing(), statements);
             int code = print(from.size() > 1 ? "each source" : "the source", outcomes);
             sources.verdict().forEach(streams::warn);
@@ -464,7 +465,8 @@ final class ImportCommand implements Callable<Integer> {
                 dryRun,
                 withPrivileges,
                 byRule,
-                dump);
+                dump,
+                caps.lifts());
     }
 
     private int print(String source, List<Outcome> outcomes) {
@@ -498,6 +500,10 @@ final class ImportCommand implements Callable<Integer> {
         String steps = Steps.advice(outcomes);
         if (!steps.isEmpty()) {
             streams.err().println(steps);
+        }
+        String columns = caps.isGiven() || caps.lifts() ? "" : ColumnAdvice.of(outcomes);
+        if (!columns.isEmpty()) {
+            streams.err().println(columns);
         }
         return failed ? StartupException.EXIT_FAILURE : 0;
     }

@@ -6,13 +6,16 @@ import io.nextval.server.text.PlainText;
 import java.math.BigInteger;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
- * The statements that keep PostgreSQL's sequences away from the values of the cluster. Every source
- * can run all of them. One thread.
+ * The statements that keep the sources away from the values of the cluster. PostgreSQL's sequences
+ * get caps, which every source can run. The AUTO_INCREMENT counters of MariaDB and MySQL get {@link
+ * CounterRanges}, which differ for each source. One thread.
  *
  * <p>Only a sequence that this import has created gets a statement. An older one may have issued
  * values below its next value, so its cap is unknown.
@@ -23,26 +26,44 @@ public final class Caps {
 
     private static final int SHOWN_MAX = 20;
 
-    private final int sources;
+    private final List<String> origins;
     private final String earlier;
     private final List<String> statements = new ArrayList<>();
     private final List<String> leftOut = new ArrayList<>();
 
+    /** By the name in the cluster. */
+    private final Map<String, CounterRanges> ranges = new HashMap<>();
+
+    /** By the source. */
+    private final Map<String, List<String>> moves = new HashMap<>();
+
     /**
      * Creates an empty list of caps.
      *
+     * @param origins the names of the sources
      * @param earlier the statements that earlier imports have written to the same file
      */
-    public Caps(int sources, String earlier) {
-        this.sources = sources;
+    public Caps(List<String> origins, String earlier) {
+        this.origins = origins;
         this.earlier = earlier;
     }
 
-    /** Returns the sequence to import, with a refusal if it would inherit an earlier cap. */
-    MergedSequence prepare(MergedSequence merged, List<Share> shares, TargetCluster cluster)
+    /**
+     * Returns the sequence to import. A new one ends before the ranges of its counters, and is
+     * refused if it would inherit an earlier cap.
+     */
+    MergedSequence prepare(
+            MergedSequence merged, List<Share> shares, TargetCluster cluster, long margin)
             throws SQLException {
         if (merged.refusal() != null || !(merged.finding() instanceof SourceSequence sequence)) {
             return merged;
+        } else if (shares.stream().allMatch(share -> share.counter() != null)) {
+            return cluster.place(sequence.name()) != null
+                    ? merged
+                    : reserve(
+                            merged,
+                            sequence,
+                            new CounterRanges(sequence.target(margin), margin, shares.size()));
         }
         boolean capped =
                 shares.stream()
@@ -57,19 +78,56 @@ public final class Caps {
         return merged;
     }
 
+    private MergedSequence reserve(
+            MergedSequence merged, SourceSequence sequence, CounterRanges planned) {
+        if (sequence.isPast(planned.end())
+                || !ColumnLimits.problem(sequence, planned.end()).isEmpty()) {
+            return merged.refused(
+                    "the cut-over needs the ids up to %s, which do not fit into its column; use a smaller --margin, widen the column, or stop the old instances first and import without --caps"
+                            .formatted(planned.end()));
+        }
+        ranges.put(sequence.name(), planned);
+        return new MergedSequence(
+                sequence.endingAt(planned.cap(), "until --lift-caps"), null, merged.remarks());
+    }
+
     /** Adds the statements for one sequence of the cluster, or the reason why it has none. */
     void add(Outcome outcome, List<Share> shares) {
         switch (outcome.kind()) {
             case LEFT_ALONE, MOVED_ON, WOULD_MOVE_ON ->
-                    leaveOut(outcome, "it was on the cluster before");
+                    leaveOut(
+                            outcome,
+                            "it was on the cluster before"
+                                    + (outcome.isColumn()
+                                            ? "; drop it there if it is unused, and import again, or else stop the old instances first"
+                                            : ""));
             case CREATED, WOULD_CREATE -> {
                 if (outcome.next() == null) {
                     leaveOut(outcome, "it has no next value");
+                } else if (outcome.isColumn()) {
+                    addMoves(outcome, shares);
+                } else if (shares.get(0).sqlName() == null) {
+                    leaveOut(outcome, "it is a sequence of MariaDB, which you must cap yourself");
                 } else {
                     add(outcome, outcome.next(), shares);
                 }
             }
             default -> {} // The report shows the failure.
+        }
+    }
+
+    private void addMoves(Outcome outcome, List<Share> shares) {
+        CounterRanges planned = ranges.get(outcome.name());
+        if (planned == null) {
+            leaveOut(
+                    outcome,
+                    "moving its counter requires InnoDB, and MariaDB 10.3 or MySQL 8.0; stop the old instances first");
+            return;
+        }
+        for (int i = 0; i < shares.size(); i++) {
+            Share share = shares.get(i);
+            moves.computeIfAbsent(share.origin(), origin -> new ArrayList<>())
+                    .add(planned.move(i, Objects.requireNonNull(share.counter())));
         }
     }
 
@@ -103,7 +161,7 @@ public final class Caps {
             sourcesByClause.merge(share.sqlName() + bound + cap, 1, Integer::sum);
         }
         for (Map.Entry<String, Integer> clause : sourcesByClause.entrySet()) {
-            String ifExists = clause.getValue() < sources ? "IF EXISTS " : "";
+            String ifExists = clause.getValue() < origins.size() ? "IF EXISTS " : "";
             statements.add(withLockTimeout("ALTER SEQUENCE " + ifExists + clause.getKey() + start));
         }
     }
@@ -125,8 +183,19 @@ public final class Caps {
         leftOut.add("  " + PlainText.oneLine(outcome.name() + ": " + reason));
     }
 
+    /** The statements for all PostgreSQL sources. */
     public List<String> statements() {
         return statements;
+    }
+
+    public List<String> origins() {
+        return origins;
+    }
+
+    /** The lines of the file that moves the counters of one source; empty if it has none. */
+    public List<String> script(String origin) {
+        List<String> own = moves.get(origin);
+        return own == null ? List.of() : CounterRanges.script(origin, own);
     }
 
     /** The lines that name the sequences without a cap; empty if there is none. */

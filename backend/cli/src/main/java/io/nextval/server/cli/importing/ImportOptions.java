@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param byRule whether a sequence of Nextval gets the default of {@link MarginRule}, in place of
  *     the margin
  * @param dump the positions and rates of the dump that is loaded by that rule; otherwise null
+ * @param liftCaps whether sequences move past their {@link CounterRanges}
  */
 public record ImportOptions(
         long margin,
@@ -24,10 +25,11 @@ public record ImportOptions(
         boolean dryRun,
         boolean privileges,
         boolean byRule,
-        @Nullable DumpPositions dump) {
+        @Nullable DumpPositions dump,
+        boolean liftCaps) {
     /** Options with one margin for all sequences. */
     public ImportOptions(long margin, int cache, boolean dryRun, boolean privileges) {
-        this(margin, cache, dryRun, privileges, false, null);
+        this(margin, cache, dryRun, privileges, false, null, false);
     }
 
     /** The options for one sequence whose margin is decided. */

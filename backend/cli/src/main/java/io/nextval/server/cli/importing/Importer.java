@@ -29,8 +29,8 @@ import java.util.Objects;
  * <p>No sequence moves backward, even while clients draw from it. A missing sequence is created
  * with CREATE SEQUENCE, which fails if another client created it first. An existing one is advanced
  * by drawing all values up to its target in one request, so concurrent draws can only move it
- * further. SETVAL and RESTART are unconditional, and are therefore not used. The target depends
- * only on the source, which makes the import idempotent.
+ * further. SETVAL and RESTART are unconditional, so the import restarts a sequence only to move it
+ * past its own MAXVALUE. The target depends only on the source, which makes the import idempotent.
  */
 public final class Importer {
     private static final int NAME_BYTES_MAX = 63;
@@ -205,6 +205,9 @@ public final class Importer {
         if (conflict != null) {
             return Outcome.failed(sequence, place, conflict);
         }
+        if (options.liftCaps() && isCapped(sequence, place)) {
+            return lift(sequence, target, place);
+        }
         if (!sequence.cycle()
                 && sequence.isPast(place.next())
                 && !place.isBehind(sequence.next())) {
@@ -219,6 +222,35 @@ public final class Importer {
             keepStart(sequence, target);
         }
         return outcome;
+    }
+
+    private static boolean isCapped(SourceSequence sequence, Place place) {
+        return sequence.isColumn()
+                && sequence.increment().equals(BigInteger.ONE)
+                && place.increment() == 1
+                && !place.cycle()
+                && place.maximum() < maximum(sequence);
+    }
+
+    private static long maximum(SourceSequence sequence) {
+        return ColumnLimits.narrowed(sequence).maximum().min(LONG_MAX).longValue();
+    }
+
+    /**
+     * Raises the MAXVALUE and skips the {@link CounterRanges} in one statement. Between two
+     * statements, clients could draw from those ranges.
+     */
+    private Outcome lift(SourceSequence sequence, BigInteger target, Place before)
+            throws SQLException {
+        BigInteger next = target.max(BigInteger.valueOf(before.maximum() + 1));
+        String problem = problem(sequence, next);
+        if (!problem.isEmpty()) {
+            return Outcome.failed(sequence, before, problem);
+        } else if (!options.dryRun()) {
+            cluster.restart(sequence.name(), next, maximum(sequence));
+        }
+        Outcome.Kind kind = options.dryRun() ? Outcome.Kind.WOULD_MOVE_ON : Outcome.Kind.MOVED_ON;
+        return Outcome.of(sequence, before, next, kind, "MAXVALUE " + maximum(sequence));
     }
 
     /** Advances an existing sequence if it has not reached the target. */
@@ -354,7 +386,10 @@ public final class Importer {
                     + ", but its limit in the cluster is "
                     + (place.increment() > 0
                             ? "MAXVALUE " + place.maximum()
-                            : "MINVALUE " + place.minimum());
+                            : "MINVALUE " + place.minimum())
+                    + (isCapped(sequence, place)
+                            ? "; if --caps set that limit, use --lift-caps after the last old instance has stopped"
+                            : "");
         }
         return place.drawsTo(target).compareTo(LONG_MAX) > 0
                 ? "the number of values to skip does not fit into 64 bits"

@@ -38,11 +38,16 @@ record MergedSequence(Finding finding, @Nullable String refusal, List<String> re
         SourceSequence furthest =
                 all.stream().max(Comparator.comparing(SourceSequence::next, forward)).orElseThrow();
         Share leader = shares.get(all.indexOf(furthest));
+        // The advice on a column's counter applies even if the other sources have sequences.
+        SourceSequence described =
+                furthest.isColumn()
+                        ? furthest
+                        : all.stream().filter(Finding::isColumn).findFirst().orElse(furthest);
         SourceSequence merged =
                 new SourceSequence(
                         all.size() == 1
                                 ? leader.source()
-                                : furthest.source() + " in " + all.size() + " sources",
+                                : described.source() + " in " + all.size() + " sources",
                         name,
                         all.stream()
                                 .map(SourceSequence::type)

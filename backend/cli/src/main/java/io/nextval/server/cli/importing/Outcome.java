@@ -91,6 +91,11 @@ public record Outcome(
         return new Outcome(source, name, lastThere, valueBefore, next, kind, step, both);
     }
 
+    /** Whether the source has the counter of a column, rather than a named sequence. */
+    boolean isColumn() {
+        return source.startsWith(Finding.COLUMN);
+    }
+
     /** The action taken, followed by the detail if there is one. */
     public String action() {
         return detail.isEmpty() ? kind.words() : kind.words() + ": " + detail;

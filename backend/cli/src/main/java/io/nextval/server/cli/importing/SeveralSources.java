@@ -15,11 +15,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Imports from several databases or dumps, such as the shards of one application. The sequences of
@@ -34,7 +32,7 @@ public final class SeveralSources implements AutoCloseable {
     private final ReadOptions reading;
     private final List<Connection> connections = new ArrayList<>();
     private final List<SourceDatabase> databases = new ArrayList<>();
-    private final Set<String> origins = new HashSet<>();
+    private final List<String> origins = new ArrayList<>();
 
     /** By the name in the cluster, in the order of the sources. */
     private final Map<String, List<Share>> shares = new LinkedHashMap<>();
@@ -73,7 +71,14 @@ public final class SeveralSources implements AutoCloseable {
             }
             for (Finding finding : source.read(schemas, reading)) {
                 String name = finding.name();
-                add(new Share(origin, finding, source.ids(name), null, source.sqlName(name)));
+                add(
+                        new Share(
+                                origin,
+                                finding,
+                                source.ids(name),
+                                null,
+                                source.sqlName(name),
+                                source.counter(name)));
             }
         } catch (SQLException e) {
             throw new StartupException(
@@ -94,7 +99,7 @@ public final class SeveralSources implements AutoCloseable {
         String origin = unique(name);
         FileSource file = new FileSource(dump, reading);
         for (Finding finding : file.read(schemas)) {
-            add(new Share(origin, finding, null, file.range(finding), null));
+            add(new Share(origin, finding, null, file.range(finding), null, null));
         }
     }
 
@@ -108,6 +113,11 @@ public final class SeveralSources implements AutoCloseable {
                 origins.contains(name) ? name + " (source " + (origins.size() + 1) + ")" : name;
         origins.add(origin);
         return origin;
+    }
+
+    /** The names of the sources, in their order and without passwords. */
+    public List<String> origins() {
+        return origins;
     }
 
     /**
@@ -125,7 +135,7 @@ public final class SeveralSources implements AutoCloseable {
             String name = named.getKey();
             MergedSequence merged = MergedSequence.of(name, named.getValue());
             if (caps != null) {
-                merged = caps.prepare(merged, named.getValue(), cluster);
+                merged = caps.prepare(merged, named.getValue(), cluster, options.margin());
             }
             findings.add(merged.finding());
             List<String> own = new ArrayList<>(merged.remarks());

@@ -128,6 +128,17 @@ final class TargetCluster {
         execute("ALTER SEQUENCE " + quoted(name) + " START WITH " + start.max(LEAST).min(GREATEST));
     }
 
+    /** Atomically sets the next value and the MAXVALUE. */
+    void restart(String name, BigInteger next, long maximum) throws SQLException {
+        execute(
+                "ALTER SEQUENCE "
+                        + quoted(name)
+                        + " MAXVALUE "
+                        + maximum
+                        + " RESTART WITH "
+                        + next);
+    }
+
     /**
      * Atomically skips the values before a target. A sequence that has accounts or is LOADING needs
      * {@code advance}, which records one skipped range in the accounts. Otherwise this draws the

@@ -5,6 +5,7 @@ import static io.nextval.server.cli.options.DatabaseOptions.usage;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.CREATE_NEW;
 
 import io.nextval.server.cli.backup.PrivateFile;
 import io.nextval.server.cli.importing.Caps;
@@ -21,27 +22,50 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 
-/** The option {@code --caps} of {@code nextval import}. */
+/** The options {@code --caps} and {@code --lift-caps} of {@code nextval import}. */
 public final class CapsOption {
     @Option(
             names = "--caps",
             paramLabel = "FILE",
             description =
-                    "Append to FILE the ALTER SEQUENCE statements that keep the sources from reaching"
-                            + " the values of the created sequences. The sources must be PostgreSQL databases.")
+                    "Write the statements that keep the sources from reaching the values of the created sequences."
+                            + " For PostgreSQL, the import appends them to FILE. For MariaDB and MySQL, it writes a"
+                            + " new file for each source, with the source's number in the name if there are several,"
+                            + " and caps the sequences on the cluster.")
     private @Nullable Path file;
+
+    @Option(
+            names = "--lift-caps",
+            description =
+                    "End a cut-over from MariaDB or MySQL: move each sequence past the sources' counters, and"
+                            + " remove the MAXVALUE that --caps gave it. Use it only after the last old instance has stopped.")
+    private boolean lift;
 
     public boolean isGiven() {
         return file != null;
     }
 
+    public boolean lifts() {
+        return lift;
+    }
+
     /** Refuses what would leave a created sequence without its cap. */
     public void check(List<String> sources, @Nullable Long margin) {
-        if (file == null) {
-            return;
-        } else if (!sources.stream().allMatch(source -> source.startsWith("jdbc:postgresql:"))) {
+        boolean mySql =
+                sources.stream()
+                        .allMatch(
+                                source ->
+                                        source.startsWith("jdbc:mariadb:")
+                                                || source.startsWith("jdbc:mysql:"));
+        if (lift && (file != null || !mySql)) {
             throw usage(
-                    "--caps applies only if every --from is a jdbc:postgresql: URL; cap other sources as docs/operate/migrate.md#cut-over-without-downtime says");
+                    "--lift-caps applies only without --caps, and if every --from is a jdbc:mariadb: or jdbc:mysql: URL");
+        } else if (file == null) {
+            return;
+        } else if (!mySql
+                && !sources.stream().allMatch(source -> source.startsWith("jdbc:postgresql:"))) {
+            throw usage(
+                    "--caps applies only if every --from is a jdbc:postgresql: URL, or if every one is a jdbc:mariadb: or jdbc:mysql: URL; for other sources, see docs/operate/migrate.md#cut-over-without-downtime");
         } else if (margin != null && margin < Caps.DISTANCE_IN_INCREMENTS) {
             throw usage(
                     "--caps needs a --margin of at least %d, because a cap must not lie before the source's next value"
@@ -54,10 +78,29 @@ public final class CapsOption {
         if (!problem.isEmpty()) {
             throw usage("cannot write to " + file + ": " + problem);
         }
+        for (int i = 0; mySql && i < sources.size(); i++) {
+            Path own = fileOf(i, sources.size());
+            if (Files.exists(own)) {
+                throw usage(
+                        own
+                                + " exists, and may be meant for another source; give --caps a new name");
+            }
+        }
+    }
+
+    /** The file for one source's counters, such as {@code caps-2.sql}. */
+    private Path fileOf(int source, int sources) {
+        Path given = Objects.requireNonNull(file);
+        String name = String.valueOf(given.getFileName());
+        int dot = name.contains(".") ? name.lastIndexOf('.') : name.length();
+        return sources == 1
+                ? given
+                : given.resolveSibling(
+                        name.substring(0, dot) + "-" + (source + 1) + name.substring(dot));
     }
 
     /** Returns an empty list of caps; null without the option. */
-    public @Nullable Caps begin(int sources) throws IOException {
+    public @Nullable Caps begin(List<String> sources) throws IOException {
         if (file == null) {
             return null;
         }
@@ -78,7 +121,29 @@ public final class CapsOption {
                     "Action is needed before the deployment: run %s in every source. The import added %s to it."
                             .formatted(file, Counts.of(statements.size(), "cap")));
         }
+        if (!dryRun) {
+            writeMoves(caps, streams);
+        }
         caps.missing().forEach(streams::warn);
         return caps.missing().isEmpty();
+    }
+
+    private void writeMoves(Caps caps, Streams streams) throws IOException {
+        List<String> origins = caps.origins();
+        boolean written = false;
+        for (int i = 0; i < origins.size(); i++) {
+            List<String> script = caps.script(origins.get(i));
+            if (!script.isEmpty()) {
+                Path own = Files.write(fileOf(i, origins.size()), script, CREATE_NEW);
+                streams.warn(
+                        "Action is needed before the deployment: run %s in %s."
+                                .formatted(own, origins.get(i)));
+                written = true;
+            }
+        }
+        if (written) {
+            streams.warn(
+                    "Action is needed after the last old instance has stopped: repeat the import with --lift-caps in place of --caps. Until then, each sequence ends at the MAXVALUE in the report.");
+        }
     }
 }

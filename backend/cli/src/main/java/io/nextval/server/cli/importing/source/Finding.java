@@ -2,6 +2,9 @@ package io.nextval.server.cli.importing.source;
 
 /** A sequence or auto-increment column of the source, or a failure to read one. */
 public sealed interface Finding permits SourceSequence, Unreadable {
+    /** How the description of a column begins. */
+    String COLUMN = "column ";
+
     /**
      * Its description in the source: {@code sequence shop.orders}, {@code column shop.orders.id}.
      */
@@ -12,6 +15,6 @@ public sealed interface Finding permits SourceSequence, Unreadable {
 
     /** Whether it is the counter of a column, rather than a named sequence. */
     default boolean isColumn() {
-        return source().startsWith("column ");
+        return source().startsWith(COLUMN);
     }
 }

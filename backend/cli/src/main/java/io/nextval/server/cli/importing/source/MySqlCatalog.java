@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /**
  * Reads AUTO_INCREMENT columns from MySQL and MariaDB, and sequences from MariaDB. Both call a
@@ -16,13 +17,17 @@ final class MySqlCatalog implements SourceCatalog {
     private static final String COLUMNS =
             """
             SELECT t.table_name AS table_there, c.column_name AS column_there,
-                   c.column_type AS type_there, t.auto_increment AS next_there
+                   c.column_type AS type_there, t.auto_increment AS next_there,
+                   t.engine AS engine_there
             FROM information_schema.tables t
             JOIN information_schema.columns c
               ON c.table_schema = t.table_schema AND c.table_name = t.table_name
             WHERE t.table_schema = ? AND c.extra LIKE '%auto_increment%'
             ORDER BY 1\
             """;
+
+    /** The versions of both products that recalculate a counter from the rows after a restart. */
+    private static final Pattern FORGETFUL = Pattern.compile("5\\.|10\\.[012]\\.");
 
     private final boolean mySql;
 
@@ -60,6 +65,8 @@ final class MySqlCatalog implements SourceCatalog {
             String name = Folding.AS_WRITTEN_THERE.fold(sequence);
             reader.add(source, name, () -> sequence(reader, schema, sequence, source, name));
         }
+        boolean durable =
+                !FORGETFUL.matcher(String.valueOf(reader.first("SELECT version()"))).lookingAt();
         List<Column> columns = new ArrayList<>();
         reader.query(
                 COLUMNS,
@@ -69,7 +76,8 @@ final class MySqlCatalog implements SourceCatalog {
                                         row.getString("table_there"),
                                         row.getString("column_there"),
                                         row.getString("type_there").toLowerCase(Locale.ROOT),
-                                        row.getString("next_there"))),
+                                        row.getString("next_there"),
+                                        durable && "InnoDB".equals(row.getString("engine_there")))),
                 schema);
         for (Column column : columns) {
             String source = "column " + schema + "." + column.table + "." + column.column;
@@ -119,9 +127,13 @@ final class MySqlCatalog implements SourceCatalog {
         return found.get(0);
     }
 
-    private record Column(String table, String column, String type, @Nullable String next) {
+    private record Column(
+            String table, String column, String type, @Nullable String next, boolean movable) {
         Finding sequence(SourceReader reader, String schema, String source, String name)
                 throws SQLException {
+            if (movable) {
+                reader.note(new MovableCounter(schema, table, column));
+            }
             BigInteger first = next == null ? BigInteger.ONE : new BigInteger(next);
             ColumnRange range = ColumnRange.of(schema + "." + table + "." + column, type);
             SourceSequence sequence =

@@ -137,6 +137,11 @@ public final class Source {
         return lastReader == null ? null : lastReader.sqlName(name);
     }
 
+    /** The counter of a column that was read; null unless it can be moved. */
+    public @Nullable MovableCounter counter(String name) {
+        return lastReader == null ? null : lastReader.counter(name);
+    }
+
     private String current() throws SQLException {
         boolean catalogs = catalog instanceof MySqlCatalog;
         @Nullable String schema = catalogs ? connection.getCatalog() : connection.getSchema();

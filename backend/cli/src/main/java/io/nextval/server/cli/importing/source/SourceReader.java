@@ -36,6 +36,9 @@ public final class SourceReader {
     /** The quoted schema and name of each PostgreSQL sequence, by its name in the cluster. */
     private final Map<String, String> sqlNames = new HashMap<>();
 
+    /** By the name in the cluster. */
+    private final Map<String, MovableCounter> counters = new HashMap<>();
+
     /** The name of the sequence that is being read. */
     private String current = "";
 
@@ -83,6 +86,15 @@ public final class SourceReader {
 
     @Nullable String sqlName(String name) {
         return sqlNames.get(name);
+    }
+
+    /** Notes the counter that is being read. */
+    void note(MovableCounter counter) {
+        counters.put(current, counter);
+    }
+
+    @Nullable MovableCounter counter(String name) {
+        return counters.get(name);
     }
 
     /** Reads a sequence unless the filter excludes it. Records an error as a finding. */

@@ -249,6 +249,7 @@ final class CapsIT {
         String caps = "--caps=" + directory.resolve("caps.sql");
 
         assertRefused(ImportRun.of("jdbc:h2:mem:caps", TO, caps), "jdbc:postgresql: URL");
+        assertRefused(ImportRun.of(source, TO, "--lift-caps"), "jdbc:mysql: URL");
         assertRefused(ImportRun.of(source, TO, caps, "--margin=1"), "--margin of at least 2");
         assertRefused(ImportRun.of(source, TO, "--caps=" + directory), "not a regular file");
         assertRefused(ImportRun.of(source, TO, caps + "/below"), "there is no directory");

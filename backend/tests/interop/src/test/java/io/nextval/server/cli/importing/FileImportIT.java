@@ -72,6 +72,9 @@ final class FileImportIT {
         ImportRun second = ImportRun.of(dump, TO, "--margin=10", "--schema=PUBLIC");
         assertThat(second.out()).contains("1 sequence: 1 left alone");
         assertThat(second.err()).isEmpty();
+        String counter = file("counter.sql", "CREATE TABLE `tally` (id int AUTO_INCREMENT KEY);");
+        assertThat(ImportRun.of(counter, TO, "--dry-run").err())
+                .contains("stop all old instances first", "tally_id_seq");
         try (Connection cluster = DriverManager.getConnection(TO)) {
             Sql.run(cluster, "ALTER SEQUENCE pooled INCREMENT BY 1");
             assertThat(Sql.next(cluster, "pooled")).isEqualTo(651);

@@ -66,7 +66,7 @@ final class SeveralSourcesIT {
                         "column PUBLIC.ORDERS.ID in 3 sources | orders_id_seq | 500 | | 511 | created")
                 .contains("furthest in " + second, "2 ids are in more than one of", "(3, 7)");
         assertThat(run.err())
-                .startsWith("Action is needed if")
+                .contains("stop all old instances first", "Action is needed if the existing ids")
                 .contains("orders_id_seq: 2 ids", first, third);
         assertThat(ImportRun.of(first, TO, more).out()).contains("2 sequences: 2 left alone");
         assertThat(Sql.next(cluster, "orders_id_seq")).isEqualTo(511);
