@@ -30,6 +30,7 @@ import java.util.stream.IntStream;
 /** Five nodes tolerate two failures by default, in a new cluster and in an upgraded one. */
 @Timeout(400)
 @Tag("thorough")
+@Tag("nightly")
 class FiveNodesFaultIT {
     private static final List<String> SEQUENCES =
             IntStream.range(0, 20).mapToObj(i -> "s" + i).toList();
@@ -74,7 +75,6 @@ class FiveNodesFaultIT {
     }
 
     @Test
-    @Tag("nightly")
     void anUpgradedClusterGetsFiveVotersOnceItsLastNodeIsUpgraded() throws SQLException {
         Optional<Distribution> released = Distribution.secondRelease();
         assumeTrue(released.isPresent(), "no released version in -Dnextval.released");

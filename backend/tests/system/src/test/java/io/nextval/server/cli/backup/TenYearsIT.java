@@ -49,6 +49,7 @@ import java.util.stream.IntStream;
  */
 @Timeout(value = 8, unit = TimeUnit.HOURS)
 @Tag("thorough")
+@Tag("nightly")
 final class TenYearsIT {
     private static final int TENANTS = Integer.getInteger("years.tenants", 4);
     private static final String DATA = System.getProperty("years.data", "");

@@ -42,6 +42,7 @@ import java.util.stream.IntStream;
  */
 @Timeout(400)
 @Tag("thorough")
+@Tag("nightly")
 final class LostGroupFaultIT {
     private static final Duration LIMIT = Duration.ofSeconds(90);
     private static final String TWO_GROUPS = "-Dnextval.raft.groups=2";
