@@ -2,6 +2,7 @@ package io.nextval.client;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -24,6 +25,21 @@ public final class Deadline {
     private long nanos;
     private boolean counting;
     private int steps;
+    private boolean ofCaller;
+
+    /** Returns the deadline of an application's call, which obeys the thread's {@link IdWait}. */
+    public static Deadline ofCaller() {
+        Deadline deadline = new Deadline();
+        deadline.ofCaller = true;
+        return deadline;
+    }
+
+    /** The same, already started. */
+    public static Deadline ofCaller(long timeoutNanos) {
+        Deadline deadline = ofCaller();
+        deadline.start(timeoutNanos);
+        return deadline;
+    }
 
     /** Returns a deadline that is already started for the current thread. */
     public static Deadline after(long timeoutNanos) {
@@ -56,7 +72,8 @@ public final class Deadline {
     public void count() {
         if (!counting) {
             counting = true;
-            nanos = System.nanoTime() + timeoutNanos;
+            long now = System.nanoTime();
+            nanos = (ofCaller ? IdWait.block(this, now) : now) + timeoutNanos;
         }
     }
 
@@ -88,7 +105,8 @@ public final class Deadline {
 
     /** Returns the remaining time; 0 or less after the deadline or a cancellation. */
     public long leftNanos() {
-        return cancelled ? 0 : nanos() - System.nanoTime();
+        count();
+        return cancelled ? 0 : nanos - System.nanoTime();
     }
 
     /**
@@ -134,6 +152,15 @@ public final class Deadline {
                 Thread.currentThread().interrupt();
             }
         }
+    }
+
+    /** As {@link #await(Object, BooleanSupplier)}, until the future is done. */
+    public boolean await(CompletableFuture<?> future) {
+        if (!future.isDone() && !isOver()) {
+            Thread waiting = Thread.currentThread();
+            var unused = future.whenComplete((result, error) -> LockSupport.unpark(waiting));
+        }
+        return await(future, future::isDone);
     }
 
     public long timeoutNanos() {

@@ -1,4 +1,4 @@
-package io.nextval.client.connection;
+package io.nextval.client;
 
 import java.util.Collections;
 import java.util.Set;
@@ -34,7 +34,7 @@ public final class Threads {
 
     private Threads() {}
 
-    static void start(String name, Runnable task) {
+    public static void start(String name, Runnable task) {
         thread(name, task).start();
     }
 
@@ -53,7 +53,7 @@ public final class Threads {
         return later(millis, TimeUnit.MILLISECONDS, task);
     }
 
-    static Future<?> later(long delay, TimeUnit unit, Runnable task) {
+    public static Future<?> later(long delay, TimeUnit unit, Runnable task) {
         return TIMER.schedule(task, delay, unit);
     }
 

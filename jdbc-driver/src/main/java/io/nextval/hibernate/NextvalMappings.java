@@ -14,6 +14,7 @@ import io.nextval.hibernate.mapping.MappedKey;
 import io.nextval.hibernate.mapping.MappingRules;
 import io.nextval.hibernate.mapping.RowOptions;
 import io.nextval.hibernate.mapping.WeakIdentityMap;
+import io.nextval.hibernate.optimizers.GlobalStart;
 import io.nextval.hibernate.optimizers.OptimizerChecks;
 
 import org.hibernate.MappingException;
@@ -44,6 +45,7 @@ public final class NextvalMappings implements Integrator {
     @Override
     public void integrate(
             Metadata metadata, BootstrapContext bootstrap, SessionFactoryImplementor factory) {
+        GlobalStart.begin(metadata, factory);
         factory.addObserver(new OptimizerChecks());
         Set<AnnotatedMember> members = AnnotatedMember.of(metadata.getEntityBindings());
         if (!members.isEmpty()) {

@@ -53,10 +53,11 @@ public @interface NextvalSequence {
     String schema() default "";
 
     /**
-     * The number of values that this JVM allocates at a time for each entity and tenant, from 1 to
-     * 10,000. With more than 1, ids are unique but not ordered across JVMs, and unused ids are lost
-     * when the JVM exits. With 1, each id is drawn on demand, in strict order across the cluster.
-     * Formatted texts, and the numbers of a key, a series or a period, are always drawn on demand.
+     * The least number of values that this JVM allocates at a time, from 1 to 10,000. With more
+     * than 1, ids come from the JVM's reserve: they are unique but not ordered across JVMs, and
+     * unused ids are lost when the JVM exits. With 1, each id is drawn on demand, in strict order
+     * across the cluster. Formatted texts, the numbers of a key, a series or a period, and the
+     * revision numbers of Envers are always drawn on demand.
      */
     int allocationSize() default 50;
 

@@ -1,5 +1,6 @@
 package io.nextval.jdbc;
 
+import io.nextval.client.reserve.ReserveSettings;
 import io.nextval.client.settings.ChannelBindingMode;
 import io.nextval.client.settings.ClientSettings;
 import io.nextval.client.settings.Endpoint;
@@ -8,6 +9,7 @@ import io.nextval.client.tls.TlsSettings;
 import io.nextval.jdbc.connection.ConnectionSettings;
 import io.nextval.jdbc.values.Errors;
 import io.nextval.routing.SearchPath;
+import io.nextval.routing.url.ListedNames;
 
 import org.jspecify.annotations.Nullable;
 
@@ -189,7 +191,23 @@ record ConnectionUrl(
                 DriverProperty.USER.text(values),
                 DriverProperty.APPLICATION_NAME.text(values),
                 DriverProperty.SOCKET_TIMEOUT.number(values),
-                TimeUnit.MILLISECONDS.toNanos(DriverProperty.RETRY_TIMEOUT.number(values)));
+                TimeUnit.MILLISECONDS.toNanos(DriverProperty.RETRY_TIMEOUT.number(values)),
+                setsFailFast(),
+                reserve());
+    }
+
+    boolean setsFailFast() {
+        return values.containsKey(DriverProperty.FAIL_FAST_AFTER);
+    }
+
+    private ReserveSettings reserve() {
+        String list = DriverProperty.RESERVE_SEQUENCES.text(values);
+        ListedNames names = list.isEmpty() ? null : ListedNames.parse(list, path().get(0));
+        return new ReserveSettings(
+                TimeUnit.SECONDS.toNanos(DriverProperty.RESERVE_TIME.number(values)),
+                DriverProperty.RESERVE_MAX.number(values),
+                sequence ->
+                        names != null && names.find(sequence.schema(), sequence.name()) != null);
     }
 
     private Password password() {

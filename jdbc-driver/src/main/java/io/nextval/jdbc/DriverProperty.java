@@ -3,6 +3,7 @@ package io.nextval.jdbc;
 import io.nextval.client.ClientLimits;
 import io.nextval.jdbc.values.Texts;
 import io.nextval.routing.SearchPath;
+import io.nextval.routing.url.ListedNames;
 
 import org.jspecify.annotations.Nullable;
 
@@ -189,7 +190,39 @@ public enum DriverProperty {
             ClientLimits.RETRY_TIMEOUT_MILLIS_MAX,
             "Time in milliseconds for which the cluster or a group must be unavailable before"
                     + " calls to it fail immediately, until it responds again. Choose more than a"
-                    + " failover takes, such as 5000. 0 disables this circuit breaker.");
+                    + " failover takes, such as 5000. 0 disables this circuit breaker. Unless it is"
+                    + " set, the threads that wait for ids during an outage are limited to three."),
+
+    /** For how many seconds the reserve of ids should last; 0 for no reserve. */
+    RESERVE_TIME(
+            "reserveTime",
+            "900",
+            Kind.NUMBER,
+            0,
+            86_400,
+            "The JVM keeps as many ids in reserve as it has used in this many seconds, so that it"
+                    + " outlasts an outage of that length. 0 turns the reserve off."),
+
+    /** How much of a sequence's range the reserve may cover. */
+    RESERVE_MAX(
+            "reserveMax",
+            "100000",
+            Kind.NUMBER,
+            1,
+            1_000_000_000,
+            "The most ids in the reserve of a sequence, counted as values times the increment."
+                    + " With the default, the margin of a restore covers the reserves of 100 JVMs."),
+
+    /** The sequences whose values every statement takes from a reserve. */
+    RESERVE_SEQUENCES(
+            "reserveSequences",
+            "",
+            Kind.SEQUENCES,
+            0,
+            4_096,
+            "Comma-separated names of sequences whose nextval calls use a reserve of ids, and so"
+                    + " lose their order across JVMs; * matches any characters. Hibernate does not"
+                    + " need this.");
 
     static final int LOGIN_SECONDS_MAX = 600;
 
@@ -198,6 +231,7 @@ public enum DriverProperty {
         TEXT,
         SECRET,
         SCHEMAS,
+        SEQUENCES,
         UUID,
         NUMBER,
         FLAG
@@ -322,12 +356,22 @@ public enum DriverProperty {
                         .findFirst()
                         .orElse(null);
             }
+            case SEQUENCES -> value.isEmpty() ? null : listComplaint(value);
             case UUID ->
                     value.matches("|\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}")
                             ? null
                             : "must be " + allowed();
             case TEXT, SECRET -> textComplaint(value);
         };
+    }
+
+    private @Nullable String listComplaint(String value) {
+        try {
+            ListedNames unused = ListedNames.parse(value, CURRENT_SCHEMA.defaultValue);
+            return textComplaint(value);
+        } catch (IllegalArgumentException e) {
+            return "must be a comma-separated list of sequence names: " + e.getMessage();
+        }
     }
 
     private @Nullable String textComplaint(String value) {
@@ -373,7 +417,7 @@ public enum DriverProperty {
             case FLAG, CHOICE -> choices.replace(",", ", ").replaceFirst(", (?=[^,]*$)", " or ");
             case NUMBER -> range();
             case UUID -> "a UUID";
-            case TEXT, SECRET, SCHEMAS -> range() + " characters";
+            case TEXT, SECRET, SCHEMAS, SEQUENCES -> range() + " characters";
         };
     }
 

@@ -161,6 +161,33 @@ abstract class NextvalCommonDataSource implements CommonDataSource, Serializable
         put(DriverProperty.FAIL_FAST_AFTER, Integer.toString(value));
     }
 
+    /** See {@link DriverProperty#RESERVE_TIME}. */
+    public int getReserveTime() {
+        return Integer.parseInt(text(DriverProperty.RESERVE_TIME));
+    }
+
+    public void setReserveTime(int value) {
+        put(DriverProperty.RESERVE_TIME, Integer.toString(value));
+    }
+
+    /** See {@link DriverProperty#RESERVE_MAX}. */
+    public int getReserveMax() {
+        return Integer.parseInt(text(DriverProperty.RESERVE_MAX));
+    }
+
+    public void setReserveMax(int value) {
+        put(DriverProperty.RESERVE_MAX, Integer.toString(value));
+    }
+
+    /** See {@link DriverProperty#RESERVE_SEQUENCES}. */
+    public String getReserveSequences() {
+        return text(DriverProperty.RESERVE_SEQUENCES);
+    }
+
+    public void setReserveSequences(@Nullable String value) {
+        put(DriverProperty.RESERVE_SEQUENCES, value);
+    }
+
     /** See {@link DriverProperty#ANSWER_TIMEOUT}. */
     public int getAnswerTimeout() {
         return Integer.parseInt(text(DriverProperty.ANSWER_TIMEOUT));

@@ -2,6 +2,7 @@ package io.nextval.jdbc;
 
 import io.nextval.client.ClientException;
 import io.nextval.client.DriverVersion;
+import io.nextval.client.IdWait;
 import io.nextval.client.calls.Clients;
 import io.nextval.jdbc.connection.NextvalConnection;
 import io.nextval.jdbc.metadata.NextvalDatabaseMetaData;
@@ -103,7 +104,9 @@ public final class NextvalDriver implements Driver {
         Clients.Lease lease = lightLease(url, loginSeconds);
         boolean reached = false;
         try {
-            lease.client().reach(url.patienceNanos(loginSeconds));
+            if (!IdWait.isUnderWay()) { // else the draw that follows waits, with its own timeout
+                lease.client().reach(url.patienceNanos(loginSeconds));
+            }
             reached = true;
             return lease;
         } catch (ClientException e) {
@@ -118,6 +121,9 @@ public final class NextvalDriver implements Driver {
     /** Leases the shared client; contacts the nodes only if the client is new. */
     private static Clients.Lease lightLease(ConnectionUrl url, int loginSeconds)
             throws SQLException {
+        if (url.setsFailFast()) {
+            IdWait.exempt();
+        }
         try {
             return Clients.lease(url.settings(), url.loginNanos(loginSeconds));
         } catch (ClientException e) {

@@ -1,7 +1,8 @@
 package io.nextval.spring;
 
-import io.nextval.client.connection.Threads;
+import io.nextval.client.Threads;
 import io.nextval.jdbc.NextvalDriver;
+import io.nextval.routing.url.RoutingUrl;
 
 import org.jspecify.annotations.Nullable;
 
@@ -31,18 +32,34 @@ final class ClusterHealth {
             "SELECT count(*) FROM nextval.groups WHERE leader IS NULL AND (slots > 0 OR group_id = 0)";
 
     private final String url;
-    private final Properties properties = new Properties();
+    private final Properties properties;
     private final NextvalDriver driver = new NextvalDriver();
     private @Nullable Future<@Nullable String> latest;
 
-    ClusterHealth(String url, @Nullable String user, @Nullable String password) {
-        this.url = url;
+    /** Checks the cluster of a wrapping URL. The data source reports it if the URL is invalid. */
+    static ClusterHealth ofWrapping(String url, Properties info) {
+        try {
+            RoutingUrl parsed = RoutingUrl.parse(url, info);
+            return new ClusterHealth(parsed.clusterUrl(), parsed.clusterProperties());
+        } catch (SQLException e) {
+            return new ClusterHealth(url, info);
+        }
+    }
+
+    static ClusterHealth of(String url, @Nullable String user, @Nullable String password) {
+        Properties properties = new Properties();
         if (user != null) {
             properties.setProperty("user", user);
         }
         if (password != null) {
             properties.setProperty("password", password);
         }
+        return new ClusterHealth(url, properties);
+    }
+
+    private ClusterHealth(String url, Properties properties) {
+        this.url = url;
+        this.properties = properties;
         properties.setProperty("loginTimeout", Integer.toString(TIMEOUT_SECONDS));
         // The first check loads classes here and on the server, so run it before any caller waits.
         // Other URLs would start an embedded node.

@@ -1,10 +1,13 @@
 package io.nextval.spring;
 
+import io.nextval.client.reserve.IdReserves;
 import io.nextval.numbering.numberer.Backlog;
+import io.nextval.routing.url.RoutingUrl;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -14,10 +17,12 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.List;
+import java.util.Properties;
 
 /**
  * Adds the health indicator {@code nextval} to an application that has Actuator, and gives
- * Hibernate a {@code nextval.url}. Called by the thread that starts the application.
+ * Hibernate a {@code nextval.url} or its data source a wrapping URL. Called by the thread that
+ * starts the application.
  *
  * <p>Spring Boot 4 has moved the health classes to another package, so one jar can implement both
  * only by reflection.
@@ -53,25 +58,39 @@ public final class HealthInitializer
                                                     "management.health.defaults.enabled",
                                                     Boolean.class)
                                             .orElse(true));
+            String wrapping =
+                    settings.bind("spring.datasource.url", String.class).orElse("").strip();
             for (String classes : PACKAGES) {
                 if (enabled
-                        && !url.isBlank()
+                        && (!url.isBlank() || RoutingUrl.isOurs(wrapping))
                         && !beans.containsBean(BEAN)
                         && ClassUtils.isPresent(
                                 classes + "HealthIndicator", context.getClassLoader())) {
                     ClusterHealth cluster =
-                            new ClusterHealth(
-                                    url.strip(),
-                                    text(settings, "user"),
-                                    text(settings, "password"));
+                            url.isBlank()
+                                    ? ClusterHealth.ofWrapping(wrapping, poolProperties(settings))
+                                    : ClusterHealth.of(
+                                            url.strip(),
+                                            text(settings, "user"),
+                                            text(settings, "password"));
                     beans.registerSingleton(
                             BEAN,
                             indicator(
                                     ClassUtils.resolveClassName(
                                             classes + "HealthIndicator", context.getClassLoader()),
-                                    cluster));
+                                    cluster,
+                                    url.isBlank()));
                 }
             }
+        }
+
+        private static Properties poolProperties(Binder settings) {
+            Properties properties = new Properties();
+            settings.bind(
+                            "spring.datasource.hikari.data-source-properties",
+                            Bindable.mapOf(String.class, String.class))
+                    .ifBound(properties::putAll);
+            return properties;
         }
 
         private static @Nullable String text(Binder settings, String name) {
@@ -80,7 +99,7 @@ public final class HealthInitializer
         }
     }
 
-    private static Object indicator(Class<?> type, ClusterHealth cluster) {
+    private static Object indicator(Class<?> type, ClusterHealth cluster, boolean wrapping) {
         InvocationHandler handler =
                 (proxy, method, arguments) ->
                         method.isDefault()
@@ -89,19 +108,34 @@ public final class HealthInitializer
                                     case "equals" -> proxy == arguments[0];
                                     case "hashCode" -> System.identityHashCode(proxy);
                                     case "toString" -> BEAN;
-                                    default -> health(method.getReturnType(), cluster.problem());
+                                    default ->
+                                            health(
+                                                    method.getReturnType(),
+                                                    cluster.problem(),
+                                                    wrapping);
                                 };
         return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler);
     }
 
-    private static Object health(Class<?> health, @Nullable String ofCluster)
+    /**
+     * Actuator leaves the status DEGRADED out of the overall one. So an instance stays in service
+     * while it has ids in reserve, and a wrapping URL never takes one out.
+     */
+    private static Object health(Class<?> health, @Nullable String ofCluster, boolean wrapping)
             throws ReflectiveOperationException {
         Backlog.Summary documents = Backlog.ofJvm();
         String problem = ofCluster != null || documents == null ? ofCluster : documents.error();
-        Object builder = health.getMethod(problem == null ? "up" : "down").invoke(null);
+        double reserve = IdReserves.shortestSeconds();
+        boolean serves = wrapping || (reserve > 0 && documents == null);
+        Object builder =
+                health.getMethod("status", String.class)
+                        .invoke(null, problem == null ? "UP" : serves ? "DEGRADED" : "DOWN");
         Method detail = builder.getClass().getMethod("withDetail", String.class, Object.class);
         if (problem != null) {
             detail.invoke(builder, "error", problem);
+        }
+        if (!Double.isNaN(reserve)) {
+            detail.invoke(builder, "reserveSeconds", (long) reserve);
         }
         if (documents != null) {
             detail.invoke(builder, "waitingDocuments", documents.waiting());

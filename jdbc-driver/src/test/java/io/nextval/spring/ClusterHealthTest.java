@@ -29,7 +29,7 @@ final class ClusterHealthTest {
         try (ScriptedCluster cluster = new ScriptedCluster(1)) {
             cluster.node(0).pause();
             String url = cluster.url() + "?loginTimeout=600&connectTimeout=600000";
-            ClusterHealth health = new ClusterHealth(url, null, null);
+            ClusterHealth health = ClusterHealth.of(url, null, null);
 
             List<CompletableFuture<String>> calls =
                     Stream.generate(() -> ask(health)).limit(8).toList();
@@ -52,7 +52,7 @@ final class ClusterHealthTest {
             ScriptedNode node = cluster.node(0);
             node.script(request -> request instanceof Compile ? new Say(REFUSAL) : new Obey());
 
-            var unused = new ClusterHealth(cluster.url() + "?loginTimeout=600", null, null);
+            var unused = ClusterHealth.of(cluster.url() + "?loginTimeout=600", null, null);
 
             await().atMost(PATIENCE).until(() -> !node.requests(Compile.class).isEmpty());
         }

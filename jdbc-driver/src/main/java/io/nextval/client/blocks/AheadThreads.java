@@ -1,6 +1,6 @@
 package io.nextval.client.blocks;
 
-import io.nextval.client.connection.Threads;
+import io.nextval.client.Threads;
 
 import java.util.concurrent.Semaphore;
 

@@ -352,6 +352,11 @@ public final class Client {
         }
     }
 
+    /** Notes that this client may have moved, altered or dropped a sequence of the slot. */
+    public void changed(int slot) {
+        cluster.changed(slot);
+    }
+
     /** Returns the version of a connected server, or an empty string. */
     public String serverVersion() {
         for (Node node : cluster.nodes()) {

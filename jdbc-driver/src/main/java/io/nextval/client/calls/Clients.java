@@ -2,7 +2,7 @@ package io.nextval.client.calls;
 
 import io.nextval.client.ClientException;
 import io.nextval.client.ClientLimits;
-import io.nextval.client.connection.Threads;
+import io.nextval.client.Threads;
 import io.nextval.client.settings.ClientSettings;
 import io.nextval.client.settings.Endpoint;
 

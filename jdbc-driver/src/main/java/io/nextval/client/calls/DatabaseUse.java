@@ -2,6 +2,7 @@ package io.nextval.client.calls;
 
 import io.nextval.client.ClientException;
 import io.nextval.client.Deadline;
+import io.nextval.client.Threads;
 import io.nextval.client.sequences.SequenceHandle;
 import io.nextval.client.sequences.SequenceIdentity;
 import io.nextval.client.sequences.SetOutcome;
@@ -65,13 +66,32 @@ public final class DatabaseUse {
         this.owner = owner;
     }
 
-    /** Announces that the database uses these sequences, unless that was done recently. */
-    public void announce(List<SequenceRef> sequences, Deadline deadline) throws ClientException {
+    /**
+     * Announces that the database uses these sequences, unless that was done recently.
+     *
+     * @param reserved whether the draw can do without the cluster, so that a repetition must not
+     *     wait for it
+     */
+    public void announce(List<SequenceRef> sequences, boolean reserved, Deadline deadline)
+            throws ClientException {
         for (SequenceRef sequence : sequences) {
             Long until = announcedUntilNanos.get(sequence);
-            if (until == null || until - System.nanoTime() < 0) {
+            if (until != null && until - System.nanoTime() >= 0) {
+                continue;
+            } else if (until == null || !reserved) {
                 sendUse(sequence, deadline);
+            } else if (announcedUntilNanos.replace(
+                    sequence, until, System.nanoTime() + RETRY_NANOS)) {
+                Threads.execute("nextval-announce", () -> repeatUse(sequence));
             }
+        }
+    }
+
+    private void repeatUse(SequenceRef sequence) {
+        try {
+            sendUse(sequence, Deadline.after(RETRY_NANOS));
+        } catch (ClientException e) {
+            LOG.fine(() -> "the database will be named again later: " + e.getMessage());
         }
     }
 

@@ -2,11 +2,11 @@ package io.nextval.client.calls;
 
 import io.nextval.client.ClientException;
 import io.nextval.client.Deadline;
+import io.nextval.client.Threads;
 import io.nextval.client.connection.ConnectAttempt;
 import io.nextval.client.connection.Exchange;
 import io.nextval.client.connection.Handshake;
 import io.nextval.client.connection.Link;
-import io.nextval.client.connection.Threads;
 import io.nextval.client.settings.ClientSettings;
 import io.nextval.client.settings.Endpoint;
 import io.nextval.wire.GetTopology;

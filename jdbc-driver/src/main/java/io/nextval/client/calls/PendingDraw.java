@@ -2,7 +2,7 @@ package io.nextval.client.calls;
 
 import io.nextval.client.ClientException;
 import io.nextval.client.Deadline;
-import io.nextval.client.connection.Threads;
+import io.nextval.client.Threads;
 import io.nextval.client.connection.WakeList;
 import io.nextval.client.sequences.SequenceHandle;
 import io.nextval.client.sequences.SequenceIdentity;

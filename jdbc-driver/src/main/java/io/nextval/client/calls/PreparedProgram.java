@@ -29,6 +29,7 @@ public final class PreparedProgram {
 
     private final String schema;
     private final String sql;
+    private final boolean mayChangeSequences;
     private final List<NameArgument> names;
     private final Program program;
     private final List<SequenceHandle> sequences;
@@ -49,6 +50,12 @@ public final class PreparedProgram {
             List<SequenceHandle> sequences) {
         this.schema = schema;
         this.sql = sql;
+        // The program does not name its function, and a false alarm only discards a reserve.
+        this.mayChangeSequences =
+                program.kind() == ProgramKind.COMMAND
+                        && (List.of("ALTER SEQUENCE", "DROP SEQUENCE").contains(program.tag())
+                                || (!program.columns().isEmpty()
+                                        && sql.toLowerCase(Locale.ROOT).contains("advance")));
         this.names = List.copyOf(names);
         this.program = program;
         this.sequences = List.copyOf(sequences);
@@ -158,6 +165,11 @@ public final class PreparedProgram {
                 || (program.kind() == ProgramKind.COMMAND
                         && givesRows()
                         && !program.sequences().isEmpty());
+    }
+
+    /** Whether it is a command that may alter, move or drop its sequences. */
+    public boolean mayChangeSequences() {
+        return mayChangeSequences;
     }
 
     /** For messages only: the program does not name the function. */

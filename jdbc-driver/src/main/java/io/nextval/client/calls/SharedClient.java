@@ -64,7 +64,7 @@ final class SharedClient {
             throw new ClientException("08001", Retry.SAFE, known);
         }
         long arrived = System.nanoTime();
-        if (!opening.lock(Deadline.after(deadlineNanos - arrived))) {
+        if (!opening.lock(Deadline.ofCaller(deadlineNanos - arrived))) {
             throw new ClientException(
                     "08001", Retry.SAFE, "cannot connect to any node: no answer in time");
         }

@@ -2,7 +2,7 @@ package io.nextval.client.cluster;
 
 import io.nextval.client.ClientException;
 import io.nextval.client.Deadline;
-import io.nextval.client.connection.Threads;
+import io.nextval.client.Threads;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Ping;
 import io.nextval.wire.Register;

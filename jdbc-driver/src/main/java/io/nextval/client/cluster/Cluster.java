@@ -37,6 +37,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -61,6 +62,7 @@ public final class Cluster {
     private final ConcurrentHashMap<String, Node> nodes = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<Integer, GroupRoute> groups = new ConcurrentHashMap<>();
     private final AtomicReference<@Nullable UUID> clusterId = new AtomicReference<>();
+    private final AtomicIntegerArray changes = new AtomicIntegerArray(WireLimits.SLOTS);
     private final AtomicInteger turn = new AtomicInteger();
     private final AheadThreads aheadThreads = new AheadThreads();
     private final ReentrantLock learning = new ReentrantLock();
@@ -68,6 +70,7 @@ public final class Cluster {
     private volatile List<Node> order = List.of();
     private volatile boolean closed;
     private volatile @Nullable String unreachable;
+    private volatile @Nullable Long foreignNanos;
     private long version = -1;
 
     public Cluster(ClientSettings settings, Resolver resolver, long connectingPatienceNanos) {
@@ -189,6 +192,7 @@ public final class Cluster {
                 && !clusterId.compareAndSet(null, found)
                 && !found.equals(clusterId.get())) {
             IOException foreign = new IOException("belongs to another cluster, " + found);
+            foreignNanos = System.nanoTime();
             link.close(foreign);
             throw foreign;
         }
@@ -462,7 +466,25 @@ public final class Cluster {
         }
     }
 
-    boolean isClosed() {
+    /** Notes that this client may have moved, altered or dropped a sequence of the slot. */
+    public void changed(int slot) {
+        if (slot != Program.CATALOG_SLOT) {
+            changes.incrementAndGet(slot);
+        }
+    }
+
+    /** Counts the calls of {@link #changed}. */
+    public int changes(int slot) {
+        return changes.get(slot);
+    }
+
+    /** Returns whether, since this time, another cluster has answered in place of this one. */
+    public boolean wasReplacedSince(long nanos) {
+        Long seen = foreignNanos;
+        return seen != null && seen - nanos >= 0 && anyOpenLink() == null;
+    }
+
+    public boolean isClosed() {
         return closed;
     }
 

@@ -1,9 +1,9 @@
 package io.nextval.client.cluster;
 
 import io.nextval.client.ClientLimits;
+import io.nextval.client.Threads;
 import io.nextval.client.connection.Exchange;
 import io.nextval.client.connection.Link;
-import io.nextval.client.connection.Threads;
 import io.nextval.client.connection.WakeList;
 
 import org.jspecify.annotations.Nullable;

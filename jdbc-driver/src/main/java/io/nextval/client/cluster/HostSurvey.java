@@ -1,11 +1,11 @@
 package io.nextval.client.cluster;
 
 import io.nextval.client.ClientException;
+import io.nextval.client.Threads;
 import io.nextval.client.connection.Handshake;
 import io.nextval.client.connection.Link;
 import io.nextval.client.connection.Race;
 import io.nextval.client.connection.Resolver;
-import io.nextval.client.connection.Threads;
 import io.nextval.client.settings.ClientSettings;
 import io.nextval.client.settings.Endpoint;
 import io.nextval.wire.Retry;

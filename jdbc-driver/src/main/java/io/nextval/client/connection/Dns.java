@@ -1,6 +1,7 @@
 package io.nextval.client.connection;
 
 import io.nextval.client.ClientLimits;
+import io.nextval.client.Threads;
 
 import java.io.IOException;
 import java.net.InetAddress;

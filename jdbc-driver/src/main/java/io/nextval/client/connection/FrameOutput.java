@@ -2,6 +2,7 @@ package io.nextval.client.connection;
 
 import io.nextval.client.ClientLimits;
 import io.nextval.client.Deadline;
+import io.nextval.client.Threads;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,6 +2,7 @@ package io.nextval.client.connection;
 
 import io.nextval.client.ClientException;
 import io.nextval.client.Deadline;
+import io.nextval.client.Threads;
 import io.nextval.client.settings.Endpoint;
 
 import org.jspecify.annotations.Nullable;

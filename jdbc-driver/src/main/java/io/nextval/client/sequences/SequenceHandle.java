@@ -167,11 +167,11 @@ public final class SequenceHandle implements BlockSource {
         return cluster;
     }
 
-    String schema() {
+    public String schema() {
         return schema;
     }
 
-    String name() {
+    public String name() {
         return name;
     }
 

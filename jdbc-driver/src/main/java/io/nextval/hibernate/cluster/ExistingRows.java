@@ -15,12 +15,15 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Reads the numbers that an attribute's tables already contain, while a factory is built. */
 public final class ExistingRows {
     private final SessionFactoryImplementor factory;
     private final boolean hasTables;
+    private final Map<MappedAttribute, List<Object>> known = new IdentityHashMap<>();
 
     /**
      * @param hasTables false if the factory itself connects to a cluster
@@ -28,6 +31,13 @@ public final class ExistingRows {
     public ExistingRows(SessionFactoryImplementor factory, boolean hasTables) {
         this.factory = factory;
         this.hasTables = hasTables;
+    }
+
+    /** Returns a copy that knows these attributes' present values, and reads no table again. */
+    ExistingRows readNow(List<MappedAttribute> attributes, boolean greatest) {
+        ExistingRows copy = new ExistingRows(factory, false);
+        attributes.forEach(each -> copy.known.put(each, extremes(each, greatest)));
+        return copy;
     }
 
     /** Returns the greatest number, or the least; null if there is none, or they are texts. */
@@ -53,7 +63,7 @@ public final class ExistingRows {
     private List<Object> extremes(MappedAttribute attribute, boolean greatest) {
         List<Object> values = new ArrayList<>();
         if (!hasOneDatabase()) {
-            return values;
+            return known.getOrDefault(attribute, values);
         }
         for (String query : attribute.extremes(greatest, factory)) {
             try {

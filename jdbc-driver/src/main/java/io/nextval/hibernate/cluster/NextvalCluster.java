@@ -1,7 +1,11 @@
 package io.nextval.hibernate.cluster;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
+import io.nextval.client.StartupProbe;
+import io.nextval.client.reserve.GeneratorDraw;
+import io.nextval.client.reserve.ReserveUser;
 import io.nextval.hibernate.mapping.Advice;
 import io.nextval.hibernate.mapping.ArgumentAttribute.Role;
 import io.nextval.hibernate.mapping.Definition;
@@ -13,6 +17,7 @@ import io.nextval.numbering.SequenceName;
 import io.nextval.numbering.ledger.AccountCalls;
 import io.nextval.numbering.ledger.KeyedDraws;
 import io.nextval.numbering.ledger.UrlConnector;
+import io.nextval.wire.Granted;
 import io.nextval.wire.optimizers.IdOptimizer;
 
 import org.hibernate.boot.model.relational.Database;
@@ -27,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 
 import javax.sql.DataSource;
@@ -44,6 +50,9 @@ public final class NextvalCluster {
     private final Advice advice = new Advice();
     private final AccountCalls accounts = new AccountCalls(this::open, log);
     private final KeyedDraws draws = new KeyedDraws(this::open, log);
+    private final StartupProbe probe = new StartupProbe(this::open);
+    private final Map<SequenceName, Runnable> postponed = new ConcurrentHashMap<>();
+    private final Map<Object, Runnable> stopActions = new ConcurrentHashMap<>();
     private final ReentrantLock lock = new ReentrantLock();
 
     /** The attributes of factories that are being built. Guarded by the lock. */
@@ -126,29 +135,40 @@ public final class NextvalCluster {
         }
     }
 
-    /** The next {@code count} values, all or none, in one request. */
-    public long[] draw(Definition definition, SequenceName sequence, int count)
+    /** Takes a value from the generator's reserve, and waits for the cluster if that is empty. */
+    public Granted reserved(Definition definition, SequenceName sequence, ReserveUser reserve)
             throws SQLException {
-        String one = "SELECT nextval(" + sequence.literal() + ')';
-        String many = one + " FROM generate_series(1, ?)";
-        try (Connection connection = open();
-                PreparedStatement draw = connection.prepareStatement(count == 1 ? one : many)) {
-            if (count > 1) {
-                draw.setInt(1, count);
-            }
-            long[] values = new long[count];
-            try (ResultSet rows = draw.executeQuery()) {
-                Advice.warnings(definition, draw.getWarnings());
-                for (int i = 0; i < count; i++) {
-                    if (!rows.next()) {
-                        throw new SQLException(
-                                i + " values instead of " + count + " of " + sequence, "58000");
-                    }
-                    values[i] = rows.getLong(1);
-                }
-            }
-            return values;
+        try (GeneratorDraw draw = GeneratorDraw.of(reserve)) {
+            long value = number(definition, sequence, Map.of());
+            // A data source may use another copy of the driver, which knows nothing of this draw.
+            return requireNonNullElse(draw.value(), new Granted(0, value, 1, 1, null));
         }
+    }
+
+    /** Returns why the start cannot query the cluster; null if it can. */
+    @Nullable String outage() {
+        String url = settings().url();
+        // A node in this JVM may be slow to start, but is not down.
+        return url.isEmpty() || url.startsWith("jdbc:nextval://") ? probe.outage() : null;
+    }
+
+    /** Leaves a step of the start to the first number of the sequence. */
+    void postpone(SequenceName sequence, Runnable step) {
+        postponed.put(sequence, step);
+    }
+
+    /** Runs the sequence's postponed step, until it has succeeded once. */
+    public void finishStart(SequenceName sequence) {
+        Runnable step = postponed.get(sequence);
+        if (step != null) {
+            step.run();
+            postponed.remove(sequence, step);
+        }
+    }
+
+    /** Registers an action for {@link #stop}, once for each owner. */
+    public void atStop(Object owner, Runnable action) {
+        stopActions.putIfAbsent(owner, action);
     }
 
     /** Draws one number, or returns the number that the key among the arguments already has. */
@@ -265,6 +285,8 @@ public final class NextvalCluster {
     }
 
     public void stop() {
+        stopActions.values().forEach(Runnable::run);
+        stopActions.clear();
         UrlConnector open = byUrl;
         byUrl = null;
         if (open != null) {

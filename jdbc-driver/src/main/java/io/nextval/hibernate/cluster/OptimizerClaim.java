@@ -1,5 +1,6 @@
 package io.nextval.hibernate.cluster;
 
+import io.nextval.client.reserve.GeneratorDraw;
 import io.nextval.numbering.SequenceName;
 import io.nextval.wire.optimizers.IdOptimizer;
 import io.nextval.wire.optimizers.OptimizerList;
@@ -104,7 +105,10 @@ public final class OptimizerClaim {
     public void send(Connection cluster, SequenceName sequence, int timeoutSeconds)
             throws SQLException {
         String add = "ALTER SEQUENCE " + sequence.sql() + " ADD OPTIMIZER '" + optimizer + '\'';
-        try (Statement statement = cluster.createStatement()) {
+        // A claim is repeated, and must not discard the reserve. A replacement needs fresh values.
+        GeneratorDraw strict = GeneratorDraw.withoutReserve();
+        try (strict;
+                Statement statement = cluster.createStatement()) {
             statement.setQueryTimeout(timeoutSeconds);
             try {
                 statement.execute(add);

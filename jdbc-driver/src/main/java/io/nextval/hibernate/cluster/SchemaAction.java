@@ -18,20 +18,25 @@ public enum SchemaAction {
                     "hibernate.hbm2ddl.auto");
 
     static SchemaAction of(Map<String, Object> settings) {
-        for (String setting : SETTINGS) {
-            Object value = settings.get(setting);
-            if (value != null && !value.toString().isBlank()) {
-                return of(value.toString());
-            }
-        }
-        return NOTHING;
-    }
-
-    private static SchemaAction of(String value) {
-        return switch (value.strip().toLowerCase(Locale.ROOT).replace('_', '-')) {
+        return switch (text(settings)) {
             case "create", "create-only", "create-drop", "drop-and-create", "update" -> CREATE;
             case "validate" -> VALIDATE;
             default -> NOTHING;
         };
+    }
+
+    /** Returns whether Hibernate compares the schema with its model, and drops nothing. */
+    public static boolean inspects(Map<String, Object> settings) {
+        return List.of("validate", "update").contains(text(settings));
+    }
+
+    private static String text(Map<String, Object> settings) {
+        for (String setting : SETTINGS) {
+            Object value = settings.get(setting);
+            if (value != null && !value.toString().isBlank()) {
+                return value.toString().strip().toLowerCase(Locale.ROOT).replace('_', '-');
+            }
+        }
+        return "";
     }
 }

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.logging.Level;
 
 /**
  * Creates or validates the sequences of a factory, according to the schema generation settings.
@@ -50,6 +51,35 @@ public final class SequencePlaces {
                 sequences.computeIfAbsent(name, unseen -> new ArrayList<>()).add(each);
             }
         }
+        String outage = sequences.isEmpty() ? null : cluster.outage();
+        if (outage != null) {
+            sequences.entrySet().removeIf(each -> postpone(each.getKey(), each.getValue(), outage));
+        }
+        prepare(sequences);
+    }
+
+    /** Documents are numbered and settled in the background too, so their checks cannot wait. */
+    private boolean postpone(SequenceName name, List<MappedAttribute> users, String outage) {
+        if (users.stream().anyMatch(each -> each.definition().isFixed())) {
+            return false;
+        }
+        // The first id is drawn within a transaction, which must not be used for this.
+        boolean greatest = merged(users).incrementBy() > 0;
+        boolean creates = cluster.schemaAction() != SchemaAction.VALIDATE;
+        ExistingRows known =
+                rows.readNow(
+                        users.stream().filter(each -> creates || each.isId()).toList(), greatest);
+        cluster.postpone(
+                name, () -> new SequencePlaces(cluster, known).prepare(Map.of(name, users)));
+        cluster.log()
+                .write(
+                        Level.WARNING,
+                        "the Nextval cluster is unavailable, so sequence %s will be checked before its first id: %s"
+                                .formatted(name, outage));
+        return true;
+    }
+
+    private void prepare(Map<SequenceName, List<MappedAttribute>> sequences) {
         List<String> missing = new ArrayList<>();
         Set<String> statements = new LinkedHashSet<>();
         sequences.forEach(

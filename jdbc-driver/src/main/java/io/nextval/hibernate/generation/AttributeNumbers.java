@@ -24,10 +24,11 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * What all {@link NumberMode}s of an attribute need: its blocks, arguments and draws. Thread-safe.
+ * What all {@link NumberMode}s of an attribute need: its sequences, arguments and draws.
+ * Thread-safe.
  */
 final class AttributeNumbers {
-    /** Tenants whose blocks are kept; beyond it all are dropped, and what they had is lost. */
+    /** Tenants whose sequences are kept; beyond it all are dropped, and their reserves are lost. */
     private static final int TENANTS_MAX = 10_000;
 
     private static final String NO_TENANT = "";
@@ -37,8 +38,9 @@ final class AttributeNumbers {
     private final MappedAttribute attribute;
     private final Definition definition;
     private final IdType type;
+    private final boolean perTenant;
     private final List<ArgumentAttribute> arguments;
-    private final Map<String, Block> blocks = new ConcurrentHashMap<>();
+    private final Map<String, UsedSequence> sequences = new ConcurrentHashMap<>();
 
     AttributeNumbers(ClusterService service, MappedAttribute attribute) {
         this.service = service;
@@ -47,6 +49,12 @@ final class AttributeNumbers {
         this.definition = attribute.definition();
         this.type = attribute.type();
         this.arguments = ArgumentAttribute.of(definition);
+        this.perTenant = definition.sequence().hasTenant();
+    }
+
+    private void leave() {
+        sequences.values().forEach(UsedSequence::leave);
+        sequences.clear();
     }
 
     ClusterService service() {
@@ -62,20 +70,20 @@ final class AttributeNumbers {
     }
 
     /** Whether the attribute gets the formatted text. */
-    boolean isCode(Block block) throws SQLException {
-        return type == IdType.STRING && block.isFormatted();
+    boolean isCode(UsedSequence used) throws SQLException {
+        return type == IdType.STRING && used.isFormatted();
     }
 
     /** Draws one number on demand. */
-    Object draw(Block block, boolean isCode, Map<Role, String> given) throws SQLException {
-        SequenceName sequence = block.sequence();
+    Object draw(UsedSequence used, boolean isCode, Map<Role, String> given) throws SQLException {
+        SequenceName sequence = used.sequence();
         return isCode
                 ? cluster.code(definition, sequence, given)
                 : type.id(cluster.number(definition, sequence, given), sequence);
     }
 
-    static RuntimeException drawFailed(Block block, SQLException cause) {
-        return ClusterErrors.of("could not get a number of sequence " + block.sequence(), cause);
+    static RuntimeException drawFailed(UsedSequence used, SQLException cause) {
+        return ClusterErrors.of("could not get a number of sequence " + used.sequence(), cause);
     }
 
     Map<Role, String> arguments(SharedSessionContractImplementor session, @Nullable Object entity) {
@@ -94,24 +102,25 @@ final class AttributeNumbers {
         return values;
     }
 
-    /** The block of the session's tenant. */
-    Block block(SharedSessionContractImplementor session) {
-        Object tenant = session.getTenantIdentifierValue();
+    /** The sequence of the session's tenant. Tenants that share a sequence share this object. */
+    UsedSequence sequenceOf(SharedSessionContractImplementor session) {
+        Object tenant = perTenant ? session.getTenantIdentifierValue() : null;
         String key = tenant == null ? NO_TENANT : tenant.toString();
-        Block known = blocks.get(key);
+        UsedSequence known = sequences.get(key);
         if (known != null) {
             return known;
         }
         SequenceName sequence = definition.sequence();
-        if (sequence.hasTenant()) {
+        if (perTenant) {
             sequence = ofTenant(key);
         }
-        if (blocks.size() >= TENANTS_MAX) {
-            blocks.clear();
+        if (sequences.size() >= TENANTS_MAX) {
+            leave();
         }
 
-        Block fresh = new Block(cluster, definition, sequence);
-        return requireNonNull(blocks.merge(key, fresh, (first, second) -> first));
+        cluster.atStop(this, this::leave);
+        UsedSequence fresh = new UsedSequence(cluster, definition, sequence);
+        return requireNonNull(sequences.merge(key, fresh, (first, second) -> first));
     }
 
     private SequenceName ofTenant(String tenant) {

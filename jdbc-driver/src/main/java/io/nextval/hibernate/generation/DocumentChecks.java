@@ -34,15 +34,15 @@ final class DocumentChecks {
     boolean mayReuse(
             SharedSessionContractImplementor session,
             Object entity,
-            Block block,
+            UsedSequence used,
             KeyedDraws.Call call,
             Object codeOrNumber)
             throws SQLException {
-        SequenceName sequence = block.withSchema();
+        SequenceName sequence = used.withSchema();
         if (sequence == null) {
             throw refusal(
                     "the sequence "
-                            + block.sequence()
+                            + used.sequence()
                             + " keeps no accounts that this user may read; add WITH ACCOUNTS, or grant USAGE on it");
         }
         Account account =
@@ -75,7 +75,7 @@ final class DocumentChecks {
                         .isTaken(
                                 session,
                                 entity,
-                                NumberRef.ofKey(block.sequence(), call.seriesOrEmpty(), call.key()))
+                                NumberRef.ofKey(used.sequence(), call.seriesOrEmpty(), call.key()))
                 || (account != null && !account.isOpen() && !isOwn)) {
             throw refusal(
                     "the key \"%s\" already has the number %s, which belongs to %s. If this is a retry, load that document. Otherwise give each document a key of its own among all that share the sequence, or use afterCommit = true"
@@ -87,7 +87,7 @@ final class DocumentChecks {
                                             : holders.iterator().next()));
         }
         if (account != null) {
-            checkDate(block, account, codeOrNumber instanceof String, call.date());
+            checkDate(used, account, codeOrNumber instanceof String, call.date());
         }
         return true;
     }
@@ -96,7 +96,7 @@ final class DocumentChecks {
     void checkAssigned(
             SharedSessionContractImplementor session,
             Object entity,
-            Block block,
+            UsedSequence used,
             Account account,
             boolean asText,
             @Nullable String date)
@@ -112,18 +112,19 @@ final class DocumentChecks {
                             + holders.iterator().next()
                             + "; clear the attribute to draw a new number");
         }
-        checkDate(block, account, asText, date);
+        checkDate(used, account, asText, date);
     }
 
-    private void checkDate(Block block, Account account, boolean asText, @Nullable String date)
+    private void checkDate(
+            UsedSequence used, Account account, boolean asText, @Nullable String date)
             throws SQLException {
         if (date == null || account.date().isEmpty()) {
             return;
         }
         LocalDate drawn = LocalDate.parse(account.date());
         LocalDate stored = LocalDate.parse(date);
-        if (!block.options().inOnePeriod(drawn, stored)
-                || block.options().contradicts(drawn, stored, asText)) {
+        if (!used.options().inOnePeriod(drawn, stored)
+                || used.options().contradicts(drawn, stored, asText)) {
             String series =
                     account.series().isEmpty()
                             ? ""

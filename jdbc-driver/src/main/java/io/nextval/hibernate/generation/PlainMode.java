@@ -1,22 +1,43 @@
 package io.nextval.hibernate.generation;
 
+import io.nextval.client.IdWait;
+import io.nextval.hibernate.cluster.ClusterErrors;
+
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
 
-/** Draws in the transaction, from a block where it can, and keeps no track of the number. */
+/** Draws in the transaction, from the reserve where it can, and keeps no track of the number. */
 record PlainMode(AttributeNumbers numbers) implements NumberMode {
     @Override
     public Object next(SharedSessionContractImplementor session, @Nullable Object entity) {
-        Block block = numbers.block(session);
+        UsedSequence used = numbers.sequenceOf(session);
+        Long reserved = used.reserved();
+        if (reserved != null) {
+            return numbers.attribute().type().id(reserved, used.sequence());
+        }
+        return IdWait.run(used.subject(), () -> draw(session, entity, used));
+    }
+
+    private Object draw(
+            SharedSessionContractImplementor session, @Nullable Object entity, UsedSequence used) {
+        numbers.service().cluster().finishStart(used.sequence());
         try {
-            boolean isCode = numbers.isCode(block);
+            boolean isCode = numbers.isCode(used);
             return isCode || numbers.definition().drawsOnDemand()
-                    ? numbers.draw(block, isCode, numbers.arguments(session, entity))
-                    : numbers.attribute().type().id(block.next(), block.sequence());
+                    ? numbers.draw(used, isCode, numbers.arguments(session, entity))
+                    : numbers.attribute().type().id(id(used), used.sequence());
         } catch (SQLException e) {
-            throw AttributeNumbers.drawFailed(block, e);
+            throw AttributeNumbers.drawFailed(used, e);
+        }
+    }
+
+    private static long id(UsedSequence used) {
+        try {
+            return used.next();
+        } catch (SQLException e) {
+            throw ClusterErrors.of("could not draw from sequence " + used.sequence(), e);
         }
     }
 }

@@ -35,12 +35,12 @@ final class SettleByKeyMode extends SettleMode {
     Object draw(
             SharedSessionContractImplementor session,
             @Nullable Object owner,
-            Block block,
+            UsedSequence used,
             Map<Role, String> given)
             throws SQLException {
         Object entity = requireNonNull(owner);
-        boolean isCode = numbers.isCode(block);
-        SequenceName sequence = block.sequence();
+        boolean isCode = numbers.isCode(used);
+        SequenceName sequence = used.sequence();
         for (int attempt = 1; ; attempt++) {
             KeyedDraws.Call call = call(given).attempt(attempt);
             KeyedDraws.Drawn drawn =
@@ -53,7 +53,7 @@ final class SettleByKeyMode extends SettleMode {
                 throw drawn.refusal();
             }
             Object codeOrNumber = isCode ? drawn.value() : Long.valueOf(drawn.value());
-            if (drawn.isNew() || checks.mayReuse(session, entity, block, call, codeOrNumber)) {
+            if (drawn.isNew() || checks.mayReuse(session, entity, used, call, codeOrNumber)) {
                 Object value =
                         codeOrNumber instanceof Long number
                                 ? numbers.attribute().type().id(number, sequence)

@@ -18,19 +18,19 @@ final class SettleByValueMode extends SettleMode {
     Object draw(
             SharedSessionContractImplementor session,
             @Nullable Object entity,
-            Block block,
+            UsedSequence used,
             Map<Role, String> given)
             throws SQLException {
-        boolean isCode = numbers.isCode(block);
+        boolean isCode = numbers.isCode(used);
         if (!isCode) {
-            requireDate(block, given);
+            requireDate(used, given);
         }
-        Object value = numbers.draw(block, isCode, given);
+        Object value = numbers.draw(used, isCode, given);
         if (entity != null) {
             follow(
                     session,
                     entity,
-                    byValue(block.sequence(), value, isCode, given),
+                    byValue(used.sequence(), value, isCode, given),
                     value,
                     true,
                     given);

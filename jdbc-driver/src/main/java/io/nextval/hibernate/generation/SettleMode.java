@@ -40,18 +40,18 @@ abstract sealed class SettleMode implements NumberMode permits SettleByValueMode
 
     @Override
     public Object next(SharedSessionContractImplementor session, @Nullable Object entity) {
-        Block block = numbers.block(session);
+        UsedSequence used = numbers.sequenceOf(session);
         try {
-            return draw(session, entity, block, numbers.arguments(session, entity));
+            return draw(session, entity, used, numbers.arguments(session, entity));
         } catch (SQLException e) {
-            throw AttributeNumbers.drawFailed(block, e);
+            throw AttributeNumbers.drawFailed(used, e);
         }
     }
 
     abstract Object draw(
             SharedSessionContractImplementor session,
             @Nullable Object entity,
-            Block block,
+            UsedSequence used,
             Map<Role, String> given)
             throws SQLException;
 
@@ -61,9 +61,9 @@ abstract sealed class SettleMode implements NumberMode permits SettleByValueMode
         if (service.settlements().has(entity, value)) {
             return;
         }
-        Block block = numbers.block(session);
+        UsedSequence used = numbers.sequenceOf(session);
         try {
-            boolean isCode = numbers.isCode(block);
+            boolean isCode = numbers.isCode(used);
             Map<Role, String> given = new EnumMap<>(Role.class);
             ArgumentAttribute.of(definition).stream()
                     .filter(
@@ -72,43 +72,43 @@ abstract sealed class SettleMode implements NumberMode permits SettleByValueMode
                                             || (each.role() == Role.DATE
                                                     && (!isCode || !each.isNull(session, entity))))
                     .forEach(each -> given.put(each.role(), each.text(session, entity)));
-            Account account = account(block, isCode ? value : IdType.number(value), given);
+            Account account = account(used, isCode ? value : IdType.number(value), given);
             if (account != null && account.isVoid()) {
                 throw new HibernateException(
                         definition.where()
                                 + " is "
                                 + value
                                 + ", which is void in the sequence "
-                                + block.sequence()
+                                + used.sequence()
                                 + "; clear the attribute to draw a new number");
             } else if (account != null) {
-                checks.checkAssigned(session, entity, block, account, isCode, given.get(Role.DATE));
+                checks.checkAssigned(session, entity, used, account, isCode, given.get(Role.DATE));
                 if (account.isOpen()) {
                     follow(
                             session,
                             entity,
-                            byValue(block.sequence(), value, isCode, given),
+                            byValue(used.sequence(), value, isCode, given),
                             value,
                             false,
                             given);
                 }
             }
         } catch (SQLException e) {
-            throw ClusterErrors.of("could not check a number of sequence " + block.sequence(), e);
+            throw ClusterErrors.of("could not check a number of sequence " + used.sequence(), e);
         }
     }
 
     private @Nullable Account account(
-            Block block, @Nullable Object codeOrNumber, Map<Role, String> given)
+            UsedSequence used, @Nullable Object codeOrNumber, Map<Role, String> given)
             throws SQLException {
-        SequenceName sequence = block.withSchema();
+        SequenceName sequence = used.withSchema();
         if (sequence == null || codeOrNumber == null) {
             return null;
         }
         String period = "";
-        if (codeOrNumber instanceof Long && block.options().per() != NextvalSequence.Period.NONE) {
-            requireDate(block, given);
-            period = block.options().periodStart(LocalDate.parse(given.get(Role.DATE))).toString();
+        if (codeOrNumber instanceof Long && used.options().per() != NextvalSequence.Period.NONE) {
+            requireDate(used, given);
+            period = used.options().periodStart(LocalDate.parse(given.get(Role.DATE))).toString();
         }
         for (Account each :
                 cluster.accounts()
@@ -121,12 +121,12 @@ abstract sealed class SettleMode implements NumberMode permits SettleByValueMode
     }
 
     /** After midnight, today's date would select the same number of another period. */
-    void requireDate(Block block, Map<Role, String> given) throws SQLException {
-        if (!given.containsKey(Role.DATE) && block.options().per() != NextvalSequence.Period.NONE) {
+    void requireDate(UsedSequence used, Map<Role, String> given) throws SQLException {
+        if (!given.containsKey(Role.DATE) && used.options().per() != NextvalSequence.Period.NONE) {
             throw new HibernateException(
                     definition.where()
                             + ": settle cannot tell the period of a bare number of the sequence "
-                            + block.sequence()
+                            + used.sequence()
                             + "; set date, or store the formatted text in a String");
         }
     }

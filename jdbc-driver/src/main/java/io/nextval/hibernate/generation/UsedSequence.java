@@ -1,35 +1,33 @@
 package io.nextval.hibernate.generation;
 
-import io.nextval.client.blocks.Restores;
-import io.nextval.hibernate.cluster.ClusterErrors;
+import io.nextval.client.IdWait;
+import io.nextval.client.reserve.ReserveUser;
 import io.nextval.hibernate.cluster.NextvalCluster;
 import io.nextval.hibernate.mapping.Advice;
 import io.nextval.hibernate.mapping.Definition;
 import io.nextval.hibernate.mapping.SeriesOptions;
+import io.nextval.numbering.Log;
 import io.nextval.numbering.SequenceName;
 import io.nextval.numbering.ledger.AccountCalls;
+import io.nextval.wire.Granted;
+import io.nextval.wire.optimizers.IdOptimizer;
 
-import org.hibernate.HibernateException;
 import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
+import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The values of one sequence that are drawn but not yet assigned, for one tenant. Thread-safe.
- *
- * <p>The lock is held during a draw, since all waiting threads need its values. This cannot
- * deadlock: a draw needs a connection to the cluster, and no waiting thread holds one.
+ * The sequence of an attribute, or that of one of its tenants, with what is known of it.
+ * Thread-safe.
  */
-final class Block {
-    private static final String EXHAUSTED = "2200H";
-    private static final long[] NONE = {};
-
+final class UsedSequence {
     private final NextvalCluster cluster;
     private final Definition definition;
     private final SequenceName sequence;
-    private final ReentrantLock lock = new ReentrantLock();
+    private final ReserveUser reserve;
+    private final IdWait.Subject subject;
 
     /**
      * Null until they are known. A sequence's period and format are fixed once it has been used.
@@ -37,20 +35,14 @@ final class Block {
     private volatile @Nullable SeriesOptions options;
 
     private volatile @Nullable SequenceName withSchema;
+    private volatile boolean claimed;
 
-    // What follows is guarded by the lock.
-    private long[] values = NONE;
-    private int given;
-    private int size;
-    private long restores;
-    private boolean claimed;
-
-    /** Makes the block of the definition's sequence, or of a tenant's own. */
-    Block(NextvalCluster cluster, Definition definition, SequenceName sequence) {
+    UsedSequence(NextvalCluster cluster, Definition definition, SequenceName sequence) {
         this.cluster = cluster;
         this.definition = definition;
         this.sequence = sequence;
-        this.size = definition.allocationSize();
+        this.reserve = new ReserveUser(IdOptimizer.NONE.toString(), definition.allocationSize());
+        this.subject = new IdWait.Subject(Log.oneLine("sequence " + sequence));
     }
 
     SequenceName sequence() {
@@ -78,44 +70,36 @@ final class Block {
         return withSchema;
     }
 
-    long next() {
-        lock.lock();
-        try {
-            long now = Restores.OF_THE_JVM.count();
-            if (given == values.length
-                    || now != restores) { // a copy of this JVM has the same values
-                values = draw();
-                given = 0;
-                restores = now;
-            }
-            return values[given++];
-        } finally {
-            lock.unlock();
-        }
+    IdWait.Subject subject() {
+        return subject;
     }
 
-    /**
-     * Draws values; as that gives all or nothing, it asks for less and less at a sequence's end.
-     */
-    private long[] draw() throws HibernateException {
-        while (true) {
-            try {
-                if (!claimed) {
-                    cluster.claim(sequence);
-                    claimed = true;
-                }
-                long[] drawn = cluster.draw(definition, sequence, size);
-                size = (int) Math.min(definition.allocationSize(), size * 2L);
-                Advice.stepOf(drawn)
-                        .ifPresent(
-                                step -> cluster.advice().compareStep(definition, sequence, step));
-                return drawn;
-            } catch (SQLException e) {
-                if (size == 1 || !EXHAUSTED.equals(e.getSQLState())) {
-                    throw ClusterErrors.of("could not draw from sequence " + sequence, e);
-                }
-                size /= 2;
-            }
+    /** Returns an id of the reserve, without waiting; null if there is none. */
+    @Nullable Long reserved() {
+        Granted value = reserve.poll();
+        if (value == null) {
+            return null;
         }
+        Advice.warnings(definition, value.notices());
+        return value.first();
+    }
+
+    /** Returns an id of the reserve, or with an allocation size of 1, one in strict order. */
+    long next() throws SQLException {
+        if (!claimed) {
+            cluster.claim(sequence);
+            claimed = true;
+        }
+        if (definition.allocationSize() == 1) {
+            return cluster.number(definition, sequence, Map.of());
+        }
+        Granted value = cluster.reserved(definition, sequence, reserve);
+        cluster.advice().compareStep(definition, sequence, value.increment());
+        return value.first();
+    }
+
+    /** Gives up the reserve. */
+    void leave() {
+        reserve.leave();
     }
 }

@@ -4,12 +4,13 @@ import static io.nextval.numbering.Log.oneLine;
 
 import io.nextval.numbering.SequenceName;
 import io.nextval.rules.SqlQuotes;
+import io.nextval.wire.Notice;
 
 import org.jspecify.annotations.Nullable;
 
 import java.math.BigInteger;
 import java.sql.SQLWarning;
-import java.util.OptionalLong;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.logging.Logger;
@@ -20,16 +21,6 @@ public final class Advice {
 
     /** The attributes whose sequence's step was named. */
     private final Set<String> steps = ConcurrentHashMap.newKeySet();
-
-    /** The distance of drawn values, if there are enough to know it. */
-    public static OptionalLong stepOf(long[] drawn) {
-        if (drawn.length < 2) {
-            return OptionalLong.empty();
-        }
-        long step = drawn[1] - drawn[0];
-        boolean begunAnew = drawn.length > 2 && drawn[2] - drawn[1] != step;
-        return begunAnew ? OptionalLong.empty() : OptionalLong.of(step);
-    }
 
     public void compareStep(Definition definition, SequenceName sequence, long step) {
         if (Math.abs(step) <= Math.abs(definition.incrementBy())
@@ -95,6 +86,13 @@ public final class Advice {
         for (SQLWarning each = first; each != null; each = each.getNextWarning()) {
             String message = oneLine(each.getMessage());
             LOGGER.warning(definition.where() + ": " + message + " (" + each.getSQLState() + ")");
+        }
+    }
+
+    /** The same for a value of the reserve. */
+    public static void warnings(Definition definition, List<Notice> notices) {
+        for (Notice each : notices) {
+            warnings(definition, new SQLWarning(each.message(), each.sqlState()));
         }
     }
 

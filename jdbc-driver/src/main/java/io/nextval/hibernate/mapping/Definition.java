@@ -8,10 +8,12 @@ import io.nextval.numbering.ledger.SummaryAge;
 import org.hibernate.MappingException;
 import org.jspecify.annotations.Nullable;
 
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /** The validated definition of a sequence, from an annotation. */
@@ -58,7 +60,7 @@ public record Definition(
                 where,
                 type(member).isPrimitive(),
                 sequence,
-                allocationSize,
+                isRevisionNumber(member) ? 1 : allocationSize,
                 annotation.key(),
                 annotation.series(),
                 annotation.date(),
@@ -71,6 +73,14 @@ public record Definition(
                 annotation.afterCommit(),
                 RowOptions.of(annotation),
                 annotation.listener());
+    }
+
+    /** Envers orders the history by this attribute, so it needs the order across JVMs. */
+    private static boolean isRevisionNumber(Member member) {
+        return member instanceof AnnotatedElement element
+                && Arrays.stream(element.getAnnotations())
+                        .map(each -> each.annotationType().getName())
+                        .anyMatch("org.hibernate.envers.RevisionNumber"::equals);
     }
 
     private static @Nullable SummaryAge summarizeAfter(NextvalSequence annotation, String where) {
@@ -130,7 +140,7 @@ public record Definition(
                         : number instanceof Integer ? (Object) 0 : (Object) (short) 0;
     }
 
-    /** Whether each number is drawn when it is needed, and never as part of a block. */
+    /** Whether each number is drawn when it is needed, and never ahead. */
     public boolean drawsOnDemand() {
         return isFixed() || !key.isEmpty() || !date.isEmpty() || options.hasCounters();
     }

@@ -1,7 +1,11 @@
 package io.nextval.hibernate.optimizers;
 
-import io.nextval.client.sequences.IncrementProbe;
+import io.nextval.client.IdWait;
+import io.nextval.client.Threads;
+import io.nextval.client.reserve.GeneratorDraw;
+import io.nextval.client.reserve.ReserveUser;
 import io.nextval.hibernate.cluster.OptimizerClaim;
+import io.nextval.numbering.Log;
 import io.nextval.numbering.SequenceName;
 import io.nextval.routing.text.NameText;
 import io.nextval.routing.text.SqlText;
@@ -9,6 +13,7 @@ import io.nextval.routing.text.Vendor;
 import io.nextval.routing.url.GlobalName;
 import io.nextval.routing.url.GlobalSequences;
 import io.nextval.routing.url.RoutingErrors;
+import io.nextval.wire.Granted;
 import io.nextval.wire.optimizers.IdOptimizer;
 
 import org.hibernate.boot.model.relational.Database;
@@ -18,10 +23,12 @@ import org.hibernate.boot.model.relational.SqlStringGenerationContext;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.hibernate.id.enhanced.AccessCallback;
 import org.hibernate.id.enhanced.DatabaseStructure;
+import org.hibernate.id.enhanced.PooledLoThreadLocalOptimizer;
 import org.hibernate.id.enhanced.SequenceStyleGenerator;
 import org.jspecify.annotations.Nullable;
 
 import java.lang.reflect.Field;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -45,7 +52,8 @@ import java.util.logging.Logger;
  * because a new comment erases the record. Only a refusal of such a repetition stops the generator.
  *
  * <p>A claim holds for one increment, which ALTER SEQUENCE can lower at any time. So the guard also
- * checks the increment with which each value was drawn, before the optimizer sees that value.
+ * checks the increment with which each value was drawn, before the optimizer sees that value. The
+ * values of a pooling optimizer come from the JVM's reserve.
  */
 final class GeneratorGuard implements DatabaseStructure {
     private static final long AGAIN_NANOS = TimeUnit.MINUTES.toNanos(10);
@@ -57,6 +65,15 @@ final class GeneratorGuard implements DatabaseStructure {
     private final DatabaseStructure real;
     private final String name;
     private final @Nullable OptimizerClaim claim;
+
+    /** Null unless the optimizer has given up the order across JVMs. */
+    private final @Nullable ReserveUser reserve;
+
+    private final IdWait.Subject subject;
+
+    /** Null unless the optimizer draws under a lock. */
+    private final @Nullable OptimizerQueue queue;
+
     private final Map<String, Long> acceptedUntilNanos = new ConcurrentHashMap<>();
 
     /** For each tenant, the size of the increment with which its last value was accepted. */
@@ -79,6 +96,15 @@ final class GeneratorGuard implements DatabaseStructure {
                                 physical.getObjectName()));
         IdOptimizer optimizer = SequenceGenerators.describe(generator.getOptimizer());
         this.claim = optimizer == null ? null : new OptimizerClaim(optimizer, stopped);
+        this.reserve =
+                optimizer == null || optimizer.equals(IdOptimizer.NONE)
+                        ? null
+                        : new ReserveUser(optimizer.toString(), 1);
+        this.subject = new IdWait.Subject(Log.oneLine("sequence " + name));
+        this.queue =
+                reserve == null || generator.getOptimizer() instanceof PooledLoThreadLocalOptimizer
+                        ? null
+                        : new OptimizerQueue(subject);
     }
 
     /** Returns whether a connection can draw from a cluster. */
@@ -135,7 +161,11 @@ final class GeneratorGuard implements DatabaseStructure {
             SqlText.Name read = NameText.read(name, Vendor.NEXTVAL);
             if (read != null) {
                 String schema = Objects.requireNonNullElse(read.qualifier(), "");
-                run(action, connection, new SequenceName(schema, read.name()));
+                // A pool's proxy would belong to another thread by the time of a background claim.
+                run(
+                        action,
+                        connection.unwrap(Connection.class),
+                        new SequenceName(schema, read.name()));
             }
         }
     }
@@ -163,50 +193,84 @@ final class GeneratorGuard implements DatabaseStructure {
     public AccessCallback buildCallback(SharedSessionContractImplementor session) {
         AccessCallback callback = real.buildCallback(session);
         String tenant = Objects.requireNonNullElse(callback.getTenantIdentifier(), "");
+        long arrived = System.nanoTime();
         Long until = acceptedUntilNanos.get(tenant);
-        if (until == null || until - System.nanoTime() < 0) {
-            renew(session, tenant, until != null);
+        if (until == null) {
+            IdWait.run(subject, arrived, () -> claim(session, tenant));
+        } else if (until - arrived < 0
+                && acceptedUntilNanos.replace(tenant, until, arrived + AGAIN_NANOS)) {
+            claimInBackground(session, tenant);
         }
-        if (claim == null || claim.optimizer().equals(IdOptimizer.NONE)) {
-            return callback;
+        try {
+            if (queue != null) {
+                queue.enter();
+            }
+        } catch (SQLException e) {
+            throw session.getJdbcServices().getSqlExceptionHelper().convert(e, failure(e));
         }
         // A proxy, because getNextValue has another return type in Hibernate 8.
-        IdOptimizer optimizer = claim.optimizer();
+        InvocationHandler handler =
+                (proxy, method, arguments) -> {
+                    if (method.getName().equals("getNextValue")) {
+                        return IdWait.run(
+                                subject, arrived, () -> draw(session, tenant, callback, method));
+                    } else if (queue != null) {
+                        queue.reachedTheLock(); // under it, an optimizer first asks for the tenant
+                    }
+                    return invoke(callback, method, arguments);
+                };
         return (AccessCallback)
                 Proxy.newProxyInstance(
                         AccessCallback.class.getClassLoader(),
                         new Class<?>[] {AccessCallback.class},
-                        (proxy, method, arguments) ->
-                                method.getName().equals("getNextValue")
-                                        ? nextValue(session, tenant, optimizer, callback, method)
-                                        : invoke(callback, method, arguments));
+                        handler);
     }
 
-    /** Draws a value from which the optimizer may take its ids. */
+    private Object draw(
+            SharedSessionContractImplementor session,
+            String tenant,
+            AccessCallback callback,
+            Method draw)
+            throws Throwable {
+        if (claim == null || reserve == null) {
+            return invoke(callback, draw, null);
+        }
+        IdOptimizer optimizer = claim.optimizer();
+        ReserveUser values = reserve;
+        IdWait.Calls<Object, Throwable> next =
+                () -> nextValue(session, tenant, optimizer, values, callback, draw);
+        return queue == null ? next.run() : queue.draw(next);
+    }
+
+    /** Takes a value from which the optimizer may take its ids. */
     private Object nextValue(
             SharedSessionContractImplementor session,
             String tenant,
             IdOptimizer optimizer,
+            ReserveUser values,
             AccessCallback callback,
             Method draw)
             throws Throwable {
         while (true) {
             long before = increments.getOrDefault(tenant, 0L);
             Object value;
-            long increment;
-            try (IncrementProbe probe = IncrementProbe.open()) {
+            Granted drawn;
+            try (GeneratorDraw statement = GeneratorDraw.of(values)) {
                 value = invoke(callback, draw, null);
-                increment = probe.increment();
+                drawn = statement.value();
             }
-            if (increment == 0) {
+            if (drawn == null) {
                 return value; // from the database's own sequence
-            } else if (optimizer.repeatsItself(increment)) {
+            }
+            long increment = drawn.increment();
+            if (optimizer.repeatsItself(increment)) {
                 throw stop(session, tenant, tooSmall(optimizer, increment));
             }
             // The optimizer may now overlap another, whose ids the value may already have met.
             boolean lowered = Math.abs(increment) < before;
             if (lowered) {
-                renew(session, tenant, false);
+                claim(session, tenant);
+                values.discard("its increment was lowered");
             }
             increments.put(tenant, Math.abs(increment));
             if (!lowered) {
@@ -239,14 +303,15 @@ final class GeneratorGuard implements DatabaseStructure {
     private RuntimeException stop(
             SharedSessionContractImplementor session, String tenant, SQLException cause) {
         acceptedUntilNanos.remove(tenant);
+        if (reserve != null && OptimizerClaim.isRefusal(cause)) {
+            reserve.discard("its optimizer would repeat ids");
+        }
         return session.getJdbcServices().getSqlExceptionHelper().convert(cause, failure(cause));
     }
 
-    private void renew(SharedSessionContractImplementor session, String tenant, boolean accepted) {
-        SQLException failure =
-                session.doReturningWork(
-                        connection -> attempt(connection, accepted ? AGAIN_TIMEOUT_SECONDS : 0));
-        if (failure != null && (!accepted || OptimizerClaim.isRefusal(failure))) {
+    private String claim(SharedSessionContractImplementor session, String tenant) {
+        SQLException failure = session.doReturningWork(this::attempt);
+        if (failure != null) {
             throw stop(session, tenant, failure);
         }
         if (acceptedUntilNanos.size() >= TENANTS_MAX) {
@@ -254,11 +319,49 @@ final class GeneratorGuard implements DatabaseStructure {
             increments.clear();
         }
         acceptedUntilNanos.put(tenant, System.nanoTime() + AGAIN_NANOS);
+        return tenant;
     }
 
-    private @Nullable SQLException attempt(Connection connection, int timeoutSeconds) {
+    /** No id waits for a repetition. After a refusal, the next id claims again, and fails. */
+    private void claimInBackground(SharedSessionContractImplementor session, String tenant) {
+        Action later =
+                (claim, cluster, sequence) ->
+                        Threads.execute(
+                                "nextval-claim",
+                                () -> {
+                                    try {
+                                        claim.send(cluster, sequence, AGAIN_TIMEOUT_SECONDS);
+                                    } catch (SQLException e) {
+                                        if (OptimizerClaim.isRefusal(e)) {
+                                            acceptedUntilNanos.remove(tenant);
+                                        }
+                                    }
+                                });
+        session.doWork(
+                connection -> {
+                    try {
+                        inCluster(connection, later);
+                    } catch (SQLException e) {
+                        LOGGER.log(Level.FINE, "cannot repeat the claim of the optimizer", e);
+                    }
+                });
+    }
+
+    /** Gives up the reserve. */
+    void leave() {
+        if (reserve != null) {
+            reserve.leave();
+        }
+    }
+
+    /** Returns the sequence's name in the database's syntax. */
+    String name() {
+        return name;
+    }
+
+    private @Nullable SQLException attempt(Connection connection) {
         try {
-            check(connection, timeoutSeconds);
+            check(connection, 0);
             return null;
         } catch (SQLException e) {
             return e;

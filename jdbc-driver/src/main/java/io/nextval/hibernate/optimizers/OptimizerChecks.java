@@ -31,9 +31,13 @@ public final class OptimizerChecks implements SessionFactoryObserver {
     private static final int TIMEOUT_SECONDS = 10;
     private static final Logger LOGGER = Logger.getLogger("io.nextval.hibernate");
 
+    private transient List<GeneratorGuard> guards = List.of();
+
     @Override
     public void sessionFactoryCreated(SessionFactory created) {
+        GlobalStart.end();
         try {
+            guards = guards((SessionFactoryImplementor) created);
             guard((SessionFactoryImplementor) created);
         } catch (LinkageError e) { // the wrapping driver also serves versions before 6.6
             LOGGER.warning(
@@ -42,21 +46,30 @@ public final class OptimizerChecks implements SessionFactoryObserver {
         }
     }
 
-    private static void guard(SessionFactoryImplementor factory) {
-        Map<String, Object> settings =
-                factory.getServiceRegistry()
-                        .requireService(ConfigurationService.class)
-                        .getSettings();
-        List<IdOptimizer> stopped = OptimizerClaim.stopped(settings);
-        List<GeneratorGuard> guards =
-                SequenceGenerators.of(factory).stream()
-                        .map(
-                                each ->
-                                        new GeneratorGuard(
-                                                each,
-                                                factory.getSqlStringGenerationContext(),
-                                                stopped))
-                        .toList();
+    @Override
+    public void sessionFactoryClosed(SessionFactory closed) {
+        GlobalStart.end(); // after a start that has failed
+        guards.forEach(GeneratorGuard::leave);
+    }
+
+    static Map<String, Object> settings(SessionFactoryImplementor factory) {
+        return factory.getServiceRegistry()
+                .requireService(ConfigurationService.class)
+                .getSettings();
+    }
+
+    private static List<GeneratorGuard> guards(SessionFactoryImplementor factory) {
+        List<IdOptimizer> stopped = OptimizerClaim.stopped(settings(factory));
+        return SequenceGenerators.of(factory).stream()
+                .map(
+                        each ->
+                                new GeneratorGuard(
+                                        each, factory.getSqlStringGenerationContext(), stopped))
+                .toList();
+    }
+
+    private void guard(SessionFactoryImplementor factory) {
+        Map<String, Object> settings = settings(factory);
         if (guards.isEmpty()) {
             return;
         }
@@ -103,6 +116,11 @@ public final class OptimizerChecks implements SessionFactoryObserver {
 
     private static void check(
             Connection connection, List<GeneratorGuard> guards, boolean installed) {
+        boolean available =
+                GlobalStart.report(connection, guards.stream().map(GeneratorGuard::name).toList());
+        if (installed && !available) {
+            return;
+        }
         for (GeneratorGuard guard : guards) {
             try {
                 if (installed) {

@@ -81,6 +81,7 @@ public final class BatchDraws {
         }
     }
 
+    private final Client client;
     private final Session session;
     private final Deadline deadline;
     private final List<Part> parts = new ArrayList<>();
@@ -90,6 +91,7 @@ public final class BatchDraws {
     public BatchDraws(
             Client client, Session session, List<StatementBatch.Entry> draws, Deadline deadline)
             throws SQLException, ClientException {
+        this.client = client;
         this.session = session;
         this.deadline = deadline;
         Set<SequenceRef> found = new HashSet<>();
@@ -197,10 +199,7 @@ public final class BatchDraws {
         try {
             for (Wanted of : wanted.values()) {
                 if (of.count > 0) {
-                    of.granted =
-                            of.count == 1
-                                    ? of.sequence.nextOne(deadline)
-                                    : of.sequence.next(of.count, deadline);
+                    of.granted = session.draw(client, of.sequence, of.count, deadline);
                 }
             }
             return null;

@@ -98,7 +98,8 @@ final class BatchRun {
         if (program.isNumberOfKey()) {
             return numbersOfKeys(from, entry);
         }
-        if (!StatementBatch.onlyDraws(program)) {
+        if (!StatementBatch.onlyDraws(program)
+                || connection.session().usesReserve(connection.client(), program)) {
             counts[from] = single(program, entry.parameters());
             return from + 1;
         }

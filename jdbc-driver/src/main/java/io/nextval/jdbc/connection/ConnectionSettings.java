@@ -1,5 +1,7 @@
 package io.nextval.jdbc.connection;
 
+import io.nextval.client.reserve.ReserveSettings;
+
 import java.util.List;
 
 /**
@@ -9,6 +11,7 @@ import java.util.List;
  * @param path the schemas of names without one, in the order in which they are searched
  * @param networkTimeoutMillis how long an answer may take; 0 for no limit
  * @param retryTimeoutNanos how long a statement is tried
+ * @param setsFailFast whether the user has set {@code failFastAfter}, even to 0
  */
 public record ConnectionSettings(
         String url,
@@ -16,4 +19,6 @@ public record ConnectionSettings(
         String user,
         String applicationName,
         int networkTimeoutMillis,
-        long retryTimeoutNanos) {}
+        long retryTimeoutNanos,
+        boolean setsFailFast,
+        ReserveSettings reserve) {}

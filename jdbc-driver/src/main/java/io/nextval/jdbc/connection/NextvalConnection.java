@@ -74,7 +74,12 @@ public final class NextvalConnection extends UnsupportedConnection {
         this.owner = owner;
         this.metaData = metaData;
         this.networkTimeoutMillis = settings.networkTimeoutMillis();
-        this.session = new Session(settings.path(), settings.user(), settings.applicationName());
+        this.session =
+                new Session(
+                        settings.path(),
+                        settings.user(),
+                        settings.applicationName(),
+                        settings.reserve());
     }
 
     /** The client, while the connection is open. */

@@ -2,9 +2,11 @@ package io.nextval.jdbc.connection;
 
 import io.nextval.client.ClientException;
 import io.nextval.client.Deadline;
+import io.nextval.client.calls.Client;
 import io.nextval.client.calls.DatabaseUse;
 import io.nextval.client.calls.PreparedProgram;
-import io.nextval.client.sequences.IncrementProbe;
+import io.nextval.client.reserve.GeneratorDraw;
+import io.nextval.client.sequences.SequenceHandle;
 import io.nextval.jdbc.results.NextvalResultSet;
 import io.nextval.jdbc.rows.Evaluation;
 import io.nextval.jdbc.rows.GrantedRows;
@@ -53,10 +55,18 @@ final class ProgramRunner {
             case ROWS -> runRows(program, parameters);
             case SESSION -> runActions(program, parameters);
             case COMMAND -> {
-                if (program.isDrawnByServer()) {
-                    runQuery(program, parameters);
-                } else {
-                    runCommand(program, parameters);
+                Client client = connection.client();
+                try {
+                    if (program.isDrawnByServer()) {
+                        runQuery(program, parameters);
+                    } else {
+                        runCommand(program, parameters);
+                    }
+                } finally {
+                    if (program.mayChangeSequences() && GeneratorDraw.current() == null) {
+                        client.changed(program.program().slot());
+                        program.sequences().forEach(each -> client.changed(each.slot()));
+                    }
                 }
             }
             case QUERY -> runQuery(program, parameters);
@@ -64,13 +74,18 @@ final class ProgramRunner {
     }
 
     private void runOneValue(PreparedProgram program) throws SQLException, ClientException {
-        connection.client();
+        Client client = connection.client();
         Session session = connection.session();
         checkMayWrite(session, program);
         announce(session, program);
-        Granted drawn = program.sequences().get(0).nextOne(deadline);
+        SequenceHandle sequence = program.sequences().get(0);
+        GeneratorDraw generator = GeneratorDraw.current();
+        Granted drawn =
+                generator == null
+                        ? session.draw(client, sequence, 1, deadline)
+                        : generator.take(
+                                client, sequence, connection.settings().reserve(), deadline);
         long value = drawn.first();
-        IncrementProbe.report(drawn.increment());
         session.numbers().drew(program, drawn.sequenceId(), value);
         statement.warn(drawn.notices());
         statement.result = new NextvalResultSet(statement, program.columns(), new OneValue(value));
@@ -79,7 +94,10 @@ final class ProgramRunner {
     private void runRows(PreparedProgram program, @Nullable Object[] parameters)
             throws SQLException, ClientException {
         Session session = connection.session();
-        boolean granted = program.shape() == PreparedProgram.Shape.GRANTS;
+        boolean granted =
+                program.shape() == PreparedProgram.Shape.GRANTS
+                        && (program.aggregates()
+                                || !session.usesReserve(connection.client(), program));
         // Copy the parameters, so that later setters do not affect rows that are not yet read.
         @Nullable Object[] values = granted ? parameters : parameters.clone();
         Evaluation rows = new Evaluation(connection.client(), session, program, values);
@@ -173,9 +191,7 @@ final class ProgramRunner {
         return !session.readOnly() && !session.searches() && session.database() == null;
     }
 
-    /**
-     * Executes CREATE SEQUENCE statements, see {@link io.nextval.client.calls.Client#createEach}.
-     */
+    /** Executes CREATE SEQUENCE statements, see {@link Client#createEach}. */
     int createEach(List<@Nullable Object> statements) throws SQLException, ClientException {
         String schema = connection.session().schema();
         int count = connection.client().createEach(schema, statements, deadline);
@@ -199,10 +215,15 @@ final class ProgramRunner {
     }
 
     /** Tells the cluster which database the numbers are for, before the draw. */
-    void announce(Session session, PreparedProgram program) throws ClientException {
+    void announce(Session session, PreparedProgram program) throws SQLException, ClientException {
         DatabaseUse database = session.database();
         if (database != null && program.firstWrite() != null) {
-            database.announce(program.program().sequences(), deadline);
+            GeneratorDraw generator = GeneratorDraw.current();
+            boolean reserved =
+                    generator == null
+                            ? session.usesReserve(connection.client(), program)
+                            : generator.usesReserve();
+            database.announce(program.program().sequences(), reserved, deadline);
         }
     }
 

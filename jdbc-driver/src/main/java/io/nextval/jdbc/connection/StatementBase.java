@@ -3,6 +3,7 @@ package io.nextval.jdbc.connection;
 import io.nextval.client.CallMetrics;
 import io.nextval.client.ClientException;
 import io.nextval.client.Deadline;
+import io.nextval.client.IdWait;
 import io.nextval.client.calls.Client;
 import io.nextval.client.calls.PreparedProgram;
 import io.nextval.jdbc.batch.StatementBatch;
@@ -35,7 +36,7 @@ abstract class StatementBase extends StatementSettings {
     private final NextvalConnection connection;
     private final ProgramCompiler compiler;
     private final ProgramRunner programs;
-    final Deadline deadline = new Deadline();
+    final Deadline deadline = Deadline.ofCaller();
     @Nullable Warnings warnings;
     @Nullable NextvalResultSet result;
     long updateCount = -1;
@@ -302,6 +303,9 @@ abstract class StatementBase extends StatementSettings {
     }
 
     final long timeoutNanos() {
+        if (connection.settings().setsFailFast()) {
+            IdWait.exempt();
+        }
         long own = ownTimeoutNanos();
         return own == 0 ? connection.timeoutNanos() : Math.min(own, connection.timeoutNanos());
     }
@@ -340,7 +344,10 @@ abstract class StatementBase extends StatementSettings {
 
     final SQLException errorOf(ClientException e) {
         if (e.retry() != Retry.NEVER) {
-            if (deadline.isCancelled()) {
+            ClientException refusal = IdWait.refusal(e);
+            if (refusal != null) {
+                return Errors.of(refusal);
+            } else if (deadline.isCancelled()) {
                 return connection.isClosed() ? Errors.aborted(e) : Errors.cancelled(e);
             }
             long own = ownTimeoutNanos();

@@ -95,12 +95,16 @@ public final class Evaluation {
         return taken;
     }
 
+    boolean usesReserve() {
+        return session.usesReserve(client, program);
+    }
+
     /** The next {@code count} values of a sequence, all or none. */
     Granted draw(int sequence, long count, Deadline deadline) throws ClientException {
         SequenceHandle from = handle(sequence);
         Granted granted;
         try {
-            granted = count == 1 ? from.nextOne(deadline) : from.next(count, deadline);
+            granted = session.draw(client, from, count, deadline);
         } catch (ClientException e) {
             throw progress.explain(e);
         }
@@ -427,6 +431,8 @@ public final class Evaluation {
                             : database.setValue(sequence, ref(index), number, isCalled, deadline);
         } catch (ClientException e) {
             throw progress.explain(e);
+        } finally {
+            client.changed(sequence.slot());
         }
         notices.addAll(outcome.warnings());
         progress.set(ref(index));

@@ -1,8 +1,17 @@
 package io.nextval.jdbc.rows;
 
+import io.nextval.client.ClientException;
+import io.nextval.client.Deadline;
+import io.nextval.client.calls.Client;
 import io.nextval.client.calls.DatabaseUse;
+import io.nextval.client.calls.PreparedProgram;
+import io.nextval.client.reserve.IdReserve;
+import io.nextval.client.reserve.IdReserves;
+import io.nextval.client.reserve.ReserveSettings;
+import io.nextval.client.sequences.SequenceHandle;
 import io.nextval.jdbc.values.Errors;
 import io.nextval.jdbc.values.Names;
+import io.nextval.wire.Granted;
 import io.nextval.wire.program.SessionVariable;
 
 import org.jspecify.annotations.Nullable;
@@ -30,6 +39,7 @@ public final class Session {
 
     private final List<String> firstPath;
     private final String user;
+    private final ReserveSettings reserve;
     private final SessionNumbers numbers = new SessionNumbers();
     private final Map<SessionVariable, String> set = new EnumMap<>(SessionVariable.class);
     private final Map<SessionVariable, String> defaults = new EnumMap<>(SessionVariable.class);
@@ -44,13 +54,45 @@ public final class Session {
     private volatile ZoneId zone = ZoneOffset.UTC;
 
     /** With at least one schema. */
-    public Session(List<String> path, String user, String applicationName) {
+    public Session(
+            List<String> path, String user, String applicationName, ReserveSettings reserve) {
+        this.reserve = reserve;
         this.firstPath = path;
         this.path = path;
         this.schema = path.get(0);
         this.user = user.isEmpty() ? DATABASE : user;
         defaults.put(SessionVariable.SEARCH_PATH, shown(path));
         defaults.put(SessionVariable.APPLICATION_NAME, applicationName);
+    }
+
+    /** Returns the reserve of a sequence that the URL names; null for any other sequence. */
+    private @Nullable IdReserve reserveOf(Client client, SequenceHandle sequence) {
+        return reserve.names(sequence) ? IdReserves.named(client, sequence, reserve) : null;
+    }
+
+    /** Returns whether the program takes values from a reserve, which has no runs of any length. */
+    public boolean usesReserve(Client client, PreparedProgram program) {
+        for (SequenceHandle sequence : program.sequences()) {
+            IdReserve named = reserveOf(client, sequence);
+            if (named != null && named.isActive()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Draws {@code count} values, all or none. A single one may come from a reserve. */
+    public Granted draw(Client client, SequenceHandle sequence, long count, Deadline deadline)
+            throws ClientException {
+        IdReserve named = reserveOf(client, sequence);
+        if (count == 1) {
+            return named == null ? sequence.nextOne(deadline) : named.take(1, deadline);
+        }
+        Granted values = sequence.next(count, deadline);
+        if (named != null) {
+            named.drewDirectly(values);
+        }
+        return values;
     }
 
     public SessionNumbers numbers() {

@@ -72,7 +72,9 @@ public final class SteppedRows implements Rows {
         }
         long left = rows - next.size();
         if (left > 0) {
-            draw(left, grants, deadline);
+            if (!evaluation.usesReserve()) {
+                draw(left, grants, deadline);
+            }
             List<List<@Nullable Object>> others =
                     evaluation.rows(end + next.size(), left, grants, deadline);
             others.addAll(0, next);

@@ -1,6 +1,9 @@
 package io.nextval.routing.database;
 
-import io.nextval.client.connection.Threads;
+import static java.util.Objects.requireNonNull;
+
+import io.nextval.client.Threads;
+import io.nextval.routing.database.LocalDraws.Column;
 import io.nextval.routing.text.Hints;
 import io.nextval.routing.text.Router;
 import io.nextval.routing.text.Vendor;
@@ -28,6 +31,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.stream.Collectors;
 
 /**
  * Reports the two ways in which numbers bypass {@code nextval.sequences}: a column that the
@@ -69,6 +73,7 @@ public final class ListCheck {
     private final String label;
     private final Progress progress;
     private final List<String> warnings = new CopyOnWriteArrayList<>();
+    private volatile CountDownLatch columnsChecked = new CountDownLatch(0);
 
     public ListCheck(
             ClusterDriver driver,
@@ -100,7 +105,8 @@ public final class ListCheck {
         CountDownLatch done = checkEntriesLater(false);
         try {
             if (!progress.connected.getAndSet(true)
-                    && !done.await(WAIT_SECONDS, TimeUnit.SECONDS)) {
+                    && !(done.await(WAIT_SECONDS, TimeUnit.SECONDS)
+                            && columnsChecked.await(WAIT_SECONDS, TimeUnit.SECONDS))) {
                 LOG.fine("the check of nextval.sequences continues in the background");
             }
         } catch (InterruptedException e) {
@@ -148,10 +154,35 @@ public final class ListCheck {
         }
     }
 
-    private void reportColumns(List<String> columns) {
+    /**
+     * The entry {@code *} also matches the sequence of each identity column that is meant to stay
+     * local. Such a column is reported only if the cluster has a sequence of that name.
+     */
+    private void reportColumns(List<Column> columns) {
+        Map<Boolean, List<Column>> named =
+                columns.stream()
+                        .collect(
+                                Collectors.partitioningBy(
+                                        each -> router.listed().singlesOut(each.sequence())));
+        reportFilled(requireNonNull(named.get(true)));
+        List<Column> others = requireNonNull(named.get(false));
+        if (!others.isEmpty()) {
+            columnsChecked =
+                    inBackground(
+                            () -> {
+                                Set<GlobalName> global = Set.copyOf(sequences());
+                                reportFilled(
+                                        others.stream()
+                                                .filter(each -> global.contains(each.sequence()))
+                                                .toList());
+                            });
+        }
+    }
+
+    private void reportFilled(List<Column> columns) {
         report(
                 "DUPLICATE NUMBERS ARE POSSIBLE: the database fills these columns from its own sequences, although nextval.sequences lists them: ",
-                columns,
+                columns.stream().map(Column::toString).toList(),
                 ". Make every INSERT set the column from the global sequence (in Hibernate, use GenerationType.SEQUENCE instead of IDENTITY), and only then remove the default or identity. If the numbers need not be global, take the sequence out of nextval.sequences");
     }
 
@@ -167,12 +198,20 @@ public final class ListCheck {
         if (progress.entriesChecked || router.listed().unmatched(List.of()).isEmpty()) {
             return new CountDownLatch(0);
         }
+        return inBackground(() -> checkEntries(evenIfEmpty));
+    }
+
+    private interface ClusterCheck {
+        void run() throws SQLException;
+    }
+
+    private static CountDownLatch inBackground(ClusterCheck check) {
         CountDownLatch done = new CountDownLatch(1);
         Threads.execute(
                 "nextval-list-check",
                 () -> {
                     try {
-                        checkEntries(evenIfEmpty);
+                        check.run();
                     } catch (SQLException e) {
                         LOG.log(Level.FINE, "cannot list the sequences of the cluster", e);
                     } finally {

@@ -63,14 +63,26 @@ public final class LocalDraws {
                     + " WHERE owner = sys_context('USERENV', 'CURRENT_SCHEMA')"
                     + " AND default_length > 0";
 
+    /**
+     * A column and the listed sequence that fills it.
+     *
+     * @param name as {@code schema.table.column}
+     */
+    public record Column(String name, GlobalName sequence) {
+        @Override
+        public String toString() {
+            return name + " (" + sequence.name() + ')';
+        }
+    }
+
     private LocalDraws() {}
 
     /**
-     * Returns the columns, each as {@code schema.table.column (sequence)}.
+     * Returns the columns.
      *
      * @param timeoutSeconds the limit for the query, or 0 for none
      */
-    public static List<String> find(Connection database, Router router, int timeoutSeconds)
+    public static List<Column> find(Connection database, Router router, int timeoutSeconds)
             throws SQLException {
         return switch (router.vendor()) {
             case POSTGRESQL -> byDependency(database, router, timeoutSeconds);
@@ -86,7 +98,7 @@ public final class LocalDraws {
         };
     }
 
-    private static List<String> byDependency(Connection database, Router router, int timeoutSeconds)
+    private static List<Column> byDependency(Connection database, Router router, int timeoutSeconds)
             throws SQLException {
         List<String> patterns = router.listed().likePatterns();
         if (patterns.size() > PATTERNS_MAX) {
@@ -94,7 +106,7 @@ public final class LocalDraws {
         }
         String like = "lower(s.relname) LIKE ? ESCAPE '!'";
         String any = String.join(" OR ", Collections.nCopies(patterns.size(), like));
-        List<String> found = new ArrayList<>();
+        List<Column> found = new ArrayList<>();
         try (PreparedStatement query = database.prepareStatement(POSTGRESQL + any)) {
             query.setQueryTimeout(timeoutSeconds);
             query.setMaxRows(ROWS_MAX);
@@ -103,9 +115,10 @@ public final class LocalDraws {
             }
             try (ResultSet rows = query.executeQuery()) {
                 while (rows.next()) {
-                    String sequence = rows.getString(5);
-                    if (router.listed().find(rows.getString(4), sequence) != null) {
-                        found.add(column(rows) + " (" + sequence + ')');
+                    GlobalName sequence =
+                            router.listed().find(rows.getString(4), rows.getString(5));
+                    if (sequence != null) {
+                        found.add(new Column(column(rows), sequence));
                     }
                 }
             }
@@ -113,12 +126,12 @@ public final class LocalDraws {
         return found;
     }
 
-    private static List<String> byDefault(
+    private static List<Column> byDefault(
             Connection database, Router router, String sql, int timeoutSeconds)
             throws SQLException {
         Vendor vendor = router.vendor();
         PostgresTables tables = new PostgresTables(database, router.listed());
-        List<String> found = new ArrayList<>();
+        List<Column> found = new ArrayList<>();
         try (PreparedStatement query = database.prepareStatement(sql)) {
             query.setQueryTimeout(timeoutSeconds);
             query.setMaxRows(ROWS_MAX);
@@ -127,7 +140,7 @@ public final class LocalDraws {
                     Router inSchema = router.in(vendor.fold(rows.getString(1), true));
                     String column = column(rows);
                     for (GlobalName each : inSchema.drawnBy(rows.getString(4), tables)) {
-                        found.add(column + " (" + each.name() + ')');
+                        found.add(new Column(column, each));
                     }
                 }
             }

@@ -2,6 +2,7 @@ package io.nextval.routing.handler;
 
 import io.nextval.routing.text.Route;
 import io.nextval.routing.url.RoutingErrors;
+import io.nextval.routing.url.StartListener;
 
 import org.jspecify.annotations.Nullable;
 
@@ -159,6 +160,14 @@ final class ChosenHandler extends StatementHandler {
 
     private ResultSet merged(Route.Merged merged) throws Throwable {
         ResultSet own = merged.localSql() == null ? null : prepared.executeQuery();
+        String outage = own != null && isReadByHibernate() ? connection.outage() : null;
+        if (outage != null) {
+            StartListener listener = StartListener.OF_THREAD.get();
+            if (listener != null) {
+                listener.clusterIsUnavailable(connection, outage);
+            }
+            return MergedRows.of(own, null, connection.view(Set.of()));
+        }
         try {
             PreparedStatement statement =
                     ClusterHandler.of(
@@ -179,6 +188,22 @@ final class ChosenHandler extends StatementHandler {
             }
             throw e;
         }
+    }
+
+    /**
+     * Returns whether Hibernate is listing the sequences at its start. It can do without the global
+     * ones, because the driver checks those before their first id. Any other program would take
+     * their absence for a fact, and gets the cluster's error.
+     */
+    private static boolean isReadByHibernate() {
+        return StackWalker.getInstance()
+                .walk(
+                        frames ->
+                                frames.map(StackWalker.StackFrame::getClassName)
+                                        .anyMatch(
+                                                name ->
+                                                        name.startsWith(
+                                                                "org.hibernate.tool.schema.extract.")));
     }
 
     /** Returns whether the SQLSTATE means that the cluster does not support the query. */

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import java.lang.reflect.Method;
 import java.sql.BatchUpdateException;
 import java.sql.CallableStatement;
+import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.Arrays;
@@ -17,11 +18,14 @@ final class ClusterHandler extends Handler {
     private final ConnectionHandler connection;
     private final PreparedStatement real;
     private final boolean draws;
+    private final String sql;
 
-    private ClusterHandler(ConnectionHandler connection, PreparedStatement real, boolean draws) {
+    private ClusterHandler(
+            ConnectionHandler connection, PreparedStatement real, Route.ToCluster route) {
         this.connection = connection;
         this.real = real;
-        this.draws = draws;
+        this.draws = route.draws();
+        this.sql = route.sql();
     }
 
     static PreparedStatement of(
@@ -30,8 +34,11 @@ final class ClusterHandler extends Handler {
             Route.ToCluster route)
             throws SQLException {
         try {
-            PreparedStatement prepared = connection.cluster().open().prepareStatement(route.sql());
-            return proxy(type, new ClusterHandler(connection, prepared, route.draws()));
+            ClusterSession session = connection.cluster();
+            Connection cluster =
+                    route.draws() ? session.drawing(route.sql(), session::open) : session.open();
+            PreparedStatement prepared = cluster.prepareStatement(route.sql());
+            return proxy(type, new ClusterHandler(connection, prepared, route));
         } catch (SQLException e) {
             throw RoutingErrors.ofCluster(e);
         }
@@ -56,7 +63,14 @@ final class ClusterHandler extends Handler {
                             + " is not supported for a global sequence; use getResultSet");
         }
         try {
-            Object result = call(real, method, args);
+            // A setter may have to compile the text.
+            Object result =
+                    draws
+                                    && (name.startsWith("execute")
+                                            || name.startsWith("set")
+                                            || name.equals("addBatch"))
+                            ? connection.cluster().drawing(sql, () -> call(real, method, args))
+                            : call(real, method, args);
             if (draws && name.startsWith("execute")) {
                 connection.cluster().drewLast(true);
             }

@@ -1,5 +1,6 @@
 package io.nextval.routing.handler;
 
+import io.nextval.client.IdWait;
 import io.nextval.routing.url.ClusterDriver;
 import io.nextval.routing.url.GlobalName;
 import io.nextval.routing.url.RoutingErrors;
@@ -12,6 +13,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -24,6 +26,8 @@ public final class ClusterSession {
     private final ClusterDriver driver;
     private final RoutingUrl url;
     private final String database;
+    private final SharedCluster shared;
+    private final AtomicBoolean left = new AtomicBoolean();
     private final ReentrantLock opening = new ReentrantLock();
     private volatile @Nullable Connection connection;
     private volatile boolean closed;
@@ -38,6 +42,17 @@ public final class ClusterSession {
         this.driver = driver;
         this.url = url;
         this.database = database;
+        this.shared = SharedCluster.join(driver, url, database);
+    }
+
+    /** Runs calls that draw with this text, while the thread holds its database connection. */
+    <T extends @Nullable Object, E extends Throwable> T drawing(
+            String text, IdWait.Calls<T, E> calls) throws E {
+        return IdWait.run(shared.subject(text), calls);
+    }
+
+    @Nullable String outage() {
+        return shared.outage();
     }
 
     Connection open() throws SQLException {
@@ -67,6 +82,7 @@ public final class ClusterSession {
             Connection opened =
                     driver.connect(
                             url.clusterUrl(), url.clusterProperties(), database, url.owner());
+            shared.keepTheClient();
             if (readOnly) {
                 opened.setReadOnly(true);
             }
@@ -82,6 +98,10 @@ public final class ClusterSession {
     /** Draws {@code count} numbers, in one round trip per 100,000. */
     long[] next(GlobalName sequence, int count, Interruptible by) throws SQLException {
         String one = "SELECT nextval(" + sequence.literal() + ')';
+        return drawing(one, () -> next(one, count, by));
+    }
+
+    private long[] next(String one, int count, Interruptible by) throws SQLException {
         long[] numbers = new long[count];
         int done = 0;
         while (done < count) {
@@ -161,8 +181,15 @@ public final class ClusterSession {
         }
     }
 
-    void close() throws SQLException {
+    private void end() throws SQLException {
         closed = true;
+        if (!left.getAndSet(true)) {
+            shared.leave();
+        }
+    }
+
+    void close() throws SQLException {
+        end();
         Connection known = connection;
         if (known != null) {
             known.close();
@@ -170,7 +197,7 @@ public final class ClusterSession {
     }
 
     void abort(Executor executor) throws SQLException {
-        closed = true;
+        end();
         Connection known = connection;
         if (known != null) {
             known.abort(executor);

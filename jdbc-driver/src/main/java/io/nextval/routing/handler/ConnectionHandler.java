@@ -78,6 +78,11 @@ public final class ConnectionHandler extends Handler implements GlobalSequences 
     }
 
     @Override
+    public @Nullable String outage() {
+        return cluster.outage();
+    }
+
+    @Override
     public Connection clusterConnection() throws SQLException {
         return cluster.open();
     }

@@ -14,6 +14,7 @@ import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -34,6 +35,7 @@ final class MergedRows extends Handler {
 
     private final @Nullable ResultSet local;
     private final ResultSet global;
+    private final boolean hasGlobal;
     private final Router router;
     private final View view;
     private final Map<String, Integer> globalColumns;
@@ -41,15 +43,18 @@ final class MergedRows extends Handler {
     private boolean missing;
     private int row;
 
-    private MergedRows(@Nullable ResultSet local, ResultSet global, View view) throws SQLException {
+    private MergedRows(@Nullable ResultSet local, @Nullable ResultSet global, View view)
+            throws SQLException {
         this.local = local;
-        this.global = global;
+        this.hasGlobal = global != null;
+        this.global = global != null ? global : Objects.requireNonNull(local);
         this.view = view;
         this.router = view.router;
-        this.globalColumns = labels(global);
+        this.globalColumns = labels(this.global);
     }
 
-    static ResultSet of(@Nullable ResultSet local, ResultSet global, View view)
+    /** Without rows of the cluster, the result has the database's rows of local sequences. */
+    static ResultSet of(@Nullable ResultSet local, @Nullable ResultSet global, View view)
             throws SQLException {
         return proxy(ResultSet.class, new MergedRows(local, global, view));
     }
@@ -115,7 +120,7 @@ final class MergedRows extends Handler {
             }
         }
         inGlobal = true;
-        while (global.next()) {
+        while (hasGlobal && global.next()) {
             if (isListed()) {
                 row++;
                 return true;

@@ -10,6 +10,12 @@ public interface GlobalSequences {
     /** Resolves a name in the database's syntax; returns null for a local sequence. */
     @Nullable GlobalName find(String name) throws SQLException;
 
+    /**
+     * Returns why a step of the start cannot query the cluster; null if it can. Takes seconds at
+     * most.
+     */
+    @Nullable String outage();
+
     /** Returns this connection's session with the cluster. The caller must not close it. */
     Connection clusterConnection() throws SQLException;
 }

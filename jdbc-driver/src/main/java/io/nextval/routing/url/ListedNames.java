@@ -15,7 +15,11 @@ import java.util.Locale;
  * same schema in the cluster.
  */
 public final class ListedNames {
-    private record Pattern(@Nullable String schema, String name) {}
+    private record Pattern(@Nullable String schema, String name) {
+        boolean isAll() {
+            return schema == null && name.equals("*");
+        }
+    }
 
     private final List<Pattern> patterns;
     private final String clusterSchema;
@@ -146,7 +150,7 @@ public final class ListedNames {
     /** Returns the entries that match none of the cluster's sequences, except for {@code *}. */
     public List<String> unmatched(List<GlobalName> sequences) {
         return patterns.stream()
-                .filter(pattern -> pattern.schema != null || !pattern.name.equals("*"))
+                .filter(pattern -> !pattern.isAll())
                 .filter(pattern -> sequences.stream().noneMatch(each -> selects(pattern, each)))
                 .map(pattern -> (pattern.schema == null ? "" : pattern.schema + '.') + pattern.name)
                 .toList();
@@ -157,6 +161,12 @@ public final class ListedNames {
                 && (pattern.schema == null
                         ? clusterSchema.equals(sequence.schema())
                         : matches(pattern.schema, sequence.schema()));
+    }
+
+    /** Returns whether an entry other than {@code *} selects the sequence. */
+    public boolean singlesOut(GlobalName sequence) {
+        return patterns.stream()
+                .anyMatch(pattern -> !pattern.isAll() && selects(pattern, sequence));
     }
 
     /** Returns whether a statement can refer to this sequence of the cluster. */

@@ -21,6 +21,7 @@ import java.util.Objects;
  * is unchanged, because both connections close together.
  */
 public final class RoutingErrors {
+    private static final String ORIGIN = "Nextval cluster: ";
     private static final String CLOSED = "08003";
     private static final String UNKNOWN_OUTCOME = "08007";
 
@@ -82,7 +83,10 @@ public final class RoutingErrors {
                         + " statement)");
     }
 
-    /** Translates a cluster error so that a pool keeps the database connection. */
+    /**
+     * Translates a cluster error so that it names its origin, and a pool keeps the database
+     * connection.
+     */
     public static SQLException ofCluster(SQLException e) {
         if (e instanceof BatchUpdateException batch) {
             return ofBatch(batch);
@@ -90,19 +94,48 @@ public final class RoutingErrors {
         String state = e.getSQLState();
         String own = e instanceof SQLTimeoutException ? state : state(state);
         if (own == null) {
-            return e;
+            return named(e);
         }
-        String text = "Nextval cluster: " + e.getMessage();
+        String text = named(e.getMessage());
         return UNKNOWN_OUTCOME.equals(state)
                 ? new SQLNonTransientException(text, own, e)
                 : new SQLTransientException(text, own, e);
+    }
+
+    private static String named(@Nullable String message) {
+        String text = String.valueOf(message);
+        return text.startsWith(ORIGIN) ? text : ORIGIN + text;
+    }
+
+    /** Keeps the class, which frameworks translate, and the cause, which has the error's fields. */
+    private static SQLException named(SQLException e) {
+        if (CLOSED.equals(e.getSQLState()) || String.valueOf(e.getMessage()).startsWith(ORIGIN)) {
+            return e;
+        }
+        try {
+            SQLException copy =
+                    e.getClass()
+                            .getConstructor(String.class, String.class, int.class, Throwable.class)
+                            .newInstance(
+                                    named(e.getMessage()),
+                                    e.getSQLState(),
+                                    e.getErrorCode(),
+                                    e.getCause());
+            copy.setStackTrace(e.getStackTrace());
+            if (e.getNextException() != null) {
+                copy.setNextException(e.getNextException());
+            }
+            return copy;
+        } catch (ReflectiveOperationException other) {
+            return e; // not a class that the cluster's errors have
+        }
     }
 
     /** Keeps the update counts. Pools also inspect the chained exceptions, so those change too. */
     private static SQLException ofBatch(BatchUpdateException e) {
         SQLException batch =
                 new BatchUpdateException(
-                        e.getMessage(),
+                        named(e.getMessage()),
                         Objects.requireNonNullElse(state(e.getSQLState()), e.getSQLState()),
                         e.getErrorCode(),
                         e.getLargeUpdateCounts(),

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.zaxxer.hikari.HikariDataSource;
 
+import io.nextval.testkit.FreePorts;
+
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
@@ -21,6 +23,7 @@ final class FlywayIT {
 
     @RegisterExtension static final Postgres EAST = new Postgres("flyway_east");
     @RegisterExtension static final Postgres WEST = new Postgres("flyway_west");
+    @RegisterExtension static final Postgres NORTH = new Postgres("flyway_north");
 
     @Test
     void migratesTwoShardsWithOneSequenceByAUrlAndByADataSource() throws SQLException {
@@ -34,6 +37,13 @@ final class FlywayIT {
         assertThat(Sql.numbers(WEST.url(), "SELECT id FROM customer_orders ORDER BY id"))
                 .containsExactly(115L, 120L, 125L);
         assertThat(Sql.numbers(EAST.url(), "SELECT 1 FROM pg_sequences")).isEmpty();
+    }
+
+    @Test
+    void anApplicationWhoseMigrationsAreAppliedStartsWithoutTheCluster() throws SQLException {
+        assertThat(migrate(NORTH.wrappedUrl("mem:FlywayIT2", "orders"))).isEqualTo(2);
+
+        assertThat(migrate(NORTH.wrappedUrl("127.0.0.1:" + FreePorts.next(), "orders"))).isZero();
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.nextval.client.calls.Clients;
 import io.nextval.client.calls.DrawListener;
 import io.nextval.client.calls.PendingDraw;
 import io.nextval.client.calls.PreparedProgram;
+import io.nextval.client.reserve.ReserveSettings;
 import io.nextval.client.settings.ChannelBindingMode;
 import io.nextval.client.settings.ClientSettings;
 import io.nextval.client.settings.Endpoint;
@@ -153,7 +154,9 @@ public final class Gateway implements AutoCloseable {
                             name,
                             application,
                             0,
-                            TimeUnit.MILLISECONDS.toNanos(statementMillis)),
+                            TimeUnit.MILLISECONDS.toNanos(statementMillis),
+                            false,
+                            ReserveSettings.NONE),
                     lease.client(),
                     lease::close,
                     NextvalDatabaseMetaData::new);

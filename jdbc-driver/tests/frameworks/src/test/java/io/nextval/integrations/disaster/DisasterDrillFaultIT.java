@@ -130,6 +130,30 @@ final class DisasterDrillFaultIT {
         assertThat(shops.invoices).hasSize(sent + LATER);
     }
 
+    /** Against the manual's advice, one application keeps running, and uses up its reserve. */
+    @Test
+    void theMarginCoversTheReserveOfAnApplicationThatWasNotStopped() throws Exception {
+        TestCluster lost = goLive(1);
+        try (Shops.Application running = shops.start(url)) {
+            running.store(BURST_IDS);
+            String position = "SELECT last_value FROM orders_seq";
+            until(
+                    "a reserve",
+                    () -> {
+                        running.store(10);
+                        return Long.parseLong(Sql.rows(url, position).get(0))
+                                > shops.orderIds.last() + 1_000;
+                    });
+            disaster(lost);
+            running.store(LATER);
+
+            use(clusters.start(1).url());
+            operator.run(Operator.commands(RESTORE, "If the database has lost rows").get(0));
+            shops.storeIds(url, BURST_IDS);
+            running.store(1_000 - LATER);
+        }
+    }
+
     /** Ends with the last backup. */
     private TestCluster goLive(int nodes) throws Exception {
         TestCluster cluster = clusters.start(nodes, Clusters.DEFAULT_GROUPS);

@@ -97,35 +97,69 @@ final class Shops implements AutoCloseable {
     /** Starts the applications of both databases, which each store this many rows, and stop. */
     void storeIds(String cluster, int rows) {
         for (String name : DATABASES) {
-            String wrapped =
-                    url(name).replace("jdbc:", "jdbc:nextval:")
-                            + "&nextval.sequences=*&nextval.cluster="
-                            + cluster.replaceAll("jdbc:nextval://|/public", "");
-            store(wrapped, "pooled", Order::new, rows, orderIds);
-            store(wrapped, "pooled-lo", Customer::new, rows, customerIds);
+            try (Application orders =
+                            new Application(
+                                    wrapped(name, cluster), "pooled", Order::new, orderIds);
+                    Application customers =
+                            new Application(
+                                    wrapped(name, cluster),
+                                    "pooled-lo",
+                                    Customer::new,
+                                    customerIds)) {
+                orders.store(rows);
+                customers.store(rows);
+            }
         }
     }
 
-    private static void store(
-            String url, String optimizer, Supplier<Object> row, int rows, Set<Long> seen) {
-        Configuration settings =
-                new Configuration()
-                        .addAnnotatedClass(row.get().getClass())
-                        .setProperty(AvailableSettings.JAKARTA_JDBC_URL, url)
-                        .setProperty(AvailableSettings.STATEMENT_BATCH_SIZE, "100")
-                        .setProperty(AvailableSettings.PREFERRED_POOLED_OPTIMIZER, optimizer);
-        try (SessionFactory application = settings.buildSessionFactory()) {
-            application.inTransaction(
+    /** Starts an application that stores orders, and has a client of its own. */
+    Application start(String cluster) {
+        return new Application(
+                wrapped("outlet", cluster) + "&nextval.connectTimeout=2001",
+                "pooled",
+                Order::new,
+                orderIds);
+    }
+
+    private String wrapped(String database, String cluster) {
+        return url(database).replace("jdbc:", "jdbc:nextval:")
+                + "&nextval.sequences=*&nextval.cluster="
+                + cluster.replaceAll("jdbc:nextval://|/public", "");
+    }
+
+    /** An application with one entity, and the default reserve of ids. */
+    static final class Application implements AutoCloseable {
+        private final SessionFactory factory;
+        private final Supplier<Object> row;
+        private final Set<Long> seen;
+
+        private Application(String url, String optimizer, Supplier<Object> row, Set<Long> seen) {
+            this.row = row;
+            this.seen = seen;
+            this.factory =
+                    new Configuration()
+                            .addAnnotatedClass(row.get().getClass())
+                            .setProperty(AvailableSettings.JAKARTA_JDBC_URL, url)
+                            .setProperty(AvailableSettings.STATEMENT_BATCH_SIZE, "100")
+                            .setProperty(AvailableSettings.PREFERRED_POOLED_OPTIMIZER, optimizer)
+                            .buildSessionFactory();
+        }
+
+        void store(int rows) {
+            factory.inTransaction(
                     session -> {
                         for (int i = 0; i < rows; i++) {
                             Object entity = row.get();
                             session.persist(entity);
                             Long id = (Long) session.getIdentifier(entity);
-                            assertThat(seen.add(id))
-                                    .as("%s issues %s once", optimizer, id)
-                                    .isTrue();
+                            assertThat(seen.add(id)).as("%s comes once", id).isTrue();
                         }
                     });
+        }
+
+        @Override
+        public void close() {
+            factory.close();
         }
     }
 

@@ -2,6 +2,8 @@ package io.nextval.hibernate.tests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.zaxxer.hikari.HikariDataSource;
+
 import io.nextval.hibernate.NextvalSequence;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Distribution;
@@ -29,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * Compares transactions of 1,000 documents with {@code key} and {@code settle} against a counter
@@ -60,17 +63,10 @@ final class FlushBench {
         @Nullable String code;
     }
 
-    @Entity(name = "Cached")
-    static class Cached {
+    @Entity(name = "Annotated")
+    static class Annotated {
         @Id
-        @NextvalSequence(value = "cached", allocationSize = 50)
-        @Nullable Long id;
-    }
-
-    @Entity(name = "Strict")
-    static class Strict {
-        @Id
-        @NextvalSequence(value = "strict", allocationSize = 50)
+        @NextvalSequence("annotated")
         @Nullable Long id;
     }
 
@@ -85,25 +81,31 @@ final class FlushBench {
     @Test
     void idsAgainstTheDatabasesSequence() throws SQLException {
         String url = clusters.start(3, Distribution.find().shippedOptions()).url();
-        SessionFactory factory =
-                shop.open(
-                        Map.of(Orm.URL, url, "hibernate.jdbc.batch_size", 50),
-                        Cached.class,
-                        Strict.class,
-                        Own.class);
-        Sql.execute(url, "ALTER SEQUENCE cached CACHE 1000");
-        List<Double> cached = new ArrayList<>();
-        List<Double> strict = new ArrayList<>();
-        for (int turn = 0; turn < WARM_UP_TURNS + TURNS; turn++) {
-            long ours = time(factory, session -> new Cached());
-            double theirs = (double) time(factory, session -> new Own());
-            cached.add(theirs / ours);
-            strict.add(theirs / time(factory, session -> new Strict()));
+        SessionFactory factory = shop.open(Map.of(Orm.URL, url), Annotated.class, Own.class);
+        try (HikariDataSource pool = new HikariDataSource()) {
+            pool.setJdbcUrl(
+                    Shop.DATABASE.replace("jdbc:", "jdbc:nextval:")
+                            + "&nextval.sequences=local_seq&nextval.cluster="
+                            + url.replace("jdbc:nextval://", ""));
+            SessionFactory wrapping =
+                    shop.open(Map.of(Orm.ENTITIES, pool, Orm.DDL, "update"), LocalRow.class);
+            List<Double> annotated = new ArrayList<>();
+            List<Double> wrapped = new ArrayList<>();
+            for (int turn = 0; turn < WARM_UP_TURNS + TURNS; turn++) {
+                double theirs = tenTimes(factory, session -> new Own());
+                annotated.add(theirs / tenTimes(factory, session -> new Annotated()));
+                wrapped.add(theirs / tenTimes(wrapping, session -> new LocalRow()));
+            }
+            print("@NextvalSequence against PostgreSQL's sequence", annotated);
+            print("the wrapping URL against PostgreSQL's sequence", wrapped);
+            assertThat(Shop.rows("SELECT count(*) FROM LocalRow"))
+                    .containsExactly("" + wrapped.size() * 10 * DOCUMENTS);
         }
-        print("ids with CACHE against PostgreSQL's sequence", cached);
-        print("strict ids against PostgreSQL's sequence", strict);
-        assertThat(Shop.rows("SELECT count(*) FROM Cached"))
-                .containsExactly("" + cached.size() * DOCUMENTS);
+    }
+
+    /** A turn of one transaction would leave the refills to the next turn. */
+    private static double tenTimes(SessionFactory factory, Function<Session, Object> row) {
+        return IntStream.range(0, 10).mapToLong(i -> time(factory, row)).sum();
     }
 
     @Test

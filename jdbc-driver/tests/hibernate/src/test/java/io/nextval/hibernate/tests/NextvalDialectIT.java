@@ -46,14 +46,15 @@ final class NextvalDialectIT {
                                     .getDialect())
                     .isInstanceOf(NextvalDialect.class);
             assertThat(ids(factory, 60)).isSorted().doesNotHaveDuplicates().startsWith(1L, 2L);
-            assertThat(numbers.one("SELECT nextval('local_seq')")).isEqualTo(151);
+            long next = numbers.one("SELECT nextval('local_seq')");
+            assertThat(next).as("after a reserve of at most one value").isIn(151L, 201L);
             long direct =
                     factory.fromSession(
                             session ->
                                     session.createNativeQuery(
                                                     "select nextval('local_seq')", Long.class)
                                             .getSingleResult());
-            assertThat(direct).isEqualTo(201);
+            assertThat(direct).isIn(next + 50, next + 100).isLessThanOrEqualTo(251);
         }
     }
 

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Timeout;
 import java.lang.reflect.Field;
 import java.math.BigInteger;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,9 +35,6 @@ final class NextvalSequenceIT {
 
     /** The default {@code allocationSize}. */
     private static final int BLOCK_SIZE = 50;
-
-    /** After this time a block is replaced, even if it is not used up. */
-    private static final int BLOCK_SECONDS = 8;
 
     private Numbers numbers;
     private DataSource database;
@@ -121,7 +117,6 @@ final class NextvalSequenceIT {
 
     @Test
     void insertsWhatIsSelectedByHql() throws SQLException {
-        long begin = System.nanoTime();
         long before = numbers.one("SELECT nextval('invoices')");
         Inserts.persisted(factory, ROWS);
         assertThat(
@@ -134,11 +129,9 @@ final class NextvalSequenceIT {
                 .doesNotHaveDuplicates()
                 .allMatch(id -> id > before);
         long after = numbers.one("SELECT nextval('invoices')");
-        long replaced = Duration.ofNanos(System.nanoTime() - begin).toSeconds() / BLOCK_SECONDS;
-        long needed = (2 * ROWS + BLOCK_SIZE - 1) / BLOCK_SIZE;
         assertThat(after)
-                .as("after all used ids, and at most one block beyond those needed or replaced")
-                .isBetween(before + 2 * ROWS, before + (needed + replaced + 1) * BLOCK_SIZE);
+                .as("after all used ids, and after a reserve of at most as many and one allocation")
+                .isBetween(before + 2 * ROWS, before + 4 * ROWS + BLOCK_SIZE);
     }
 
     @Test

@@ -29,16 +29,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/**
- * Counts the round trips of ten thousand inserts, with a proxy in front of each server. The
- * documentation must show the same numbers.
- */
+/** Counts the round trips of ten thousand inserts, with a proxy in front of each server. */
 @Timeout(300)
 @TestInstance(Lifecycle.PER_CLASS)
 @Tag("nightly")
 final class RoundTripsIT {
     private static final int ROWS = 10_000;
-    private static final String HEAD = "| generator |";
 
     private final RoundTripCounter entities;
     private final RoundTripCounter cluster;
@@ -93,25 +89,24 @@ final class RoundTripsIT {
     }
 
     @Test
-    void costsAsManyRoundTripsAsDocumented() {
-        String local = "`@SequenceGenerator`, allocationSize ";
-        String ours = "`@NextvalSequence`, allocationSize ";
-        List<String> measured =
-                List.of(
-                        HEAD + " round trips to PostgreSQL | round trips to the cluster |",
-                        "|---|---|---|",
-                        row(local + "50", LocalRow::new),
-                        row(local + "1", LocalSingleRow::new),
-                        row(ours + "1000", ThousandsRow::new),
-                        row(ours + "50", () -> new Invoice("x")),
-                        row(ours + "1", SingleRow::new));
-        if (Documented.WRITE) {
-            Documented.write(HEAD, measured);
+    void aReserveNeedsFewRoundTripsAndStrictIdsNeedOneEach() {
+        assertThat(trips(LocalRow::new)).isEqualTo(new Trips(402, 0));
+        assertThat(trips(LocalSingleRow::new)).isEqualTo(new Trips(10_201, 0));
+
+        for (Trips reserved : List.of(trips(ThousandsRow::new), trips(() -> new Invoice("x")))) {
+            assertThat(reserved.database()).isEqualTo(201);
+            assertThat(reserved.cluster()).isBetween(1L, 60L);
         }
-        assertThat(Documented.table(HEAD)).as("docs/develop/hibernate.md").isEqualTo(measured);
+
+        Trips strict = trips(SingleRow::new);
+        assertThat(strict.database()).isEqualTo(201);
+        // During a slow run of single draws, the driver also sends a periodic request or two.
+        assertThat(strict.cluster()).isBetween((long) ROWS, ROWS + 8L);
     }
 
-    private String row(String generator, Supplier<Object> entity) {
+    private record Trips(long database, long cluster) {}
+
+    private Trips trips(Supplier<Object> entity) {
         factory.inTransaction(
                 session -> {
                     // The pool may validate the connection first; BEGIN is sent with the first
@@ -123,9 +118,6 @@ final class RoundTripsIT {
                         session.persist(entity.get());
                     }
                 });
-        long trips = cluster.take();
-        // During a slow run of single draws, the driver also sends a periodic request or two.
-        trips = trips > ROWS + 2 && trips <= ROWS + 6 ? ROWS + 3 : trips;
-        return "| %s | %,d | %,d |".formatted(generator, entities.take(), trips);
+        return new Trips(entities.take(), cluster.take());
     }
 }

@@ -10,7 +10,7 @@ import jakarta.persistence.Id;
 import org.hibernate.annotations.TenantId;
 import org.jspecify.annotations.Nullable;
 
-/** One sequence for all tenants, with blocks for each. */
+/** One sequence for all tenants. */
 @SuppressWarnings("UnusedVariable") // Hibernate reads the fields
 @Entity(name = "SharedTenantRow")
 class SharedTenantRow {

@@ -66,11 +66,11 @@ final class TenantIT {
     }
 
     @Test
-    void givesEachTenantABlockOfASharedSequence() {
+    void tenantsOfASharedSequenceShareItsReserve() {
         assertThat(persistShared("a")).isEqualTo(1);
-        assertThat(persistShared("b")).isEqualTo(11);
-        assertThat(persistShared("a")).isEqualTo(2);
-        assertThat(persistShared("b")).isEqualTo(12);
+        assertThat(persistShared("b")).isEqualTo(2);
+        assertThat(persistShared("a")).isEqualTo(3);
+        assertThat(persistShared("b")).isEqualTo(4);
     }
 
     @Test

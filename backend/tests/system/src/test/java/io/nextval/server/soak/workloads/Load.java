@@ -32,6 +32,7 @@ public interface Load {
                                 new StrictLoad(),
                                 new MultiRowLoad(),
                                 new CacheLoad(),
+                                new ReserveLoad(),
                                 new PipelineLoad(),
                                 new BatchLoad(),
                                 KeysLoad.overJdbc(),

@@ -50,7 +50,7 @@ public final class Session implements AutoCloseable {
         return clients(count, bed.url(), bed::driver, history, seeds, step);
     }
 
-    /** The same at a URL without properties. A client's driver is null for that of this version. */
+    /** The same at another URL. A client's driver is null for that of this version. */
     static List<Workload.Client> clients(
             int count,
             String url,
@@ -62,7 +62,10 @@ public final class Session implements AutoCloseable {
         for (int i = 0; i < count; i++) {
             Session session =
                     new Session(
-                            url + "?connectTimeout=" + (CONNECT_MILLIS + i),
+                            url
+                                    + (url.contains("?") ? "&" : "?")
+                                    + "connectTimeout="
+                                    + (CONNECT_MILLIS + i),
                             history,
                             seeds.nextLong());
             session.driver = drivers.apply(i);

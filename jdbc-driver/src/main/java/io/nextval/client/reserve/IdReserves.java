@@ -1,0 +1,89 @@
+package io.nextval.client.reserve;
+
+import static java.util.Objects.requireNonNull;
+
+import io.nextval.client.CallMetrics;
+import io.nextval.client.calls.Client;
+import io.nextval.client.sequences.SequenceHandle;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The reserves of the JVM: one for each client, sequence and optimizer. A reserve ends with its
+ * client, or with the last generator that uses it. Thread-safe.
+ */
+public final class IdReserves {
+    /** In place of an optimizer, for the sequences that a URL names. */
+    private static final String NAMED = "";
+
+    private static final Map<Key, Entry> ALL = new ConcurrentHashMap<>();
+
+    /**
+     * The optimizer is a part, because a value that is safe for one may repeat ids with another.
+     */
+    record Key(SequenceHandle sequence, String optimizer, long timeNanos, long distanceMax) {
+        Key(SequenceHandle sequence, String optimizer, ReserveSettings settings) {
+            this(sequence, optimizer, settings.timeNanos(), settings.distanceMax());
+        }
+    }
+
+    private record Entry(IdReserve reserve, int users) {}
+
+    /** A pass over all reserves is due when there are this many. */
+    private static volatile int sweepAt;
+
+    static {
+        if (CallMetrics.OF_JVM != null) {
+            CallMetrics.OF_JVM.gauge(
+                    "nextval.driver.reserve.seconds",
+                    "How long the shortest reserve of ids would last without the cluster",
+                    IdReserves::shortestSeconds);
+        }
+    }
+
+    private IdReserves() {}
+
+    /** Returns the reserve of a sequence that the URL names. */
+    public static IdReserve named(
+            Client client, SequenceHandle sequence, ReserveSettings settings) {
+        Key key = new Key(sequence, NAMED, settings);
+        Entry known = ALL.get(key);
+        return known != null ? known.reserve() : join(key, client, settings);
+    }
+
+    static IdReserve join(Key key, Client client, ReserveSettings settings) {
+        if (ALL.size() >= sweepAt) {
+            ALL.values().removeIf(entry -> entry.reserve().isClosed());
+            sweepAt = 2 * ALL.size();
+        }
+        Entry fresh =
+                new Entry(
+                        new IdReserve(
+                                client, key.sequence(), settings, !key.optimizer().equals(NAMED)),
+                        1);
+        return requireNonNull(
+                        ALL.merge(
+                                key,
+                                fresh,
+                                (old, one) -> new Entry(old.reserve(), old.users() + 1)))
+                .reserve();
+    }
+
+    static void leave(Key key) {
+        ALL.computeIfPresent(
+                key,
+                (same, old) -> old.users() == 1 ? null : new Entry(old.reserve(), old.users() - 1));
+    }
+
+    /** Returns how long the shortest reserve that is in use would last; NaN if there is none. */
+    public static double shortestSeconds() {
+        return ALL.values().stream()
+                .map(Entry::reserve)
+                .filter(reserve -> !reserve.isClosed())
+                .mapToDouble(IdReserve::seconds)
+                .filter(Double::isFinite)
+                .min()
+                .orElse(Double.NaN);
+    }
+}

@@ -1,0 +1,21 @@
+package io.nextval.client.reserve;
+
+import io.nextval.client.sequences.SequenceHandle;
+
+import java.util.function.Predicate;
+
+/**
+ * What a URL says about reserves.
+ *
+ * @param timeNanos how far back the use of ids counts; 0 for no reserve
+ * @param distanceMax how much of its sequence's range a reserve may cover
+ * @param named the sequences whose every {@code nextval} uses a reserve
+ */
+public record ReserveSettings(long timeNanos, long distanceMax, Predicate<SequenceHandle> named) {
+    public static final ReserveSettings NONE = new ReserveSettings(0, 0, sequence -> false);
+
+    /** Returns whether the URL asks for a reserve of this sequence. */
+    public boolean names(SequenceHandle sequence) {
+        return timeNanos > 0 && named.test(sequence);
+    }
+}

@@ -1,0 +1,75 @@
+package io.nextval.client.reserve;
+
+import io.nextval.client.ClientException;
+import io.nextval.client.Deadline;
+import io.nextval.client.calls.Client;
+import io.nextval.client.sequences.SequenceHandle;
+import io.nextval.wire.Granted;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * A generator's share in the JVM's reserves. It joins a reserve with its first {@link
+ * GeneratorDraw}, and has several if its tenants reach different sequences. Thread-safe.
+ */
+public final class ReserveUser {
+    private final String optimizer;
+    private final int allocation;
+    private final Map<IdReserves.Key, IdReserve> joined = new ConcurrentHashMap<>();
+    private volatile @Nullable IdReserve last;
+
+    /**
+     * @param optimizer how the generator turns values into ids
+     * @param allocation how many values to draw at least
+     */
+    public ReserveUser(String optimizer, int allocation) {
+        this.optimizer = optimizer;
+        this.allocation = allocation;
+    }
+
+    /** Returns a value of the reserve that the last draw has used; null if it has none left. */
+    public @Nullable Granted poll() {
+        IdReserve reserve = last;
+        return reserve == null ? null : reserve.poll(allocation);
+    }
+
+    Granted take(
+            Client client, SequenceHandle sequence, ReserveSettings settings, Deadline deadline)
+            throws ClientException {
+        IdReserves.Key key = new IdReserves.Key(sequence, optimizer, settings);
+        IdReserve reserve = joined.get(key);
+        if (reserve == null) {
+            joined.values().removeIf(IdReserve::isClosed);
+            reserve = IdReserves.join(key, client, settings);
+            boolean kept = false;
+            try {
+                reserve.verify(allocation, deadline);
+                kept = joined.putIfAbsent(key, reserve) == null;
+            } finally {
+                if (!kept) {
+                    IdReserves.leave(key);
+                }
+            }
+        }
+        last = reserve;
+        return reserve.take(allocation, deadline);
+    }
+
+    /** Drops the values that were drawn so far. */
+    public void discard(String reason) {
+        joined.values().forEach(reserve -> reserve.discard(reason));
+    }
+
+    /** Leaves all reserves. A later draw joins again. */
+    public void leave() {
+        last = null;
+        for (IdReserves.Key key : joined.keySet()) {
+            if (joined.remove(key) != null) {
+                IdReserves.leave(key);
+            }
+        }
+    }
+}

@@ -1,0 +1,199 @@
+package io.nextval.hibernate.tests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
+
+import io.nextval.hibernate.tests.GlobalIds.Instance;
+import io.nextval.hibernate.tests.GlobalIds.Way;
+import io.nextval.testkit.ClientRelay.Mode;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Stream;
+
+/** An application whose reserve runs out during an outage, or that starts during one. */
+@Timeout(120)
+final class OutageIT {
+    private static final Duration PATIENCE = Duration.ofSeconds(15);
+
+    @RegisterExtension static final GlobalIds ids = new GlobalIds();
+
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+
+    @AfterEach
+    void stopThreads() {
+        threads.shutdown();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void threeInsertsWaitReadsGoOnAndInsertsResume(Way way) throws SQLException {
+        ids.create(way, "");
+        Instance instance = ids.start(way);
+        List<Long> all = ReserveIT.fill(ids, instance, 2_000);
+
+        ids.relay().mode(Mode.CUT);
+        await().atMost(PATIENCE)
+                .until(
+                        () ->
+                                all.addAll(instance.insert(5))
+                                        && logged("WARNING .* is unavailable; .* last about .*"));
+        CompletableFuture<List<Long>> job = insert(instance, 5_000);
+        await().atMost(PATIENCE).until(() -> logged("WARNING .* keep waiting.*"));
+        List<CompletableFuture<List<Long>>> requests = inserts(instance, 30);
+        await().atMost(PATIENCE)
+                .until(() -> requests.stream().filter(each -> !each.isDone()).count() == 2);
+
+        assertThat(ids.log).anyMatch(line -> line.matches("WARNING .* run low.*"));
+        assertThat(job).isNotDone();
+        assertThat(instance.pool().getHikariPoolMXBean().getActiveConnections()).isEqualTo(3);
+        instance.read();
+        assertThat(Messages.of(catchThrowable(() -> instance.insert(1))))
+                .contains("Nextval", "fails at once");
+
+        ids.relay().mode(Mode.PASS);
+        all.addAll(job.join());
+        requests.forEach(each -> all.addAll(each.exceptionally(e -> List.of()).join()));
+        assertThat(requests).filteredOn(each -> !each.isCompletedExceptionally()).hasSize(2);
+        inserts(instance, 30).forEach(each -> all.addAll(each.join()));
+        assertThat(all).doesNotHaveDuplicates();
+        assertThat(ids.log).anyMatch(line -> line.matches("INFO .* is back after .*"));
+    }
+
+    /**
+     * No background draw has warned of this outage, so the pool is full until a failover is over.
+     */
+    @ParameterizedTest
+    @EnumSource
+    @Tag("nightly")
+    void waitersAreReleasedOnceTheOutageHasOutlastedAFailover(Way way) throws SQLException {
+        Instance instance = withoutIdsLeft(way, "reserveTime=0");
+
+        List<CompletableFuture<List<Long>>> requests = inserts(instance, 10);
+        await().atMost(PATIENCE)
+                .until(() -> requests.stream().filter(each -> !each.isDone()).count() <= 4);
+
+        instance.read();
+        ids.relay().mode(Mode.PASS);
+        await().atMost(PATIENCE).until(() -> requests.stream().allMatch(CompletableFuture::isDone));
+        assertThat(requests)
+                .filteredOn(each -> !each.isCompletedExceptionally())
+                .hasSizeBetween(3, 4);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @Tag("nightly")
+    void allWaitIfTheUserHasTurnedFailingFastOff(Way way) throws SQLException {
+        Instance instance = withoutIdsLeft(way, "reserveTime=0", "failFastAfter=0");
+
+        List<CompletableFuture<List<Long>>> requests = inserts(instance, 10);
+        await().during(Duration.ofSeconds(7))
+                .atMost(PATIENCE)
+                .until(() -> requests.stream().noneMatch(CompletableFuture::isDone));
+
+        ids.relay().mode(Mode.PASS);
+        requests.forEach(CompletableFuture::join);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @Tag("every-version")
+    void timeoutsDoNotAddUp(Way way) throws SQLException {
+        Instance instance = withoutIdsLeft(way, "reserveTime=0", "retryTimeout=2000");
+
+        long start = System.nanoTime();
+        for (CompletableFuture<List<Long>> request : inserts(instance, 10)) {
+            assertThat(Messages.of(catchThrowable(request::join))).contains("Nextval");
+        }
+
+        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(8));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ANNOTATION, validate",
+        "ANNOTATION, update",
+        "WRAPPING_URL, none",
+        "WRAPPING_URL, validate",
+        "WRAPPING_URL, update"
+    })
+    @Tag("every-version")
+    void startsAndReadsWhileTheClusterIsDown(Way way, String action) throws SQLException {
+        ids.create(way, "START WITH 101");
+        ids.relay().mode(Mode.CUT);
+
+        Instance instance = ids.start(way, Orm.DDL + "=" + action);
+        instance.read();
+
+        ids.relay().mode(Mode.PASS);
+        assertThat(instance.insert(1)).containsExactly(way == Way.ANNOTATION ? 101L : 52L);
+    }
+
+    @Test
+    void aPostponedValidationFailsTheFirstIdUntilTheSequenceExists() throws SQLException {
+        ids.relay().mode(Mode.CUT);
+        Instance instance = ids.start(Way.ANNOTATION, Orm.DDL + "=validate");
+        ids.relay().mode(Mode.PASS);
+
+        assertThatThrownBy(() -> instance.insert(1))
+                .hasStackTraceContaining("missing sequence [local_seq]");
+        ids.create(Way.ANNOTATION, "");
+        assertThat(instance.insert(1)).containsExactly(1L);
+    }
+
+    @Test
+    void aPostponedCreationStartsAfterTheRows() throws SQLException {
+        ids.sql("INSERT INTO Annotated VALUES (41)");
+        ids.relay().mode(Mode.CUT);
+        Instance instance = ids.start(Way.ANNOTATION, Orm.DDL + "=update");
+        ids.relay().mode(Mode.PASS);
+
+        assertThat(instance.insert(1)).containsExactly(42L);
+    }
+
+    @Test
+    void anIncrementThatTheStartCouldNotCheckFailsTheFirstId() throws SQLException {
+        ids.cluster().execute("CREATE SEQUENCE local_seq INCREMENT BY 10");
+        ids.relay().mode(Mode.CUT);
+        Instance instance = ids.start(Way.WRAPPING_URL, Orm.DDL + "=validate");
+        ids.relay().mode(Mode.PASS);
+
+        assertThatThrownBy(() -> instance.insert(1)).hasStackTraceContaining("allocationSize = 10");
+    }
+
+    private Instance withoutIdsLeft(Way way, String... settings) throws SQLException {
+        ids.create(way, "START WITH 101");
+        Instance instance = ids.start(way, settings);
+        instance.insert(50);
+        ids.relay().mode(Mode.CUT);
+        return instance;
+    }
+
+    private static boolean logged(String pattern) {
+        return ids.log.stream().anyMatch(line -> line.matches(pattern));
+    }
+
+    private CompletableFuture<List<Long>> insert(Instance instance, int rows) {
+        return CompletableFuture.supplyAsync(() -> instance.insert(rows), threads);
+    }
+
+    private List<CompletableFuture<List<Long>>> inserts(Instance instance, int count) {
+        return Stream.generate(() -> insert(instance, 1)).limit(count).toList();
+    }
+}

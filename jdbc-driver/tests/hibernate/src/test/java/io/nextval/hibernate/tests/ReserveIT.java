@@ -1,0 +1,313 @@
+package io.nextval.hibernate.tests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.nextval.client.reserve.IdReserves;
+import io.nextval.hibernate.NextvalSequence;
+import io.nextval.hibernate.tests.GlobalIds.Instance;
+import io.nextval.hibernate.tests.GlobalIds.Way;
+import io.nextval.testkit.ClientRelay.Mode;
+import io.nextval.testkit.Seed;
+
+import jakarta.persistence.Entity;
+import jakarta.persistence.GeneratedValue;
+import jakarta.persistence.Id;
+
+import org.hibernate.envers.RevisionNumber;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+
+/** What the reserve of ids holds, what it wastes, and when it is discarded. */
+@Timeout(120)
+final class ReserveIT {
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    @RegisterExtension static final GlobalIds ids = new GlobalIds();
+
+    @Entity(name = "Strict")
+    static class Strict {
+        @Id
+        @NextvalSequence(value = "local_seq", allocationSize = 1)
+        @Nullable Long id;
+    }
+
+    @Entity(name = "Revision")
+    static class Revision {
+        @Id
+        @RevisionNumber
+        @NextvalSequence("local_seq")
+        @Nullable Long id;
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @Tag("every-version")
+    void servesAsManyIdsWithoutTheClusterAsItHasUsed(Way way) throws SQLException {
+        ids.create(way, "");
+        Instance instance = ids.start(way);
+        List<Long> all = fill(instance, 2_000);
+
+        ids.relay().mode(Mode.CUT);
+        all.addAll(instance.insert(1_500));
+
+        assertThat(all).isSorted().doesNotHaveDuplicates();
+    }
+
+    /** Each instance uses a random number of ids, and the next one has a new client. */
+    @ParameterizedTest
+    @CsvSource({"ANNOTATION, 5", "ANNOTATION, 2000", "WRAPPING_URL, 5", "WRAPPING_URL, 2000"})
+    void anInstanceWastesNoMoreThanItHasUsedPlusOneAllocation(Way way, int rowsMax)
+            throws SQLException {
+        ids.create(way, "CACHE 1000");
+        Random random = new Random(Seed.next("restarts"));
+        int instances = Integer.getInteger("reserve.restarts", 3);
+        long start = ids.drawn();
+        long used = 0;
+        for (int i = 0; i < instances; i++) {
+            long before = ids.drawn();
+            int rows = 1 + random.nextInt(rowsMax);
+            Instance instance = ids.start(way);
+            instance.insert(rows);
+            ids.stop(instance);
+            assertThat(ids.drawn() - before - rows).isLessThanOrEqualTo(rows + 50);
+            used += rows;
+        }
+        System.out.printf(
+                "%s: %d instances used %d ids and wasted %d%n",
+                way, instances, used, ids.drawn() - start - used);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void anApplicationThatOnlyReadsDrawsNothing(Way way) throws SQLException {
+        ids.create(way, "");
+        ids.start(way, Orm.DDL + "=validate").read();
+        assertThat(ids.drawn()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ANNOTATION, '', reserveTime=0, 1000",
+        "WRAPPING_URL, '', reserveTime=0, 1001",
+        "ANNOTATION, '', reserveMax=200, 1200",
+        "WRAPPING_URL, '', reserveMax=200, 1201",
+        "ANNOTATION, MAXVALUE 9000, reserveTime=900, 1000",
+        "ANNOTATION, WITH ACCOUNTS, reserveTime=900, 1000",
+        "WRAPPING_URL, WITH ACCOUNTS, reserveTime=900, 1001",
+        "ANNOTATION, FORMAT 'A{N}', reserveTime=900, 1000",
+        "ANNOTATION, CYCLE, reserveTime=900, 1000"
+    })
+    void drawsNoFurtherAheadThanTheSettingsAndTheSequenceAllow(
+            Way way, String options, String setting, long most) throws SQLException {
+        ids.create(way, options);
+        Instance instance = ids.start(way, setting);
+        for (int i = 0; i < 20; i++) {
+            instance.insert(50);
+        }
+        assertThat(ids.drawn()).isBetween(1_000L, most);
+    }
+
+    @Test
+    void aSequenceWithKeysGetsNoReserve() throws SQLException {
+        ids.create(Way.ANNOTATION, "");
+        ids.cluster().one("SELECT number_for('local_seq', 'a key')");
+        Instance instance = ids.start(Way.ANNOTATION);
+        for (int i = 0; i < 20; i++) {
+            instance.insert(50);
+        }
+        assertThat(ids.drawn()).isEqualTo(1_001);
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {Strict.class, Revision.class})
+    void strictIdsAndRevisionsAreDrawnOneByOne(Class<?> entity) throws SQLException {
+        ids.create(Way.ANNOTATION, "");
+        Instance instance = ids.start(Way.ANNOTATION, List.of(entity));
+        instance.factory()
+                .inSession(
+                        session -> {
+                            for (int i = 0; i < 100; i++) {
+                                session.persist(
+                                        entity == Strict.class ? new Strict() : new Revision());
+                            }
+                        });
+        assertThat(ids.drawn()).isEqualTo(100);
+    }
+
+    /**
+     * With a lock around each draw, only one thread would reach the queue that combines requests.
+     */
+    @Test
+    void strictIdsOfSeveralThreadsShareTheirRequests() throws Exception {
+        ids.create(Way.ANNOTATION, "");
+        Instance instance = ids.start(Way.ANNOTATION, List.of(Strict.class));
+        Runnable insert =
+                () -> instance.factory().inSession(session -> session.persist(new Strict()));
+        insert.run();
+        ids.relay().mode(Mode.BUSY);
+        List<Thread> threads = Stream.generate(() -> new Thread(insert)).limit(3).toList();
+        threads.forEach(Thread::start);
+
+        await().atMost(PATIENCE)
+                .until(() -> threads.stream().allMatch(ReserveIT::isInTheDrawQueue));
+
+        ids.relay().mode(Mode.PASS);
+        for (Thread thread : threads) {
+            thread.join();
+        }
+    }
+
+    private static boolean isInTheDrawQueue(Thread thread) {
+        return Stream.of(thread.getStackTrace())
+                .anyMatch(frame -> frame.getClassName().endsWith(".DrawQueue"));
+    }
+
+    /** The procedures that move a sequence forward, while two instances hold reserves. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
+                    ANNOTATION   | SELECT advance('local_seq', 1000000)
+                    WRAPPING_URL | SELECT advance('local_seq', 1000000)
+                    ANNOTATION   | ALTER SEQUENCE local_seq RESTART WITH 1000000
+                    ANNOTATION   | ALTER SEQUENCE local_seq INCREMENT BY 7
+                    WRAPPING_URL | ALTER SEQUENCE local_seq INCREMENT BY 100
+                    WRAPPING_URL | ALTER SEQUENCE local_seq MAXVALUE 20000
+                    """)
+    void noIdRepeatsWhenTheSequenceMovesForward(Way way, String statement) throws SQLException {
+        ids.create(way, "");
+        Instance one = ids.start(way);
+        Instance other = ids.start(way, "connectTimeout=2001");
+        List<Long> all = fill(one, 500);
+        all.addAll(fill(other, 500));
+
+        ids.cluster().execute(statement);
+        for (int i = 0; i < 10; i++) {
+            all.addAll(one.insert(200));
+            all.addAll(other.insert(200));
+        }
+
+        assertThat(all).doesNotHaveDuplicates();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ANNOTATION, false",
+        "ANNOTATION, true",
+        "WRAPPING_URL, false",
+        "WRAPPING_URL, true"
+    })
+    void theNextRefillDiscardsTheIdsOfASequenceThatWasMovedBackOrReplaced(Way way, boolean replaced)
+            throws SQLException {
+        ids.create(way, "START WITH 1000001");
+        Instance instance = ids.start(way);
+        fill(instance, 2_000);
+        long reserved = ids.drawn();
+
+        ids.cluster()
+                .execute(
+                        replaced
+                                ? "DROP SEQUENCE local_seq; CREATE SEQUENCE local_seq START WITH 2000001 INCREMENT BY "
+                                        + way.increment
+                                : "ALTER SEQUENCE local_seq RESTART WITH 101");
+        List<Long> later = new ArrayList<>();
+        await().atMost(PATIENCE)
+                .until(
+                        () ->
+                                later.addAll(instance.insert(20))
+                                        && Math.abs(later.get(later.size() - 1) - reserved)
+                                                > 500_000);
+
+        assertThat(later).doesNotContain(reserved);
+        assertThat(instance.insert(3_000)).noneMatch(id -> Math.abs(id - reserved) < 500_000);
+        assertThat(ids.log).anyMatch(line -> line.contains("discarded"));
+    }
+
+    /** The driver repeats the claim every ten minutes, and each instance sends it too. */
+    @Test
+    void aClaimDoesNotCountAsAChangeOfTheSequence() throws SQLException {
+        ids.create(Way.WRAPPING_URL, "");
+        fill(ids.start(Way.WRAPPING_URL), 500);
+        long epoch = ids.cluster().one("SELECT epoch FROM nextval.sequences");
+
+        ids.start(Way.WRAPPING_URL).insert(1);
+        assertThat(ids.cluster().one("SELECT epoch FROM nextval.sequences")).isEqualTo(epoch);
+        assertThat(ids.log).noneMatch(line -> line.contains("discarded"));
+
+        ids.cluster().execute("SELECT advance('local_seq', 1000000)");
+        assertThat(ids.cluster().one("SELECT epoch FROM nextval.sequences")).isNotEqualTo(epoch);
+    }
+
+    @Test
+    void theReserveOutlastsThePoolsConnections() throws SQLException {
+        ids.create(Way.WRAPPING_URL, "");
+        Instance instance = ids.start(Way.WRAPPING_URL);
+        List<Long> before = fill(instance, 1_000);
+
+        try (Connection unused = instance.pool().getConnection();
+                Connection last = instance.pool().getConnection()) {
+            instance.pool().evictConnection(unused);
+            assertThat(last.isValid(5)).isTrue();
+        }
+        // A client without a connection is closed after a second.
+        await().during(Duration.ofSeconds(2))
+                .atMost(PATIENCE)
+                .until(() -> IdReserves.shortestSeconds() > 0);
+
+        assertThat(instance.insert(200))
+                .isSorted()
+                .startsWith(before.get(before.size() - 1) + 1)
+                .endsWith(before.get(before.size() - 1) + 200);
+    }
+
+    @Entity(name = "Forgotten")
+    static class Forgotten {
+        @Id @GeneratedValue @Nullable Long id;
+    }
+
+    @Test
+    @Tag("every-version")
+    void theStartNamesTheGlobalSequencesAndWarnsOfTheOthers() throws SQLException {
+        ids.create(Way.WRAPPING_URL, "");
+        ids.start(Way.WRAPPING_URL, List.of(LocalRow.class, Forgotten.class));
+
+        assertThat(ids.log)
+                .anyMatch(line -> line.matches("INFO .* are global.*: local_seq"))
+                .anyMatch(line -> line.matches("WARNING .* does not list .*: Forgotten_SEQ\\. .*"));
+    }
+
+    /** Uses at least so many ids, and then more until the reserve is nearly as large. */
+    static List<Long> fill(GlobalIds ids, Instance instance, int count) throws SQLException {
+        long before = ids.drawn();
+        List<Long> used = instance.insert(count);
+        await().atMost(PATIENCE)
+                .until(
+                        () -> {
+                            used.addAll(instance.insert(10));
+                            return ids.drawn() - Math.max(before, used.get(0)) > 1.8 * used.size();
+                        });
+        return used;
+    }
+
+    private static List<Long> fill(Instance instance, int count) throws SQLException {
+        return fill(ids, instance, count);
+    }
+}

@@ -1,0 +1,185 @@
+package io.nextval.routing.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.nextval.testkit.ClientRelay;
+import io.nextval.testkit.Sql;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.sql.SQLSyntaxErrorException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Programs without Hibernate, whose URL asks for a reserve of the sequence {@code ids}. */
+@Timeout(60)
+final class ReserveSequencesIT {
+    private static final String NODE = "jdbc:nextval:mem:ReserveSequencesIT";
+    private static final String ONE = "SELECT nextval('ids')";
+    private static final String TEN = ONE + " FROM generate_series(1, 10)";
+
+    private Connection operator;
+    private ClientRelay relay;
+
+    @BeforeEach
+    void start() throws SQLException, IOException {
+        operator = DriverManager.getConnection(NODE);
+        Numbers.run(
+                operator,
+                "DROP SEQUENCE IF EXISTS ids, invoices",
+                "CREATE SEQUENCE ids",
+                "CREATE SEQUENCE invoices");
+        String address = Sql.rows(NODE, "SELECT client_address FROM nextval.nodes").get(0);
+        relay = new ClientRelay(Integer.parseInt(address.replaceFirst(".*:", "")));
+    }
+
+    @AfterEach
+    void stop() throws SQLException, IOException {
+        relay.close();
+        operator.close();
+    }
+
+    @Test
+    void singleValuesRowsAndBatchesAscendThroughAnOutage() throws SQLException {
+        try (Connection connection = direct();
+                PreparedStatement batch = connection.prepareStatement(ONE)) {
+            List<Long> ids = fill(connection, TEN);
+            ids.addAll(Numbers.of(connection, ONE));
+
+            relay.mode(ClientRelay.Mode.CUT);
+            ids.addAll(Numbers.of(connection, ONE));
+            ids.addAll(Numbers.of(connection, TEN));
+            batch.addBatch();
+            batch.addBatch();
+            batch.executeBatch();
+            assertThat(ids.addAll(Numbers.of(batch.getGeneratedKeys()))).isTrue();
+
+            assertThat(ids).isSorted().doesNotHaveDuplicates();
+        }
+    }
+
+    @Test
+    void insertsThroughTheWrappingDriverOutlastAnOutage() throws SQLException {
+        try (Connection connection = wrapped()) {
+            Numbers.run(connection, "CREATE TABLE orders (id bigint PRIMARY KEY)");
+            try (PreparedStatement insert =
+                    connection.prepareStatement("INSERT INTO orders VALUES (NEXT VALUE FOR ids)")) {
+                insertThree(insert);
+                fill(connection, "SELECT NEXT VALUE FOR ids");
+
+                relay.mode(ClientRelay.Mode.CUT);
+                insertThree(insert);
+            }
+            assertThat(Numbers.of(connection, "SELECT count(*) FROM orders")).containsExactly(6L);
+        }
+    }
+
+    private static void insertThree(PreparedStatement insert) throws SQLException {
+        insert.executeUpdate();
+        insert.addBatch();
+        insert.addBatch();
+        insert.executeBatch();
+    }
+
+    @Test
+    void otherSequencesStayStrict() throws SQLException {
+        try (Connection connection = direct()) {
+            for (long expected = 1; expected < 200; expected += 2) {
+                assertThat(Numbers.of(connection, "SELECT nextval('invoices')"))
+                        .containsExactly(expected);
+                assertThat(Numbers.of(operator, "SELECT nextval('invoices')"))
+                        .containsExactly(expected + 1);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SELECT setval('ids', 99999)",
+                "SELECT advance('ids', 99999)",
+                "ALTER SEQUENCE ids RESTART WITH 100000",
+                "DROP SEQUENCE ids; CREATE SEQUENCE ids START WITH 100000"
+            })
+    void aChangeByTheSameJvmTakesEffectAtOnce(String change) throws SQLException {
+        try (Connection connection = direct()) {
+            fill(connection, ONE);
+            Numbers.run(connection, change);
+            assertThat(Numbers.of(connection, ONE)).containsExactly(100_000L);
+        }
+    }
+
+    @Test
+    void aDroppedSequenceLosesItsReserve() throws SQLException {
+        try (Connection connection = direct()) {
+            long reserved = fill(connection, TEN).size();
+            Numbers.run(operator, "DROP SEQUENCE ids");
+            List<Long> later = new ArrayList<>();
+            await().atMost(Duration.ofSeconds(30))
+                    .untilAsserted(
+                            () ->
+                                    assertThatThrownBy(
+                                                    () -> later.addAll(Numbers.of(connection, ONE)))
+                                            .hasFieldOrPropertyWithValue("SQLState", "42P01"));
+            assertThat(later).hasSizeLessThan((int) reserved / 2);
+        }
+    }
+
+    @Test
+    void anErrorOfTheClusterNamesNextvalAndKeepsItsClass() throws SQLException {
+        try (Connection connection = wrapped()) {
+            assertThatThrownBy(() -> Numbers.run(connection, "CREATE SEQUENCE ids INCREMENT BY 3"))
+                    .isInstanceOf(SQLSyntaxErrorException.class)
+                    .hasMessageStartingWith("Nextval cluster: ");
+        }
+    }
+
+    @Test
+    void refusesAMalformedList() {
+        assertThatThrownBy(() -> DriverManager.getConnection(NODE + "?reserveSequences=a,%22b"))
+                .hasMessageContaining("reserveSequences")
+                .hasMessageContaining("list of sequence names");
+    }
+
+    /** Uses at least 1,000 ids, and then more until the reserve is nearly as large. */
+    private List<Long> fill(Connection connection, String draw) throws SQLException {
+        List<Long> ids = new ArrayList<>();
+        while (ids.size() < 1_000) {
+            ids.addAll(Numbers.of(connection, draw));
+        }
+        await().atMost(Duration.ofSeconds(30))
+                .until(
+                        () ->
+                                ids.addAll(Numbers.of(connection, draw))
+                                        && Numbers.of(operator, "SELECT last_value FROM ids").get(0)
+                                                > ids.get(ids.size() - 1) + 800);
+        return ids;
+    }
+
+    private Connection direct() throws SQLException {
+        return DriverManager.getConnection(
+                "jdbc:nextval://127.0.0.1:"
+                        + relay.port()
+                        + "/public?reserveSequences=id*&retryTimeout=10000");
+    }
+
+    private Connection wrapped() throws SQLException {
+        return DriverManager.getConnection(
+                "jdbc:nextval:h2:mem:;nextval.cluster=127.0.0.1:"
+                        + relay.port()
+                        + ";nextval.sequences=*;nextval.reserveSequences=ids;nextval.retryTimeout=10000");
+    }
+}
