@@ -26,6 +26,7 @@ class VerdictTest {
             commit() { git -c user.name=a -c user.email=a@example.com commit -q --allow-empty -m "$1"; }
             run() (
                 part=$1 work=$(mktemp -d "$PWD/.git/work.XXXXXX")
+                set -euo pipefail
                 source .ci/parts
                 begin_part
                 step "a step" "${@:2}"
@@ -45,7 +46,7 @@ class VerdictTest {
                         git init -q && mkdir .ci && cp "$ROOT/.gitignore" .
                         cp "$ROOT"/.ci/{parts,verdict,skip,Skips.java,allowed-skips} .ci
                         git add . && commit one
-                        for part in first system integrations faults; do run $part true; done
+                        for part in first system integrations faults; do run $part env true || exit; done
                         """);
         assertThat(outcome.code()).as(outcome.output()).isZero();
     }
