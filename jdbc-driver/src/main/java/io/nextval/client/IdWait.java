@@ -33,10 +33,15 @@ public final class IdWait {
                     + PLACES
                     + " other threads are already waiting for it, so this one fails at once to free its database connection";
 
-    /** How long a thread without a place may try a subject for which no other thread waits. */
-    private static final long TRIAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    /**
+     * How long a thread without a place may try a subject that was down when it was last needed,
+     * and may be back. Once others have tried for so long, it fails at once.
+     */
+    private static final long TRIAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** After this time without a waiter, nothing is known about a subject. */
+    /**
+     * After this time without a waiter, a silence that was shorter than a failover is forgotten.
+     */
     private static final long MEMORY_NANOS = 2 * FAILOVER_NANOS;
 
     private static final Logger LOG = Logger.getLogger("io.nextval.reserve");
@@ -62,6 +67,7 @@ public final class IdWait {
         private boolean silent;
         private boolean reported;
         private long silentSinceNanos;
+        private long neededSinceNanos;
         private long lastWaitNanos;
 
         /** The name is for the log, and must be a single line. */
@@ -191,12 +197,19 @@ public final class IdWait {
             deadline = next;
             if (BLOCKED.add(this)) {
                 blockedNanos = now;
-                boolean first = subject.waiters++ == 0;
-                if (!subject.silent || (first && now - subject.lastWaitNanos > MEMORY_NANOS)) {
+                if (subject.waiters++ == 0) {
+                    subject.neededSinceNanos = now;
+                    subject.silent &=
+                            subject.reported || now - subject.lastWaitNanos < MEMORY_NANOS;
+                }
+                if (!subject.silent) {
                     subject.silent = true;
                     subject.silentSinceNanos = now;
                 }
-                refused = subject.isDown(now) && !takePlace() && !first;
+                refused =
+                        subject.isDown(now)
+                                && !takePlace()
+                                && now - subject.neededSinceNanos > TRIAL_NANOS;
                 watch();
             }
             if (refused) {
@@ -254,7 +267,7 @@ public final class IdWait {
         }
         for (String name : down) {
             LOG.warning(
-                    "the Nextval cluster gives no ids for %s; %d threads keep waiting, and further ones fail at once"
+                    "the Nextval cluster gives no ids for %s; at most %d threads keep waiting, and further ones fail at once"
                             .formatted(name, PLACES));
         }
     }

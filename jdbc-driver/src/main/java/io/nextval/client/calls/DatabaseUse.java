@@ -76,12 +76,12 @@ public final class DatabaseUse {
             throws ClientException {
         for (SequenceRef sequence : sequences) {
             Long until = announcedUntilNanos.get(sequence);
-            if (until != null && until - System.nanoTime() >= 0) {
-                continue;
-            } else if (until == null || !reserved) {
+            boolean expired = until != null && until - System.nanoTime() < 0;
+            if (until == null || (expired && !reserved)) {
                 sendUse(sequence, deadline);
-            } else if (announcedUntilNanos.replace(
-                    sequence, until, System.nanoTime() + RETRY_NANOS)) {
+            } else if (expired
+                    && announcedUntilNanos.replace(
+                            sequence, until, System.nanoTime() + RETRY_NANOS)) {
                 Threads.execute("nextval-announce", () -> repeatUse(sequence));
             }
         }

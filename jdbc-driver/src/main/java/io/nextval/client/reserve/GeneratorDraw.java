@@ -25,7 +25,6 @@ public final class GeneratorDraw implements AutoCloseable {
 
     private GeneratorDraw(@Nullable ReserveUser user) {
         this.user = user;
-        used = true;
     }
 
     /** Until it is closed, this thread's draws of one value use the generator's reserve. */
@@ -40,6 +39,7 @@ public final class GeneratorDraw implements AutoCloseable {
 
     private static GeneratorDraw open(@Nullable ReserveUser user) {
         GeneratorDraw draw = new GeneratorDraw(user);
+        used = true;
         OPEN.set(draw);
         return draw;
     }

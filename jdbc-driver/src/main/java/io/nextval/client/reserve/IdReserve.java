@@ -205,76 +205,75 @@ public final class IdReserve {
     }
 
     private void refillIfDue(int allocation, long now) {
-        boolean due =
-                now - factsDueNanos >= 0
-                        || stock.isDue(most, now - refilledNanos)
-                        || (most > 0 && now - refilledNanos > DRAW_NANOS);
-        if (!due
-                || refill != null
-                || settings.timeNanos() == 0
-                || log.hasJustFailed(now)
-                || isClosed()
-                || !Checkpoints.tryBeginWork()) {
+        if (settings.timeNanos() == 0 || log.hasJustFailed(now)) {
             return;
         }
-        Refill next = begin(now);
-        try {
-            Threads.execute("nextval-reserve", () -> refillInBackground(next, allocation));
-        } catch (OutOfMemoryError e) {
-            refill = null; // no thread could be started; the next take tries again
-            Checkpoints.endWork();
+        if (now - factsDueNanos >= 0) {
+            factsDueNanos = now + DRAW_NANOS; // in case the read fails
+            boolean unused = inBackground(() -> readFacts(allocation));
+        }
+        long since = now - refilledNanos;
+        if (refill == null && (stock.isDue(most, since) || (most > 0 && since > DRAW_NANOS))) {
+            long count = stock.missing(most, allocation);
+            Refill next = begin(now);
+            if (!inBackground(() -> refill(next, count))) {
+                refill = null;
+            }
         }
     }
 
-    private void refillInBackground(Refill running, int allocation) {
+    /** Returns false if the work cannot start now. A later take then tries again. */
+    private boolean inBackground(Runnable work) {
+        if (isClosed() || !Checkpoints.tryBeginWork()) {
+            return false;
+        }
         try {
-            Deadline deadline = Deadline.after(IdWait.FAILOVER_NANOS);
-            readFactsIfDue(running);
-            long count;
-            lock.lock();
-            try {
-                long since = System.nanoTime() - refilledNanos;
-                boolean due = stock.isDue(most, since) || (most > 0 && since > DRAW_NANOS);
-                count = due ? stock.missing(most, allocation) : 0;
-            } finally {
-                lock.unlock();
-            }
-            if (count > 0) {
-                draw(running, count, deadline);
-            }
+            Threads.execute(
+                    "nextval-reserve",
+                    () -> {
+                        try {
+                            work.run();
+                        } finally {
+                            Checkpoints.endWork();
+                        }
+                    });
+            return true;
+        } catch (OutOfMemoryError noThread) {
+            Checkpoints.endWork();
+            return false;
+        }
+    }
+
+    private void refill(Refill running, long count) {
+        try {
+            draw(running, count, Deadline.after(IdWait.FAILOVER_NANOS));
         } catch (ClientException e) {
             failed(running, e);
         } finally {
             end(running);
-            Checkpoints.endWork();
         }
     }
 
-    /** A draw needs only the sequence's group, so it goes ahead even if the catalog fails. */
-    private void readFactsIfDue(Refill running) {
-        lock.lock();
-        try {
-            if (running.begunNanos() - factsDueNanos < 0) {
-                return;
-            }
-            factsDueNanos = running.begunNanos() + DRAW_NANOS;
-        } finally {
-            lock.unlock();
-        }
+    /**
+     * Runs beside the draws, which need only the sequence's group, and must not wait for others.
+     */
+    private void readFacts(int allocation) {
         SequenceFacts read;
         try {
             read = SequenceFacts.read(client, sequence, Deadline.after(IdWait.FAILOVER_NANOS));
         } catch (ClientException e) {
-            return;
+            return; // the draws report an outage
         }
         lock.lock();
         try {
             if (facts.plain() && (!read.plain() || read.epoch() != facts.epoch())) {
                 discardLocked("it was altered or moved");
             }
+            long now = System.nanoTime();
             facts = read;
-            factsDueNanos = running.begunNanos() + FACTS_NANOS;
+            factsDueNanos = now + FACTS_NANOS;
             most = facts.valuesMax(settings.distanceMax(), position);
+            refillIfDue(allocation, now);
         } finally {
             lock.unlock();
         }

@@ -41,7 +41,10 @@ final class OutageLog {
             firstSize = stock.size();
             write(
                     Level.WARNING,
-                    "the Nextval cluster is unavailable; " + level(stock, now) + ": " + reason);
+                    "the Nextval cluster is unavailable, and "
+                            + level(stock, now)
+                            + ". The last error: "
+                            + reason);
         }
     }
 
@@ -87,9 +90,11 @@ final class OutageLog {
     }
 
     private String level(Stock stock, long now) {
-        return "the reserve of sequence %s has %d values, which last about %d s"
-                .formatted(
-                        sequence, stock.size(), stock.size() == 0 ? 0 : (long) stock.seconds(now));
+        return "the reserve of sequence "
+                + sequence
+                + (stock.size() == 0
+                        ? " is empty"
+                        : " lasts about " + (long) Math.ceil(stock.seconds(now)) + " s");
     }
 
     private static void write(Level level, String message) {

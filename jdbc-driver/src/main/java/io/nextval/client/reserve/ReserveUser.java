@@ -8,6 +8,7 @@ import io.nextval.wire.Granted;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -66,7 +67,7 @@ public final class ReserveUser {
     /** Leaves all reserves. A later draw joins again. */
     public void leave() {
         last = null;
-        for (IdReserves.Key key : joined.keySet()) {
+        for (IdReserves.Key key : List.copyOf(joined.keySet())) {
             if (joined.remove(key) != null) {
                 IdReserves.leave(key);
             }

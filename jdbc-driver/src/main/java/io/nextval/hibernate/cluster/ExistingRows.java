@@ -17,13 +17,12 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 
 /** Reads the numbers that an attribute's tables already contain, while a factory is built. */
 public final class ExistingRows {
     private final SessionFactoryImplementor factory;
     private final boolean hasTables;
-    private final Map<MappedAttribute, List<Object>> known = new IdentityHashMap<>();
+    private final IdentityHashMap<MappedAttribute, List<Object>> known = new IdentityHashMap<>();
 
     /**
      * @param hasTables false if the factory itself connects to a cluster

@@ -74,7 +74,7 @@ public final class SequencePlaces {
         cluster.log()
                 .write(
                         Level.WARNING,
-                        "the Nextval cluster is unavailable, so sequence %s will be checked before its first id: %s"
+                        "the Nextval cluster is unavailable, so sequence %s will be checked before its first id. The error: %s"
                                 .formatted(name, outage));
         return true;
     }

@@ -186,7 +186,10 @@ final class GeneratorGuard implements DatabaseStructure {
 
     /** Describes what failed, for the message of an exception. */
     String failure(SQLException cause) {
-        return "could not use sequence " + name + " of the Nextval cluster: " + cause.getMessage();
+        return "could not use sequence "
+                + name
+                + " of the Nextval cluster: "
+                + String.valueOf(cause.getMessage()).replaceFirst("^Nextval cluster: ", "");
     }
 
     @Override

@@ -61,7 +61,7 @@ public final class GlobalStart {
         if (!names.isEmpty()) {
             LOGGER.warning(
                     oneLine(
-                            "the Nextval cluster is unavailable, so Hibernate neither validates nor creates the sequences %s; each is checked before its first id: %s"
+                            "the Nextval cluster is unavailable, so Hibernate's schema management leaves out the sequences %s. The driver checks each before its first id. The error: %s"
                                     .formatted(String.join(", ", names), outage)));
         }
     }

@@ -31,6 +31,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -41,6 +42,11 @@ import java.util.stream.Collectors;
  */
 public final class ListCheck {
     private static final Logger LOG = Logger.getLogger("io.nextval.routing");
+
+    /** Without the prefix, they go to the database's driver, which ignores them. */
+    private static final Pattern UNPREFIXED =
+            Pattern.compile("[?&;](reserve(?:Time|Max|Sequences)|failFastAfter)=");
+
     private static final int URLS_MAX = 1_000;
     private static final int REPORTED_MAX = 10_000;
     private static final int SEQUENCES_MAX = 100_000;
@@ -101,6 +107,10 @@ public final class ListCheck {
         if (now - due < 0 || !progress.dueNanos.compareAndSet(due, now + AGAIN_NANOS)) {
             return;
         }
+        report(
+                "these parameters of the URL have no effect without the prefix \"nextval.\": ",
+                UNPREFIXED.matcher(url.realUrl()).results().map(each -> each.group(1)).toList(),
+                "");
         checkColumnsAtConnect();
         CountDownLatch done = checkEntriesLater(false);
         try {
@@ -183,7 +193,7 @@ public final class ListCheck {
         report(
                 "DUPLICATE NUMBERS ARE POSSIBLE: the database fills these columns from its own sequences, although nextval.sequences lists them: ",
                 columns.stream().map(Column::toString).toList(),
-                ". Make every INSERT set the column from the global sequence (in Hibernate, use GenerationType.SEQUENCE instead of IDENTITY), and only then remove the default or identity. If the numbers need not be global, take the sequence out of nextval.sequences");
+                ". Make every INSERT set the column from the global sequence (in Hibernate, use @NextvalSequence instead of IDENTITY), and only then remove the default or identity. If the numbers need not be global, take the sequence out of nextval.sequences; if that is *, drop the sequence on the cluster, and remove its cap in each database");
     }
 
     /** Notes a draw from a local sequence, which a misspelled entry may have been meant for. */

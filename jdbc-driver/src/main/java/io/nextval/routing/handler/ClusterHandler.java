@@ -1,5 +1,6 @@
 package io.nextval.routing.handler;
 
+import io.nextval.client.IdWait;
 import io.nextval.routing.text.Route;
 import io.nextval.routing.url.RoutingErrors;
 
@@ -63,14 +64,15 @@ final class ClusterHandler extends Handler {
                             + " is not supported for a global sequence; use getResultSet");
         }
         try {
+            IdWait.Calls<@Nullable Object, Throwable> invocation = () -> call(real, method, args);
             // A setter may have to compile the text.
             Object result =
                     draws
                                     && (name.startsWith("execute")
                                             || name.startsWith("set")
                                             || name.equals("addBatch"))
-                            ? connection.cluster().drawing(sql, () -> call(real, method, args))
-                            : call(real, method, args);
+                            ? connection.cluster().drawing(sql, invocation)
+                            : invocation.run();
             if (draws && name.startsWith("execute")) {
                 connection.cluster().drewLast(true);
             }

@@ -2,6 +2,8 @@ package io.nextval.client.reserve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.util.Objects.requireNonNull;
+
 import io.nextval.wire.Granted;
 
 import org.junit.jupiter.api.Test;
@@ -97,7 +99,7 @@ final class StockTest {
         Granted value = stock.take(now);
         if (value == null) {
             refill(most, allocation);
-            value = stock.take(now);
+            value = requireNonNull(stock.take(now));
         }
         if (stock.isDue(most, now - refilled)) {
             refill(most, allocation);

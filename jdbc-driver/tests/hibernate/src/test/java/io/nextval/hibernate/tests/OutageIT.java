@@ -52,7 +52,8 @@ final class OutageIT {
                 .until(
                         () ->
                                 all.addAll(instance.insert(5))
-                                        && logged("WARNING .* is unavailable; .* last about .*"));
+                                        && logged(
+                                                "WARNING .* is unavailable, and .* lasts about .*"));
         CompletableFuture<List<Long>> job = insert(instance, 5_000);
         await().atMost(PATIENCE).until(() -> logged("WARNING .* keep waiting.*"));
         List<CompletableFuture<List<Long>>> requests = inserts(instance, 30);
@@ -94,6 +95,26 @@ final class OutageIT {
         assertThat(requests)
                 .filteredOn(each -> !each.isCompletedExceptionally())
                 .hasSizeBetween(3, 4);
+    }
+
+    @Test
+    @Tag("nightly")
+    void aLaterBurstDoesNotWaitForAFailoverAgain() throws SQLException {
+        Instance instance = withoutIdsLeft(Way.ANNOTATION, "reserveTime=0", "retryTimeout=6000");
+        assertThatThrownBy(() -> instance.insert(1)).hasStackTraceContaining("Nextval");
+        await("a pause")
+                .during(Duration.ofSeconds(11))
+                .atMost(PATIENCE)
+                .until(() -> instance.pool().getHikariPoolMXBean().getActiveConnections() == 0);
+
+        long start = System.nanoTime();
+        List<CompletableFuture<List<Long>>> requests = inserts(instance, 10);
+        await().atMost(PATIENCE)
+                .until(() -> requests.stream().filter(each -> !each.isDone()).count() <= 3);
+
+        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(5));
+        ids.relay().mode(Mode.PASS);
+        await().atMost(PATIENCE).until(() -> requests.stream().allMatch(CompletableFuture::isDone));
     }
 
     @ParameterizedTest

@@ -148,6 +148,18 @@ final class ReserveSequencesIT {
     }
 
     @Test
+    void warnsOfASettingWithoutItsPrefix() throws SQLException {
+        try (Connection connection =
+                DriverManager.getConnection(
+                        "jdbc:nextval:h2:mem:;IGNORE_UNKNOWN_SETTINGS=TRUE;reserveTime=0;nextval.sequences=*;nextval.reserveMax=5;nextval.cluster=127.0.0.1:"
+                                + relay.port())) {
+            assertThat(connection.getWarnings().getMessage())
+                    .contains("prefix")
+                    .endsWith(": reserveTime");
+        }
+    }
+
+    @Test
     void refusesAMalformedList() {
         assertThatThrownBy(() -> DriverManager.getConnection(NODE + "?reserveSequences=a,%22b"))
                 .hasMessageContaining("reserveSequences")
