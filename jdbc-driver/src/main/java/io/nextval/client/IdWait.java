@@ -81,7 +81,7 @@ public final class IdWait {
     }
 
     /** The calls that get an id. */
-    public interface Calls<T extends @Nullable Object, E extends Throwable> {
+    public interface Calls<T, E extends Throwable> {
         T run() throws E;
     }
 
@@ -98,13 +98,12 @@ public final class IdWait {
     }
 
     /** Runs the calls as one wait, or as a part of the thread's current one. */
-    public static <T extends @Nullable Object, E extends Throwable> T run(
-            Subject subject, Calls<T, E> calls) throws E {
+    public static <T, E extends Throwable> T run(Subject subject, Calls<T, E> calls) throws E {
         return run(subject, null, calls);
     }
 
     /** The same for a thread that has been waiting elsewhere since {@code startNanos}. */
-    public static <T extends @Nullable Object, E extends Throwable> T run(
+    public static <T, E extends Throwable> T run(
             Subject subject, @Nullable Long startNanos, Calls<T, E> calls) throws E {
         if (current() != null) {
             return calls.run();

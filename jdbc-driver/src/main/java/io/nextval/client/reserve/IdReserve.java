@@ -38,6 +38,9 @@ public final class IdReserve {
     /** It reads the catalog this often, to notice any other change. */
     private static final long FACTS_NANOS = TimeUnit.MINUTES.toNanos(1);
 
+    /** How long the last generator waits for a running refill when it closes. */
+    private static final long RETIRE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
     private static final String EXHAUSTED = "2200H";
 
     /** One draw, for which other threads may wait. */
@@ -61,6 +64,7 @@ public final class IdReserve {
     private long generation;
     private long restores = Restores.OF_THE_JVM.count();
     private int changes;
+    private boolean retired;
     private String failure = "another thread is drawing";
 
     /** The most values to hold; 0 if the sequence gets no reserve. Written under the lock. */
@@ -205,7 +209,7 @@ public final class IdReserve {
     }
 
     private void refillIfDue(int allocation, long now) {
-        if (settings.timeNanos() == 0 || log.hasJustFailed(now)) {
+        if (retired || settings.timeNanos() == 0 || log.hasJustFailed(now)) {
             return;
         }
         if (now - factsDueNanos >= 0) {
@@ -353,6 +357,21 @@ public final class IdReserve {
         if (changesNow != changes) {
             changes = changesNow;
             discardLocked("this JVM may have changed it");
+        }
+    }
+
+    /** Ends the background draws, which could otherwise reach a sequence that replaces this one. */
+    void retire() {
+        Refill running;
+        lock.lock();
+        try {
+            retired = true;
+            running = refill;
+        } finally {
+            lock.unlock();
+        }
+        if (running != null) {
+            boolean unused = Deadline.after(RETIRE_NANOS).await(running.done());
         }
     }
 

@@ -71,9 +71,17 @@ public final class IdReserves {
     }
 
     static void leave(Key key) {
-        ALL.computeIfPresent(
-                key,
-                (same, old) -> old.users() == 1 ? null : new Entry(old.reserve(), old.users() - 1));
+        Entry before = ALL.get(key);
+        Entry after =
+                ALL.computeIfPresent(
+                        key,
+                        (same, old) ->
+                                old.users() == 1
+                                        ? null
+                                        : new Entry(old.reserve(), old.users() - 1));
+        if (before != null && after == null) {
+            before.reserve().retire();
+        }
     }
 
     /** Returns how long the shortest reserve that is in use would last; NaN if there is none. */

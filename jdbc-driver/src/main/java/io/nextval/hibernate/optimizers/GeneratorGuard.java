@@ -81,6 +81,11 @@ final class GeneratorGuard implements DatabaseStructure {
 
     private volatile boolean warned;
 
+    /**
+     * Whether a connection has taken the sequence from a cluster. A local one is left to Hibernate.
+     */
+    private volatile boolean global;
+
     GeneratorGuard(
             SequenceStyleGenerator generator,
             SqlStringGenerationContext names,
@@ -147,12 +152,12 @@ final class GeneratorGuard implements DatabaseStructure {
             return;
         }
         if (connection.isWrapperFor(GlobalSequences.class)) {
-            GlobalSequences global = connection.unwrap(GlobalSequences.class);
-            GlobalName listed = global.find(name);
+            GlobalSequences wrapping = connection.unwrap(GlobalSequences.class);
+            GlobalName listed = wrapping.find(name);
             try {
                 if (listed != null) {
                     SequenceName sequence = new SequenceName(listed.schema(), listed.name());
-                    run(action, global.clusterConnection(), sequence);
+                    run(action, wrapping.clusterConnection(), sequence);
                 }
             } catch (SQLException e) {
                 throw RoutingErrors.ofCluster(e);
@@ -171,6 +176,7 @@ final class GeneratorGuard implements DatabaseStructure {
     }
 
     private void run(Action action, Connection cluster, SequenceName sequence) throws SQLException {
+        global = true;
         if (claim != null) {
             action.run(claim, cluster, sequence);
         } else if (!warned) {
@@ -204,9 +210,10 @@ final class GeneratorGuard implements DatabaseStructure {
                 && acceptedUntilNanos.replace(tenant, until, arrived + AGAIN_NANOS)) {
             claimInBackground(session, tenant);
         }
+        OptimizerQueue turns = global ? queue : null;
         try {
-            if (queue != null) {
-                queue.enter();
+            if (turns != null) {
+                turns.enter();
             }
         } catch (SQLException e) {
             throw session.getJdbcServices().getSqlExceptionHelper().convert(e, failure(e));
@@ -217,8 +224,8 @@ final class GeneratorGuard implements DatabaseStructure {
                     if (method.getName().equals("getNextValue")) {
                         return IdWait.run(
                                 subject, arrived, () -> draw(session, tenant, callback, method));
-                    } else if (queue != null) {
-                        queue.reachedTheLock(); // under it, an optimizer first asks for the tenant
+                    } else if (turns != null) {
+                        turns.reachedTheLock(); // under it, an optimizer first asks for the tenant
                     }
                     return invoke(callback, method, arguments);
                 };
@@ -242,7 +249,7 @@ final class GeneratorGuard implements DatabaseStructure {
         ReserveUser values = reserve;
         IdWait.Calls<Object, Throwable> next =
                 () -> nextValue(session, tenant, optimizer, values, callback, draw);
-        return queue == null ? next.run() : queue.draw(next);
+        return queue == null || !global ? next.run() : queue.draw(next);
     }
 
     /** Takes a value from which the optimizer may take its ids. */

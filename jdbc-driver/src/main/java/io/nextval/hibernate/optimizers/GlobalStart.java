@@ -32,9 +32,13 @@ public final class GlobalStart {
      * exists and has a fitting increment.
      */
     public static void begin(Metadata metadata, SessionFactoryImplementor factory) {
-        if (SchemaAction.inspects(OptimizerChecks.settings(factory))) {
-            StartListener.OF_THREAD.set(
-                    (global, reason) -> leaveOut(metadata, factory, global, reason));
+        try {
+            if (SchemaAction.inspects(OptimizerChecks.settings(factory))) {
+                StartListener.OF_THREAD.set(
+                        (global, reason) -> leaveOut(metadata, factory, global, reason));
+            }
+        } catch (LinkageError e) { // the wrapping driver also serves versions before 6.6
+            LOGGER.log(Level.FINE, "cannot read the settings of this Hibernate version", e);
         }
     }
 

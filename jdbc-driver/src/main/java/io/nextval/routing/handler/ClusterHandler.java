@@ -1,6 +1,5 @@
 package io.nextval.routing.handler;
 
-import io.nextval.client.IdWait;
 import io.nextval.routing.text.Route;
 import io.nextval.routing.url.RoutingErrors;
 
@@ -13,6 +12,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.Arrays;
+import java.util.Optional;
 
 /** A prepared statement that the cluster runs. */
 final class ClusterHandler extends Handler {
@@ -64,15 +64,19 @@ final class ClusterHandler extends Handler {
                             + " is not supported for a global sequence; use getResultSet");
         }
         try {
-            IdWait.Calls<@Nullable Object, Throwable> invocation = () -> call(real, method, args);
             // A setter may have to compile the text.
             Object result =
                     draws
                                     && (name.startsWith("execute")
                                             || name.startsWith("set")
                                             || name.equals("addBatch"))
-                            ? connection.cluster().drawing(sql, invocation)
-                            : invocation.run();
+                            ? connection
+                                    .cluster()
+                                    .drawing(
+                                            sql,
+                                            () -> Optional.ofNullable(call(real, method, args)))
+                                    .orElse(null)
+                            : call(real, method, args);
             if (draws && name.startsWith("execute")) {
                 connection.cluster().drewLast(true);
             }

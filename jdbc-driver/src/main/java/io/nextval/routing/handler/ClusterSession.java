@@ -46,8 +46,7 @@ public final class ClusterSession {
     }
 
     /** Runs calls that draw with this text, while the thread holds its database connection. */
-    <T extends @Nullable Object, E extends Throwable> T drawing(
-            String text, IdWait.Calls<T, E> calls) throws E {
+    <T, E extends Throwable> T drawing(String text, IdWait.Calls<T, E> calls) throws E {
         return IdWait.run(shared.subject(text), calls);
     }
 

@@ -1,9 +1,12 @@
 package io.nextval.integrations;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import org.hibernate.SessionFactory;
 import org.hibernate.cfg.AvailableSettings;
 import org.hibernate.cfg.Configuration;
 
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +42,16 @@ final class Hibernate {
     /** Runs an INSERT, UPDATE or DELETE of the query language in a transaction of its own. */
     static int execute(SessionFactory factory, String hql) {
         return factory.fromTransaction(session -> session.createMutationQuery(hql).executeUpdate());
+    }
+
+    /**
+     * Draws from a sequence whose first {@code taken} ids Hibernate has taken, and asserts that the
+     * reserve behind them is no larger than that.
+     */
+    static long nextBehindTheReserve(String url, String sequence, long taken) throws SQLException {
+        long next = Sql.numbers(url, "SELECT nextval('" + sequence + "')").get(0);
+        assertThat(next).isBetween(taken + 1, 2 * taken + 1);
+        return next;
     }
 
     /** Persists so many orders in one transaction and returns their ids. */

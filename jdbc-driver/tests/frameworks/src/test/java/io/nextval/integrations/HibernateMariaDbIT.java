@@ -68,7 +68,7 @@ final class HibernateMariaDbIT {
         assertThat(Sql.numbers(MARIADB.url(), "SELECT count(*) FROM customer_orders"))
                 .containsExactly((long) ROWS);
         assertThat(Sql.numbers(MARIADB.url(), LOCAL)).containsExactly(0L);
-        assertThat(Sql.numbers(NEXTVAL, "SELECT nextval('orders')")).containsExactly(201L);
+        Hibernate.nextBehindTheReserve(NEXTVAL, "orders", 200);
     }
 
     @Test

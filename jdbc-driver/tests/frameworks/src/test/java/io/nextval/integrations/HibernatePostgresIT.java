@@ -55,9 +55,8 @@ final class HibernatePostgresIT {
         assertThat(Sql.numbers(POSTGRES.url(), "SELECT 1 FROM pg_sequences")).isEmpty();
         assertThat(Sql.numbers(NEXTVAL, "SELECT \"increment\" FROM information_schema.sequences"))
                 .containsExactly(50L);
-        assertThat(Sql.numbers(NEXTVAL, "SELECT nextval('orders')"))
-                .as("drawn 4 times: once for the start, once for each 50 ids")
-                .containsExactly(201L);
+        // Hibernate takes four values: one for the start, and one for each 50 ids.
+        Hibernate.nextBehindTheReserve(NEXTVAL, "orders", 200);
     }
 
     @Test

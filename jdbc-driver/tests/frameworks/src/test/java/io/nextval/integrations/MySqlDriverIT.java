@@ -185,7 +185,7 @@ final class MySqlDriverIT {
         }
         assertThat(Sql.numbers(SERVER.url(), "SELECT count(*) FROM customer_orders"))
                 .containsExactly((long) ROWS);
-        assertThat(Sql.numbers(NEXTVAL, "SELECT nextval('orders')")).containsExactly(201L);
+        Hibernate.nextBehindTheReserve(NEXTVAL, "orders", 200);
     }
 
     @Test
@@ -196,9 +196,9 @@ final class MySqlDriverIT {
             assertThat(Hibernate.persistOrders(factory, ROWS))
                     .containsExactlyElementsOf(LongStream.rangeClosed(1, ROWS).boxed().toList());
         }
-        assertThat(Sql.numbers(NEXTVAL, "SELECT nextval('orders')")).containsExactly(201L);
+        long next = Hibernate.nextBehindTheReserve(NEXTVAL, "orders", 200);
         try (SessionFactory factory = Hibernate.boot(pool, "validate", dialect, Order.class)) {
-            assertThat(Hibernate.persistOrders(factory, 1)).containsExactly(202L);
+            assertThat(Hibernate.persistOrders(factory, 1)).containsExactly(next + 1);
         }
         Sql.execute(NEXTVAL, "ALTER SEQUENCE orders INCREMENT BY 10");
         assertThatExceptionOfType(MappingException.class)
@@ -230,7 +230,7 @@ final class MySqlDriverIT {
                     });
         }
         assertThat(ids).containsExactlyElementsOf(LongStream.rangeClosed(1, ROWS).boxed().toList());
-        assertThat(Sql.numbers(NEXTVAL, "SELECT nextval('vouchers')")).containsExactly(151L);
+        Hibernate.nextBehindTheReserve(NEXTVAL, "vouchers", 150);
         assertThat(Sql.numbers(SERVER.url(), "SELECT count(*) FROM orders"))
                 .as("the table that stands for the sequence of the other entity")
                 .containsExactly(1L);

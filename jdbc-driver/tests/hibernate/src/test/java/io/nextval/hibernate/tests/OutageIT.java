@@ -18,7 +18,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -196,6 +198,31 @@ final class OutageIT {
         ids.relay().mode(Mode.PASS);
 
         assertThatThrownBy(() -> instance.insert(1)).hasStackTraceContaining("allocationSize = 10");
+    }
+
+    @Test
+    @Tag("nightly")
+    void threadsThatWaitForALocalSequenceAreLeftAlone() throws Exception {
+        ids.sql("CREATE SEQUENCE IF NOT EXISTS forgotten_seq INCREMENT BY 50");
+        Instance instance = ids.start(Way.WRAPPING_URL, List.of(ReserveIT.Forgotten.class));
+        Runnable insert =
+                () ->
+                        instance.factory()
+                                .inSession(session -> session.persist(new ReserveIT.Forgotten()));
+        List<CompletableFuture<Void>> requests;
+        try (Connection migration = instance.pool().getConnection();
+                Statement statement = migration.createStatement()) {
+            migration.setAutoCommit(false);
+            statement.execute("ALTER SEQUENCE forgotten_seq INCREMENT BY 50");
+            requests =
+                    Stream.generate(() -> CompletableFuture.runAsync(insert, threads))
+                            .limit(8)
+                            .toList();
+            await().during(Duration.ofSeconds(7))
+                    .atMost(PATIENCE)
+                    .until(() -> requests.stream().noneMatch(CompletableFuture::isDone));
+        }
+        requests.forEach(CompletableFuture::join);
     }
 
     private Instance withoutIdsLeft(Way way, String... settings) throws SQLException {

@@ -6,7 +6,8 @@ import static org.awaitility.Awaitility.await;
 import com.zaxxer.hikari.HikariDataSource;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import io.nextval.hibernate.NextvalSequence;
+import io.nextval.globalids.Annotated;
+import io.nextval.globalids.Wrapped;
 import io.nextval.postgres.PostgresServer;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.NodeProcess;
@@ -14,10 +15,7 @@ import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
-import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
-import jakarta.persistence.GeneratedValue;
-import jakarta.persistence.Id;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -59,18 +57,6 @@ final class OutageFaultIT {
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<Instance> instances = new ArrayList<>();
-
-    @Entity(name = "Annotated")
-    static class Annotated {
-        @Id
-        @NextvalSequence("annotated_seq")
-        @Nullable Long id;
-    }
-
-    @Entity(name = "Wrapped")
-    static class Wrapped {
-        @Id @GeneratedValue @Nullable Long id;
-    }
 
     static class Entities {
         @Bean
