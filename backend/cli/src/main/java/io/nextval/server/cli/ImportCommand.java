@@ -73,7 +73,7 @@ import java.util.concurrent.Callable;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:All selected sequences were imported, or were already up to date.",
-            "1:Some sequences failed, --caps left some without a cap, or the source could not be"
+            "1:Some sequences failed, --caps left some without a cap, --lift-caps found repeated ids, or the source could not be"
                     + " read. It is safe to run the import again.",
             "2:Invalid arguments, a missing driver, an unknown schema, or a file that is not"
                     + " SQL.",
@@ -247,7 +247,7 @@ final class ImportCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, SQLException {
         check();
-        caps.check(from, margin);
+        caps.check(from, margin, noColumns);
         if (from.size() > 1 || caps.isGiven()) {
             return importSeveral();
         }
@@ -284,7 +284,7 @@ final class ImportCommand implements Callable<Integer> {
             if (statements != null && !caps.write(statements, dryRun, streams)) {
                 return StartupException.EXIT_FAILURE;
             }
-            return code;
+            return sources.hasOverrun() ? StartupException.EXIT_FAILURE : code;
         }
     }
 

@@ -224,7 +224,7 @@ public final class Importer {
         return outcome;
     }
 
-    private static boolean isCapped(SourceSequence sequence, Place place) {
+    static boolean isCapped(SourceSequence sequence, Place place) {
         return sequence.isColumn()
                 && sequence.increment().equals(BigInteger.ONE)
                 && place.increment() == 1

@@ -52,8 +52,12 @@ final class Overlap {
 
     private Overlap() {}
 
-    /** Compares the sources that could be read. */
-    static Overlap of(List<Share> shares) throws SQLException {
+    /**
+     * Compares the sources that could be read.
+     *
+     * @param within the only ids to compare; null for all
+     */
+    static Overlap of(List<Share> shares, @Nullable IdRange within) throws SQLException {
         Overlap overlap = new Overlap();
         for (Share share : shares) {
             if (share.finding() instanceof SourceSequence sequence) {
@@ -64,6 +68,9 @@ final class Overlap {
                                 : share.dumped() != null
                                         ? share.dumped()
                                         : IdRange.issuedBy(sequence);
+                if (range != null && within != null) {
+                    range = range.shared(within);
+                }
                 if (range != null) {
                     overlap.holders.add(new Holder(share, sequence, range));
                 }

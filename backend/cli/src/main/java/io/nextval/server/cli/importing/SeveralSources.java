@@ -4,13 +4,16 @@ import io.nextval.server.cli.connect.SourceDatabase;
 import io.nextval.server.cli.importing.script.Dump;
 import io.nextval.server.cli.importing.source.FileSource;
 import io.nextval.server.cli.importing.source.Finding;
+import io.nextval.server.cli.importing.source.IdRange;
 import io.nextval.server.cli.importing.source.ReadOptions;
 import io.nextval.server.cli.importing.source.Source;
+import io.nextval.server.cli.importing.source.SourceSequence;
 import io.nextval.server.config.StartupException;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.math.BigInteger;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -39,6 +42,7 @@ public final class SeveralSources implements AutoCloseable {
 
     private final List<String> overlapping = new ArrayList<>();
     private final List<String> suspected = new ArrayList<>();
+    private final List<String> overrun = new ArrayList<>();
 
     /**
      * Creates an import without sources.
@@ -145,6 +149,9 @@ public final class SeveralSources implements AutoCloseable {
                 refusals.put(name, refusal);
             } else if (named.getValue().size() > 1 && reading.compareColumns()) {
                 compare(name, named.getValue(), own);
+                if (options.liftCaps() && merged.finding() instanceof SourceSequence sequence) {
+                    checkRanges(sequence, cluster.place(name), named.getValue());
+                }
             }
         }
         Importer importer = new Importer(cluster, options, refusals, Map.of());
@@ -161,16 +168,43 @@ public final class SeveralSources implements AutoCloseable {
 
     private void compare(String name, List<Share> all, List<String> remarks) {
         try {
-            Overlap overlap = Overlap.of(all);
+            Overlap overlap = Overlap.of(all, null);
             note(name, overlap.found(), overlapping, remarks);
             note(name, overlap.suspected(), suspected, remarks);
         } catch (SQLException e) {
-            Exception masked = e;
-            for (SourceDatabase database : databases) {
-                masked = new SQLException(database.words(masked));
-            }
-            note(name, "its ids could not be compared: " + masked.getMessage(), suspected, remarks);
+            note(name, notCompared(e), suspected, remarks);
         }
+    }
+
+    /** Each source has its own range above the cap, so a common id there is a new duplicate. */
+    private void checkRanges(SourceSequence sequence, @Nullable Place place, List<Share> all) {
+        if (place == null || !Importer.isCapped(sequence, place)) {
+            return;
+        }
+        IdRange above =
+                new IdRange(
+                        BigInteger.valueOf(place.maximum() + 1),
+                        BigInteger.valueOf(Long.MAX_VALUE));
+        String found;
+        try {
+            found = Overlap.of(all, above).found();
+        } catch (SQLException e) {
+            found = notCompared(e);
+        }
+        note(sequence.name(), found, overrun, new ArrayList<>());
+    }
+
+    private String notCompared(SQLException e) {
+        Exception masked = e;
+        for (SourceDatabase database : databases) {
+            masked = new SQLException(database.words(masked));
+        }
+        return "its ids could not be compared: " + masked.getMessage();
+    }
+
+    /** Whether the cut-over that this import ends has, or may have, repeated an id. */
+    public boolean hasOverrun() {
+        return !overrun.isEmpty();
     }
 
     private static void note(
@@ -188,10 +222,14 @@ public final class SeveralSources implements AutoCloseable {
         } else if (!reading.compareColumns()) {
             return List.of(
                     "No action is needed if you have compared the ids of the sources before. With --no-columns, the import does not compare them.");
-        } else if (overlapping.isEmpty() && suspected.isEmpty()) {
+        } else if (overlapping.isEmpty() && suspected.isEmpty() && overrun.isEmpty()) {
             return List.of("No action is needed for overlapping ids: the import found none.");
         }
         List<String> lines = new ArrayList<>();
+        list(
+                lines,
+                overrun,
+                "Action is needed: old instances seem to have passed the end of their range, and to have repeated ids during the cut-over. ");
         list(
                 lines,
                 overlapping,

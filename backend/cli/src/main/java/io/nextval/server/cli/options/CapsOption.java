@@ -50,7 +50,7 @@ public final class CapsOption {
     }
 
     /** Refuses what would leave a created sequence without its cap. */
-    public void check(List<String> sources, @Nullable Long margin) {
+    public void check(List<String> sources, @Nullable Long margin, boolean noColumns) {
         boolean mySql =
                 sources.stream()
                         .allMatch(
@@ -60,6 +60,8 @@ public final class CapsOption {
         if (lift && (file != null || !mySql)) {
             throw usage(
                     "--lift-caps applies only without --caps, and if every --from is a jdbc:mariadb: or jdbc:mysql: URL");
+        } else if (lift && noColumns) {
+            throw usage("--lift-caps checks the ids of the sources; leave out --no-columns");
         } else if (file == null) {
             return;
         } else if (!mySql

@@ -94,6 +94,40 @@ abstract class AbstractMySqlCapsIT {
     }
 
     @Test
+    void liftingTheCapsFailsOnlyForIdsThatWereRepeatedDuringTheCutOver() throws Exception {
+        String[] tables = {TABLE.formatted("busy", "int"), TABLE.formatted("calm", "int")};
+        try (Connection north = database("north", tables);
+                Connection south = database("south", tables)) {
+            for (Connection shard : List.of(north, south)) {
+                insertOld(shard, "busy");
+                insertOld(shard, "calm");
+            }
+            String second = "--from=" + url("south");
+            assertThat(importFrom("north", second, caps()).exitCode()).isZero();
+            runFile("north", "caps-1.sql");
+            runFile("south", "caps-2.sql");
+            insertOld(north, "calm");
+            insertOld(south, "calm");
+            long repeated = insertOld(south, "busy");
+            while (insertOld(north, "busy") < repeated) {
+                // The first shard passes the end of its range.
+            }
+
+            ImportRun unchecked = importFrom("north", second, "--lift-caps", "--no-columns");
+            ImportRun calm = importFrom("north", second, "--lift-caps", "--include=calm*");
+            ImportRun busy = importFrom("north", second, "--lift-caps");
+
+            assertThat(unchecked.exitCode()).isEqualTo(2);
+            assertThat(calm.exitCode()).as(calm.err()).isZero();
+            assertThat(busy.exitCode()).isEqualTo(1);
+            assertThat(busy.line("busy_id_seq")).contains("moved on");
+            assertThat(busy.err())
+                    .containsPattern(
+                            "during the cut-over.*\\R  busy_id_seq: 1 id .*\\(" + repeated);
+        }
+    }
+
+    @Test
     void theFileGivesUpBehindAnOpenTransactionAndCanBeRepeated() throws Exception {
         String table = "`it's; ``a\\`";
         try (Connection source = database("busy", TABLE.formatted(table, "bigint"))) {
