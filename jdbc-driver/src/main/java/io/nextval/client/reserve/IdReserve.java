@@ -266,7 +266,10 @@ public final class IdReserve {
         try {
             read = SequenceFacts.read(client, sequence, Deadline.after(IdWait.FAILOVER_NANOS));
         } catch (ClientException e) {
-            return; // the draws report an outage
+            if (!IdWait.isOutage(e)) { // the draws report an outage
+                log.noFacts(String.valueOf(e.getMessage()));
+            }
+            return;
         }
         lock.lock();
         try {

@@ -24,6 +24,7 @@ final class OutageLog {
     private long sinceNanos;
     private long failedNanos;
     private long firstSize;
+    private volatile String factsFailure = "";
 
     OutageLog(String sequence) {
         this.sequence = sequence;
@@ -66,6 +67,17 @@ final class OutageLog {
                             .formatted((now - sinceNanos) / 1_000_000_000, sequence));
         }
         stage = Stage.NONE;
+    }
+
+    /** Reports each cause once, and needs no lock. */
+    void noFacts(String reason) {
+        if (!reason.equals(factsFailure)) {
+            factsFailure = reason;
+            write(
+                    Level.WARNING,
+                    "cannot read the Nextval catalog, so sequence %s may get no reserve: %s"
+                            .formatted(sequence, reason));
+        }
     }
 
     void discarded(long count, String reason) {
