@@ -2,7 +2,7 @@ package io.nextval.server.dates;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import io.nextval.server.postgres.SharedPostgres;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
@@ -40,8 +40,8 @@ final class PostgresDatesIT {
                 (7, NULL))
             """;
 
-    private final EmbeddedPostgres server = EmbeddedPostgres.start();
-    private final Connection postgres = server.getPostgresDatabase().getConnection();
+    private final SharedPostgres server = SharedPostgres.lease();
+    private final Connection postgres = server.connect();
     private final Connection nextval = DriverManager.getConnection("jdbc:nextval:mem:dates");
 
     PostgresDatesIT() throws IOException, SQLException {}

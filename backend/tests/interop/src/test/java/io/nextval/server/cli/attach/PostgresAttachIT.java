@@ -12,8 +12,8 @@ import io.nextval.numbering.sql.catalog.Triggers;
 import io.nextval.server.cli.connect.SourceDatabase;
 import io.nextval.server.cli.tables.InvoiceTable;
 import io.nextval.server.cli.tables.TableFile;
+import io.nextval.server.postgres.SharedPostgres;
 import io.nextval.testkit.Sql;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
 import org.junit.jupiter.api.Test;
 import org.postgresql.PGConnection;
@@ -33,18 +33,18 @@ import java.util.concurrent.CompletableFuture;
 /** {@code nextval attach} on PostgreSQL. */
 @SuppressWarnings("NullAway.Init")
 final class PostgresAttachIT extends AbstractAttachIT {
-    private EmbeddedPostgres postgres;
+    private SharedPostgres postgres;
 
     @Override
     AutoCloseable startServer(Path in) throws IOException {
-        postgres = EmbeddedPostgres.builder().setPGStartupWait(Duration.ofSeconds(60)).start();
+        postgres = SharedPostgres.lease();
         return postgres;
     }
 
     @Override
     String createDatabase(String name) throws SQLException {
-        Sql.execute(postgres.getJdbcUrl("postgres", "postgres"), "CREATE DATABASE " + name);
-        return postgres.getJdbcUrl("postgres", name);
+        Sql.execute(postgres.url("postgres", "postgres"), "CREATE DATABASE " + name);
+        return postgres.url("postgres", name);
     }
 
     @Override
@@ -130,7 +130,7 @@ final class PostgresAttachIT extends AbstractAttachIT {
                 "-X",
                 "-vON_ERROR_STOP=1",
                 "-h127.0.0.1",
-                "-p" + postgres.getPort(),
+                "-p" + postgres.port(),
                 "-Upostgres");
     }
 
@@ -235,7 +235,7 @@ final class PostgresAttachIT extends AbstractAttachIT {
         Site clerk =
                 new Site(
                         site.name(),
-                        postgres.getJdbcUrl("clerk", "policy"),
+                        postgres.url("clerk", "policy"),
                         site.cluster(),
                         site.directory());
         assertThat(clerk.run(2, "attach", clerk.invoice(YEARLY, "--apply")))

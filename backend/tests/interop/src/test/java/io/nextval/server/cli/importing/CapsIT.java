@@ -3,8 +3,8 @@ package io.nextval.server.cli.importing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nextval.server.postgres.SharedPostgres;
 import io.nextval.testkit.SourceTree;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -34,12 +34,12 @@ final class CapsIT {
         "CREATE SEQUENCE earlier"
     };
 
-    private final EmbeddedPostgres postgres;
+    private final SharedPostgres postgres;
 
     @TempDir private Path directory = Path.of("");
 
     CapsIT() throws IOException {
-        postgres = EmbeddedPostgres.start();
+        postgres = SharedPostgres.lease();
     }
 
     @AfterAll
@@ -225,7 +225,7 @@ final class CapsIT {
     }
 
     private String url(String database) {
-        return postgres.getJdbcUrl("postgres", database);
+        return postgres.url("postgres", database);
     }
 
     private Connection newDatabase(String name) throws SQLException {

@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.zaxxer.hikari.HikariDataSource;
 
 import io.nextval.jdbc.DocumentNumberer;
+import io.nextval.server.postgres.SharedPostgres;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Distribution;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
@@ -146,9 +146,9 @@ final class NumberingUpgradeFaultIT {
     }
 
     private void createTableAndSequence() throws Exception {
-        EmbeddedPostgres postgres = EmbeddedPostgres.start();
+        SharedPostgres postgres = SharedPostgres.lease();
         resources.push(postgres);
-        database = "jdbc:postgresql://127.0.0.1:" + postgres.getPort() + "/postgres?user=postgres";
+        database = "jdbc:postgresql://127.0.0.1:" + postgres.port() + "/postgres?user=postgres";
         Sql.execute(database, SCHEMA);
         Files.writeString(
                 directory.resolve("invoice.table"),

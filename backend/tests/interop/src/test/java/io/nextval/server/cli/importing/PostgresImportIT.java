@@ -3,8 +3,8 @@ package io.nextval.server.cli.importing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.nextval.server.postgres.SharedPostgres;
 import io.nextval.testkit.SourceTree;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -36,20 +36,20 @@ import java.util.stream.IntStream;
 final class PostgresImportIT {
     private static final String TO = "jdbc:nextval:mem:import-postgres";
 
-    private EmbeddedPostgres postgres;
+    private SharedPostgres postgres;
     private Connection source;
     private Connection cluster;
     private String from = "";
 
     PostgresImportIT() throws Exception {
-        postgres = EmbeddedPostgres.start();
-        source = postgres.getPostgresDatabase().getConnection();
+        postgres = SharedPostgres.lease();
+        source = postgres.connect();
         cluster = DriverManager.getConnection(TO);
     }
 
     @BeforeAll
     void name() {
-        from = postgres.getJdbcUrl("postgres", "postgres");
+        from = postgres.url("postgres", "postgres");
     }
 
     @AfterAll
@@ -260,7 +260,7 @@ final class PostgresImportIT {
                 "GRANT USAGE ON SCHEMA rights TO reader",
                 "GRANT SELECT ON rights.open, rights.secret_id_seq, rights.rows_id_seq TO reader",
                 "GRANT SELECT ON rights.rows TO reader");
-        String as = postgres.getJdbcUrl("reader", "postgres");
+        String as = postgres.url("reader", "postgres");
         ImportRun run = ImportRun.of(as, TO, "--schema", "rights");
         assertThat(run.exitCode()).isEqualTo(1);
         assertThat(run.line("hidden"))
@@ -285,7 +285,7 @@ final class PostgresImportIT {
         ImportRun schema = run("nowhere");
         assertThat(schema.exitCode()).isEqualTo(2);
         assertThat(schema.err()).contains("the source has no schema 'nowhere'");
-        ImportRun database = ImportRun.of(postgres.getJdbcUrl("postgres", "none"), TO);
+        ImportRun database = ImportRun.of(postgres.url("postgres", "none"), TO);
         assertThat(database.exitCode()).isEqualTo(4);
         assertThat(database.err()).contains("cannot connect to").contains("(3D000)");
         ImportRun away = ImportRun.of("jdbc:postgresql://127.0.0.1:1/x?password=hush", TO);

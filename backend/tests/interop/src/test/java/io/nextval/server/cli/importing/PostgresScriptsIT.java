@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.nextval.server.cli.importing.script.lexer.Dialect;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import io.nextval.server.postgres.SharedPostgres;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
@@ -28,10 +28,10 @@ import java.sql.SQLException;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("nightly")
 final class PostgresScriptsIT {
-    private final EmbeddedPostgres server;
+    private final SharedPostgres server;
 
     PostgresScriptsIT() throws IOException {
-        server = EmbeddedPostgres.start();
+        server = SharedPostgres.lease();
     }
 
     @AfterAll
@@ -76,7 +76,7 @@ final class PostgresScriptsIT {
     }
 
     private String quotedDump(Path program) throws IOException {
-        String url = "postgresql://postgres@127.0.0.1:" + server.getPort() + "/postgres";
+        String url = "postgresql://postgres@127.0.0.1:" + server.port() + "/postgres";
         Process dump =
                 new ProcessBuilder(program.toString(), "--quote-all-identifiers", url)
                         .redirectErrorStream(true)
@@ -95,7 +95,7 @@ final class PostgresScriptsIT {
 
         @Override
         Connection connect() throws SQLException {
-            return server.getPostgresDatabase().getConnection();
+            return server.connect();
         }
 
         @Override

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;
 import io.nextval.server.node.Node;
+import io.nextval.server.postgres.SharedPostgres;
 import io.nextval.testkit.SourceTree;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -34,12 +34,12 @@ final class PostgresShapesIT {
 
     private static final HostPort ANY = new HostPort("127.0.0.1", 0);
 
-    private final EmbeddedPostgres postgres;
+    private final SharedPostgres postgres;
 
     @TempDir private Path directory = Path.of("");
 
     PostgresShapesIT() throws Exception {
-        postgres = EmbeddedPostgres.start();
+        postgres = SharedPostgres.lease();
     }
 
     @AfterAll
@@ -53,10 +53,10 @@ final class PostgresShapesIT {
     }
 
     private void in(String name, Steps steps) throws Exception {
-        try (Connection admin = postgres.getPostgresDatabase().getConnection()) {
+        try (Connection admin = postgres.connect()) {
             Sql.run(admin, "CREATE DATABASE " + name);
         }
-        String from = postgres.getJdbcUrl("postgres", name);
+        String from = postgres.url("postgres", name);
         String to = "jdbc:nextval:mem:shapes-" + name;
         try (Connection source = DriverManager.getConnection(from);
                 Connection cluster = DriverManager.getConnection(to)) {

@@ -2,10 +2,10 @@ package io.nextval.server.cli.importing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.server.postgres.SharedPostgres;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Size;
 import io.nextval.testkit.TestCluster;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,8 +39,8 @@ final class RestoreDrillFaultIT {
 
     @Test
     void everyOrderHasOneNumberAndTheReportAccountsForEveryNumber() throws Exception {
-        try (EmbeddedPostgres postgres = EmbeddedPostgres.start();
-                Connection shop = postgres.getPostgresDatabase().getConnection()) {
+        try (SharedPostgres postgres = SharedPostgres.lease();
+                Connection shop = postgres.connect()) {
             // No unique constraints: a second number, or a number used twice, must show.
             Sql.run(shop, "CREATE TABLE invoices (order_id uuid, number bigint)");
             TestCluster lost = clusters.start(3, Clusters.SIZED_GROUPS);

@@ -2,7 +2,7 @@ package io.nextval.server.cli.importing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import io.nextval.server.postgres.SharedPostgres;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -156,8 +156,8 @@ final class SeveralSourcesIT {
 
     @Test
     void comparesTheColumnsOfPostgresSchemasWhoseUrlsLookAlike() throws Exception {
-        try (EmbeddedPostgres postgres = EmbeddedPostgres.start();
-                Connection source = postgres.getPostgresDatabase().getConnection()) {
+        try (SharedPostgres postgres = SharedPostgres.lease();
+                Connection source = postgres.connect()) {
             Sql.run(
                     source,
                     "CREATE SCHEMA eu",
@@ -166,7 +166,7 @@ final class SeveralSourcesIT {
                     "CREATE TABLE us.shipment (id bigserial)",
                     "INSERT INTO eu.shipment SELECT generate_series(1, 60000, 2)",
                     "INSERT INTO us.shipment SELECT generate_series(3, 90000, 3)");
-            String url = postgres.getJdbcUrl("postgres", "postgres") + "&currentSchema=";
+            String url = postgres.url("postgres", "postgres") + "&currentSchema=";
 
             ImportRun run = ImportRun.of(url + "eu", TO, "--from", url + "us", "--margin=0");
 

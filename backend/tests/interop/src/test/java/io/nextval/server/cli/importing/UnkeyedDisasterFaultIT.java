@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.jdbc.DocumentNumberer;
+import io.nextval.server.postgres.SharedPostgres;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.NodeAddress;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
 import io.nextval.timeouts.Timeouts;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -63,9 +63,9 @@ final class UnkeyedDisasterFaultIT {
 
     @BeforeEach
     void createDatabases() throws Exception {
-        EmbeddedPostgres postgres = EmbeddedPostgres.start();
+        SharedPostgres postgres = SharedPostgres.lease();
         servers.add(postgres);
-        port = postgres.getPort();
+        port = postgres.port();
         for (String name : DATABASES) {
             Sql.execute(database("postgres"), "CREATE DATABASE " + name);
             // No unique constraint: a number on two invoices must show.

@@ -4,9 +4,9 @@ import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;
 import io.nextval.server.config.SecurityConfig;
 import io.nextval.server.node.Node;
+import io.nextval.server.postgres.SharedPostgres;
 import io.nextval.testkit.FreePorts;
 import io.nextval.testkit.PortForwarder;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,7 +19,7 @@ import java.util.Map;
 final class Servers implements AutoCloseable {
     private final Path directory;
     private final NodeConfig config;
-    private final EmbeddedPostgres postgres;
+    private final SharedPostgres postgres;
     private final PortForwarder relay;
     private Node node;
 
@@ -39,8 +39,8 @@ final class Servers implements AutoCloseable {
                                 free(),
                                 Map.of())
                         .with(security);
-        this.postgres = EmbeddedPostgres.builder().setPGStartupWait(Duration.ofSeconds(60)).start();
-        this.relay = new PortForwarder(postgres.getPort());
+        this.postgres = SharedPostgres.lease();
+        this.relay = new PortForwarder(postgres.port());
         this.node = started(config);
     }
 
@@ -71,12 +71,12 @@ final class Servers implements AutoCloseable {
     }
 
     int postgresPort() {
-        return postgres.getPort();
+        return postgres.port();
     }
 
     /** Returns a URL that bypasses the relay. */
     String database(String name) {
-        return postgres.getJdbcUrl("postgres", name);
+        return postgres.url("postgres", name);
     }
 
     PortForwarder relay() {

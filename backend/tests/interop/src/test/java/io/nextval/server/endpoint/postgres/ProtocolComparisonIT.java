@@ -11,8 +11,8 @@ import static io.nextval.server.endpoint.postgres.Message.query;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.config.SecurityConfig;
+import io.nextval.server.postgres.SharedPostgres;
 import io.nextval.testkit.SourceTree;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -46,7 +46,7 @@ final class ProtocolComparisonIT {
     private static final int SEQUENCES = Integer.getInteger("nextval.sequences", 500);
     private static final int INT8 = 20;
 
-    private final EmbeddedPostgres postgres = EmbeddedPostgres.start();
+    private final SharedPostgres postgres = SharedPostgres.lease();
     private final PostgresNode node;
 
     ProtocolComparisonIT(@TempDir Path directory) throws IOException, InterruptedException {
@@ -70,7 +70,7 @@ final class ProtocolComparisonIT {
         List<String> differences = new ArrayList<>();
         Set<String> states = new TreeSet<>();
         int count = 0;
-        try (WireSession there = new WireSession(postgres.getPort());
+        try (WireSession there = new WireSession(postgres.port());
                 WireSession here = new WireSession(node.port())) {
             for (int i = 0; i < SEQUENCES; i++) {
                 List<Message> messages = RandomMessages.of(random);
@@ -332,7 +332,7 @@ final class ProtocolComparisonIT {
                         .replaceAll("\\s+", " ");
         for (Map.Entry<String, List<Message>> difference : intended.entrySet()) {
             assertThat(answers(node.port(), difference.getValue()))
-                    .isNotEqualTo(answers(postgres.getPort(), difference.getValue()));
+                    .isNotEqualTo(answers(postgres.port(), difference.getValue()));
             assertThat(manual).contains(difference.getKey());
         }
     }
@@ -340,7 +340,7 @@ final class ProtocolComparisonIT {
     /** Compares the values of the rows too. */
     private String same(Message... messages) throws IOException {
         String answers = answers(node.port(), List.of(messages));
-        assertThat(answers).isEqualTo(answers(postgres.getPort(), List.of(messages)));
+        assertThat(answers).isEqualTo(answers(postgres.port(), List.of(messages)));
         return answers;
     }
 
