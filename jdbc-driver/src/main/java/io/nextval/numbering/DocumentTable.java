@@ -127,7 +127,7 @@ public interface DocumentTable {
      */
     Map<Object, String> store(List<Change> changes, BooleanSupplier isInTime) throws SQLException;
 
-    /** The statement with which an operator makes this change. */
+    /** One line of SQL with which an operator makes this change. */
     String updateStatement(Document numbered);
 
     /** The statement that creates a sequence for this table. */

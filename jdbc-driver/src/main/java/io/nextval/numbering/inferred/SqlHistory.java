@@ -81,7 +81,7 @@ public final class SqlHistory implements TableHistory {
                 "UPDATE %1$s SET %2$s = %3$s WHERE %4$s AND %3$s IS NOT NULL"
                         .formatted(
                                 table.table(), table.number().sql(), column, table.lacksNumber());
-        return value.isEmpty() ? null : new OtherColumn(column, value, copy);
+        return value.isEmpty() ? null : new OtherColumn(column, value, rows.marker().script(copy));
     }
 
     /**

@@ -37,10 +37,13 @@ final class NumberUpdates {
     private final Database database;
     private final TableDescription table;
     private final RowQueries queries;
+    private final NumberingMarker marker;
     private final Map<Integer, String> singleStatements = new ConcurrentHashMap<>();
     private volatile @Nullable Boolean hasSingleStatement;
 
-    NumberUpdates(Database database, TableDescription table, RowQueries queries) {
+    NumberUpdates(
+            Database database, TableDescription table, RowQueries queries, NumberingMarker marker) {
+        this.marker = marker;
         this.database = database;
         this.table = table;
         this.queries = queries;
@@ -79,15 +82,10 @@ final class NumberUpdates {
         boolean single =
                 hasSingleStatement()
                         && changes.stream().map(Change::before).noneMatch(Spellings::isRespelled);
-        boolean hasVersions = hasSingleStatement();
-        Database.Lock skipping = database.clauses().skipping();
+        Connections.Work<Map<Object, String>> update =
+                single ? inOneStatement(Batches.padded(changes)) : inTransaction(changes);
         Connections.Work<Map<Object, String>> work =
-                connection ->
-                        !isInTime.getAsBoolean()
-                                ? Map.of()
-                                : single
-                                        ? inOneStatement(connection, Batches.padded(changes))
-                                        : lockAndUpdate(connection, skipping, hasVersions, changes);
+                connection -> isInTime.getAsBoolean() ? update.with(connection) : Map.of();
         try {
             return single ? database.statement(true, work) : database.transaction(true, work);
         } catch (SQLException e) {
@@ -100,10 +98,28 @@ final class NumberUpdates {
         }
     }
 
+    private Connections.Work<Map<Object, String>> inOneStatement(List<Change> changes)
+            throws SQLException {
+        String marking = marker.inSelectList();
+        String sql =
+                singleStatements.computeIfAbsent(
+                        changes.size(), rows -> singleStatement(rows) + marking);
+        return connection -> updateReturning(connection, sql, changes);
+    }
+
+    private Connections.Work<Map<Object, String>> inTransaction(List<Change> changes)
+            throws SQLException {
+        boolean hasVersions = hasSingleStatement();
+        Database.Lock skipping = database.clauses().skipping();
+        return marker.around(
+                connection -> lockAndUpdate(connection, skipping, hasVersions, changes));
+    }
+
     /**
      * The CASE leaves the planner only the id to find the rows by. Otherwise it may scan the
      * number's index for NULL, which has a dead entry for each numbered row until the next vacuum.
-     * The ARRAY makes it lock the rows once, and not again for each row.
+     * The ARRAY makes it lock the rows once, and not again for each row. PostgreSQL evaluates
+     * RETURNING before it runs AFTER triggers, so they see the settings that it makes.
      */
     private String singleStatement(int rows) {
         String id = table.id().sql();
@@ -137,9 +153,8 @@ final class NumberUpdates {
                         DURABLE);
     }
 
-    private Map<Object, String> inOneStatement(Connection connection, List<Change> changes)
-            throws SQLException {
-        String sql = singleStatements.computeIfAbsent(changes.size(), this::singleStatement);
+    private Map<Object, String> updateReturning(
+            Connection connection, String sql, List<Change> changes) throws SQLException {
         try (PreparedStatement update = connection.prepareStatement(sql)) {
             int index = 1;
             for (Change change : changes) {

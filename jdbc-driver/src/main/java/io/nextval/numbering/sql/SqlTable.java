@@ -22,6 +22,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -46,6 +47,7 @@ public final class SqlTable implements DocumentTable {
     private final TableOwner owner;
     private final Database database;
     private final RowQueries queries;
+    private final NumberingMarker marker;
     private final NumberUpdates updates;
     private final KeyLookups lookups;
     private final DueSearch search;
@@ -60,7 +62,8 @@ public final class SqlTable implements DocumentTable {
         this.owner = owner;
         this.database = new Database(connections, table);
         this.queries = new RowQueries(table);
-        this.updates = new NumberUpdates(database, table, queries);
+        this.marker = new NumberingMarker(database);
+        this.updates = new NumberUpdates(database, table, queries, marker);
         this.lookups = new KeyLookups(database, table, queries, new Triggers(database, table));
         this.search = new DueSearch(database, table, queries);
         this.spellings = new Spellings(database, table);
@@ -107,6 +110,10 @@ public final class SqlTable implements DocumentTable {
 
     public Database database() {
         return database;
+    }
+
+    public NumberingMarker marker() {
+        return marker;
     }
 
     public RowQueries queries() {
@@ -347,7 +354,25 @@ public final class SqlTable implements DocumentTable {
 
     @Override
     public String updateStatement(Document row) {
-        return RepairStatement.of(this, row);
+        String update = RepairStatement.of(this, row);
+        try {
+            return marker.script(update);
+        } catch (SQLException e) {
+            return update; // the next read reports the error
+        }
+    }
+
+    /** Commits the change of {@link #updateStatement}, and returns whether it changed the row. */
+    public boolean repair(Document row) throws SQLException {
+        String sql = RepairStatement.of(this, row);
+        return database.transaction(
+                true,
+                marker.around(
+                        connection -> {
+                            try (Statement update = connection.createStatement()) {
+                                return update.executeUpdate(sql) > 0;
+                            }
+                        }));
     }
 
     @Override

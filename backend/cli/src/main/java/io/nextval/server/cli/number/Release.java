@@ -12,7 +12,6 @@ import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.StartupException;
 
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -87,17 +86,8 @@ public record Release(Resources resources, InvoiceTable table, Streams streams) 
                 "nothing was released, because of %s %s: %s".formatted(table.name(), id, reason));
     }
 
-    private String storeEarlier(DocumentTable rows, Document earlier) throws SQLException {
-        int count =
-                resources
-                        .pool(table)
-                        .lend(
-                                connection -> {
-                                    try (Statement update = connection.createStatement()) {
-                                        return update.executeUpdate(rows.updateStatement(earlier));
-                                    }
-                                });
-        if (count == 0) {
+    private String storeEarlier(SqlTable rows, Document earlier) throws SQLException {
+        if (!rows.repair(earlier)) {
             throw unchanged(earlier);
         }
         return "%s %s has its number %s again."

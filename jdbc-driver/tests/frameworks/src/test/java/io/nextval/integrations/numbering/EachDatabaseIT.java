@@ -161,7 +161,9 @@ final class EachDatabaseIT {
                 "INSERT INTO invoice (id) VALUES (4)");
         assertThat(number(numberer, 4)).isEqualTo("INV-4");
         assertThatThrownBy(() -> number(numberer, 2)).hasMessageContaining("is held");
-        execute(url, statement(lab.awaitLogged("invoice 2 is held"), "the database"));
+        try (Connection session = DriverManager.getConnection(url)) {
+            Lab.paste(session, statement(lab.awaitLogged("invoice 2 is held"), "the database"));
+        }
         await().atMost(LONG)
                 .until(
                         () ->

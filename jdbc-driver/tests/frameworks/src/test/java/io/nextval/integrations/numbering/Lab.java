@@ -15,7 +15,9 @@ import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -118,11 +120,21 @@ final class Lab implements BeforeEachCallback, AfterEachCallback {
                 .orElseThrow();
     }
 
-    /** The statement that a message tells the operator to run, in the database or in Nextval. */
+    /** The statements that a message tells the operator to run, in the database or in Nextval. */
     static String statement(String message, String place) {
-        Matcher statement = Pattern.compile("run in " + place + ": (.*?)(; |$)").matcher(message);
+        Matcher statement =
+                Pattern.compile("run in " + place + ": (.*?)(; (?![A-Z]{2})|$)").matcher(message);
         assertThat(statement.find()).as(message).isTrue();
         return statement.group(1);
+    }
+
+    /** Runs a line of statements one by one, as a database's console does. */
+    static void paste(Connection session, String line) throws SQLException {
+        try (Statement statement = session.createStatement()) {
+            for (String sql : line.split("; ", -1)) {
+                statement.execute(sql);
+            }
+        }
     }
 
     static Backlog.Summary meters() {

@@ -117,6 +117,13 @@ final class KeyedJobsIT {
         shop.insert("acme", "2026-03-02", 2);
         run(shop, 0, "--once");
         shop.execute("UPDATE invoice SET code = NULL, issued_on = '2027-01-05'");
+        shop.execute(
+                """
+                CREATE FUNCTION strict_guard() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+                    ASSERT current_setting('nextval.numbering', true) = 'on'; RETURN NULL; END $$;
+                CREATE TRIGGER strict_guard AFTER UPDATE OF code ON invoice
+                    FOR EACH ROW EXECUTE FUNCTION strict_guard()
+                """);
 
         assertThat(run(shop, 1, "--held")).contains("2 rows are held", "its date is 2027-01-05");
         assertThat(run(shop, 0, "--release=1", "--as=same")).contains("INV-2026-1 again");
