@@ -119,6 +119,13 @@ public @interface NextvalSequence {
     String keyColumn() default "";
 
     /**
+     * With {@link #afterCommit()}, the timestamp column, such as {@code updated_at}, that gets the
+     * current time when the row gets its number. The entity need not map it. It must not be the
+     * column of the {@link #date()} or of the {@code @Version}.
+     */
+    String touchColumn() default "";
+
+    /**
      * With {@link #afterCommit()}, the value that stands for no number beside NULL, such as {@code
      * ""}, {@code "/"} or {@code "0"}. An entity without a number is inserted with it, so the
      * column can be NOT NULL, and the attribute a primitive. By default there is none.

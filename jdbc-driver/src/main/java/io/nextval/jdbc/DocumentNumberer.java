@@ -172,6 +172,7 @@ public final class DocumentNumberer implements AutoCloseable {
         private String where = "1 = 1";
         private String when = "1 = 1";
         private @Nullable String orderBy;
+        private @Nullable String touch;
         private @Nullable String database;
         private Duration interval = Duration.ofMinutes(1);
         private @Nullable Listener listener;
@@ -212,11 +213,20 @@ public final class DocumentNumberer implements AutoCloseable {
         }
 
         /**
-         * The zone in which the date's column has its timestamps, if they have no offset. By
-         * default, UTC.
+         * The zone of the timestamps in the date's column and the touch column, if they have no
+         * offset. By default, UTC.
          */
         public Builder timestampZone(ZoneId zone) {
             timestampZone = requireNonNull(zone, "zone");
+            return this;
+        }
+
+        /**
+         * The timestamp column, such as {@code updated_at}, that gets the current time when the row
+         * gets its number. Caches that depend on it then show the number.
+         */
+        public Builder touchColumn(String column) {
+            touch = requireNonNull(column, "column");
             return this;
         }
 
@@ -343,7 +353,8 @@ public final class DocumentNumberer implements AutoCloseable {
                                     timestampZone,
                                     where,
                                     when,
-                                    orderBy)
+                                    orderBy,
+                                    touch)
                             .describe(connections, SequenceName.of("", sequence, table), database);
             return new DocumentNumberer(
                     new UrlConnector(new NextvalDriver(), url, (Properties) login.clone()),

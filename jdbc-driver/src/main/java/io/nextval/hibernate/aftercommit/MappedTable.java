@@ -92,6 +92,7 @@ public final class MappedTable {
         String tenant = attribute.tenantAttribute();
         String scope = definition.rows().scope();
         MappedKey key = MappedKey.of(attribute);
+        MappedTouch touch = MappedTouch.of(attribute);
         Object placeholder = attribute.placeholder();
         Class<?> idClass = persister.getIdentifierType().getReturnedClass();
         this.description =
@@ -119,6 +120,7 @@ public final class MappedTable {
                                         mapping(tenant),
                                         value -> value,
                                         value -> value),
+                        touch == null ? null : touch.describe(table, factory),
                         new Shape(
                                 key != null,
                                 attribute.type() == IdType.STRING,
@@ -137,7 +139,11 @@ public final class MappedTable {
                                 inKeys(table),
                                 inKeys(requireNonNull(attribute.property()).getValue().getTable()),
                                 database,
-                                null));
+                                null),
+                        List.of());
+        if (touch != null) {
+            touch.check(description, factory);
+        }
     }
 
     public MappedAttribute attribute() {

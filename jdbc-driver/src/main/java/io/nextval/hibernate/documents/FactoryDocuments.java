@@ -91,16 +91,21 @@ public final class FactoryDocuments implements CommitListeners.Tenants {
         this.awaited = awaited;
         this.sessions = new EntitySessions(factory);
         this.workers = new Workers(cluster::open, cluster.log());
-        this.tables =
-                new NumberedTables(
-                        cluster,
-                        sessions,
-                        workers,
-                        metadata,
-                        attributes.stream()
-                                .filter(each -> each.definition().afterCommit())
-                                .toList(),
-                        numberingInterval());
+        try {
+            this.tables =
+                    new NumberedTables(
+                            cluster,
+                            sessions,
+                            workers,
+                            metadata,
+                            attributes.stream()
+                                    .filter(each -> each.definition().afterCommit())
+                                    .toList(),
+                            numberingInterval());
+        } catch (RuntimeException e) {
+            workers.close();
+            throw e;
+        }
         this.commits = new CommitListeners(this, tables);
         for (MappedAttribute each : attributes) {
             entities.computeIfAbsent(each.definition().sequence(), first -> new HashSet<>())

@@ -44,7 +44,7 @@ public final class EntitySessions {
     }
 
     /** Whether the tenant selects the database or the schema. */
-    static boolean hasDatabasePerTenant(SessionFactoryImplementor factory) {
+    public static boolean hasDatabasePerTenant(SessionFactoryImplementor factory) {
         return factory.getSessionFactoryOptions().isMultiTenancyEnabled()
                 || factory.getProperties().containsKey("hibernate.multi_tenant.schema_mapper");
     }

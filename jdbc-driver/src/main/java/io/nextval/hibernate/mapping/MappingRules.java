@@ -48,7 +48,7 @@ public final class MappingRules {
                     !each.definition().rows().equals(RowOptions.NONE)
                             && !each.definition().afterCommit(),
                     each,
-                    "keyColumn, placeholder and where require afterCommit = true");
+                    "keyColumn, touchColumn, placeholder and where require afterCommit = true");
             refuseIf(
                     each.definition().isFixed() && !each.isTopLevel(),
                     each,

@@ -12,8 +12,11 @@ import org.jspecify.annotations.Nullable;
  * @param scope the SQL condition for the rows of the sequence
  */
 public record RowOptions(
-        @Nullable String keyColumn, @Nullable String placeholder, @Nullable String scope) {
-    static final RowOptions NONE = new RowOptions(null, null, null);
+        @Nullable String keyColumn,
+        @Nullable String touchColumn,
+        @Nullable String placeholder,
+        @Nullable String scope) {
+    static final RowOptions NONE = new RowOptions(null, null, null, null);
 
     /** The default of the element, for which the empty text is a value. */
     public static final String NO_PLACEHOLDER = "\0";
@@ -21,6 +24,7 @@ public record RowOptions(
     public static RowOptions of(NextvalSequence annotation) {
         return new RowOptions(
                 annotation.keyColumn().isBlank() ? null : annotation.keyColumn().strip(),
+                annotation.touchColumn().isBlank() ? null : annotation.touchColumn().strip(),
                 annotation.placeholder().equals(NO_PLACEHOLDER) ? null : annotation.placeholder(),
                 annotation.where().isBlank() ? null : annotation.where());
     }

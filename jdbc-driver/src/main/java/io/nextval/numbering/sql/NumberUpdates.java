@@ -10,6 +10,7 @@ import io.nextval.numbering.sql.columns.Literals;
 import io.nextval.numbering.sql.columns.TableDescription;
 import io.nextval.numbering.sql.database.Connections;
 import io.nextval.numbering.sql.database.Database;
+import io.nextval.numbering.sql.database.TouchColumn;
 
 import org.jspecify.annotations.Nullable;
 
@@ -38,8 +39,14 @@ final class NumberUpdates {
     private final TableDescription table;
     private final RowQueries queries;
     private final NumberingMarker marker;
-    private final Map<Integer, String> singleStatements = new ConcurrentHashMap<>();
+    private final Map<Form, String> singleStatements = new ConcurrentHashMap<>();
     private volatile @Nullable Boolean hasSingleStatement;
+
+    /** Null if the table has none, or until it has been checked. */
+    private volatile @Nullable TouchColumn touch;
+
+    /** What varies between the single statements of a table. */
+    private record Form(int rows, String touching) {}
 
     NumberUpdates(
             Database database, TableDescription table, RowQueries queries, NumberingMarker marker) {
@@ -69,6 +76,16 @@ final class NumberUpdates {
         return known;
     }
 
+    /** Text for the end of a SET clause that sets the touch column; empty if there is none. */
+    String touching() throws SQLException {
+        TouchColumn known = touch;
+        if (known == null) {
+            known = TouchColumn.of(table, database.probes());
+            touch = known;
+        }
+        return known == null ? "" : ", " + known.assignment();
+    }
+
     Map<Object, String> store(List<Change> changes, BooleanSupplier isInTime) throws SQLException {
         for (Change change : changes) {
             String number = requireNonNull(change.after().number());
@@ -92,7 +109,7 @@ final class NumberUpdates {
             if (database.isConflict(e)) {
                 return Map.of();
             }
-            String unchanged = table.number().assignment(table.number().sql());
+            String unchanged = table.number().assignment(table.number().sql()) + touching();
             throw database.classified(
                     e, "UPDATE " + table.table() + " SET " + unchanged + " WHERE 1 = 0");
         }
@@ -103,7 +120,8 @@ final class NumberUpdates {
         String marking = marker.inSelectList();
         String sql =
                 singleStatements.computeIfAbsent(
-                        changes.size(), rows -> singleStatement(rows) + marking);
+                        new Form(changes.size(), touching()),
+                        form -> singleStatement(form.rows, form.touching) + marking);
         return connection -> updateReturning(connection, sql, changes);
     }
 
@@ -111,8 +129,9 @@ final class NumberUpdates {
             throws SQLException {
         boolean hasVersions = hasSingleStatement();
         Database.Lock skipping = database.clauses().skipping();
+        String touching = touching();
         return marker.around(
-                connection -> lockAndUpdate(connection, skipping, hasVersions, changes));
+                connection -> lockAndUpdate(connection, skipping, hasVersions, touching, changes));
     }
 
     /**
@@ -121,10 +140,10 @@ final class NumberUpdates {
      * The ARRAY makes it lock the rows once, and not again for each row. PostgreSQL evaluates
      * RETURNING before it runs AFTER triggers, so they see the settings that it makes.
      */
-    private String singleStatement(int rows) {
+    private String singleStatement(int rows, String touching) {
         String id = table.id().sql();
         return """
-                UPDATE %s SET %s%s \
+                UPDATE %s SET %s%s%s \
                 FROM (VALUES %s) AS nextval_change (nextval_id, nextval_number, nextval_version%s) \
                 WHERE %s = nextval_id \
                 AND CASE WHEN %s = ANY (ARRAY(SELECT %s FROM %s WHERE %s FOR UPDATE SKIP LOCKED)) \
@@ -135,6 +154,7 @@ final class NumberUpdates {
                         table.setsDate()
                                 ? ", " + date().assignment("CAST(nextval_date AS date)")
                                 : "",
+                        touching,
                         String.join(
                                 ", ",
                                 Collections.nCopies(
@@ -186,6 +206,7 @@ final class NumberUpdates {
             Connection connection,
             Database.Lock skipping,
             boolean hasVersions,
+            String touching,
             List<Change> changes)
             throws SQLException {
         List<Object> ids =
@@ -204,7 +225,7 @@ final class NumberUpdates {
             return Map.of();
         }
         respell(connection, made);
-        update(connection, made);
+        update(connection, touching, made);
         // A trigger, or MySQL without strict mode, may have changed or cut a number.
         Map<Object, String> now = new HashMap<>();
         queries.select(connection, lock, ids, 0)
@@ -243,13 +264,15 @@ final class NumberUpdates {
         }
     }
 
-    private void update(Connection connection, List<Change> changes) throws SQLException {
+    private void update(Connection connection, String touching, List<Change> changes)
+            throws SQLException {
         String sql =
-                "UPDATE %s SET %s%s WHERE %s = ? AND %s"
+                "UPDATE %s SET %s%s%s WHERE %s = ? AND %s"
                         .formatted(
                                 table.table(),
                                 table.number().assignment("?"),
                                 table.setsDate() ? ", " + date().assignment("?") : "",
+                                touching,
                                 table.id().sql(),
                                 table.lacksNumber());
         try (PreparedStatement update = connection.prepareStatement(sql)) {

@@ -17,12 +17,15 @@ import java.util.List;
 final class RepairStatement {
     private RepairStatement() {}
 
-    static String of(SqlTable rows, Document row) {
+    /**
+     * @param touching see {@link NumberUpdates#touching}
+     */
+    static String of(SqlTable rows, Document row, String touching) {
         TableDescription table = rows.description();
         String number = requireNonNull(row.number());
         String product = rows.database().knownProduct();
         String date = dateAssignment(rows, row);
-        return "UPDATE %s SET %s%s WHERE %s = %s AND %s"
+        return "UPDATE %s SET %s%s%s WHERE %s = %s AND %s"
                 .formatted(
                         table.table(),
                         table.number()
@@ -31,6 +34,7 @@ final class RepairStatement {
                                                 ? Literals.text(number, product)
                                                 : number),
                         date == null ? "" : ", " + date,
+                        touching,
                         table.id().sql(),
                         Literals.id(row.id(), table.id().type(), product),
                         table.lacksNumber());

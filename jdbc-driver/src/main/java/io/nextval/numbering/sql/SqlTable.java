@@ -354,17 +354,16 @@ public final class SqlTable implements DocumentTable {
 
     @Override
     public String updateStatement(Document row) {
-        String update = RepairStatement.of(this, row);
         try {
-            return marker.script(update);
+            return marker.script(RepairStatement.of(this, row, updates.touching()));
         } catch (SQLException e) {
-            return update; // the next read reports the error
+            return RepairStatement.of(this, row, ""); // the next read reports the error
         }
     }
 
     /** Commits the change of {@link #updateStatement}, and returns whether it changed the row. */
     public boolean repair(Document row) throws SQLException {
-        String sql = RepairStatement.of(this, row);
+        String sql = RepairStatement.of(this, row, updates.touching());
         return database.transaction(
                 true,
                 marker.around(
@@ -382,6 +381,7 @@ public final class SqlTable implements DocumentTable {
 
     @Override
     public void prepare(SequenceName sequence) throws SQLException {
+        String unused = updates.touching(); // no number is drawn while that column is unsuitable
         owner.prepare(sequence);
     }
 }

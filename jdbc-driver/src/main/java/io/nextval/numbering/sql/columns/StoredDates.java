@@ -14,9 +14,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads dates that are stored as texts or as numbers. Stateless. */
-final class StoredDates {
+public final class StoredDates {
     /** From here on a number counts milliseconds. As seconds, it would be in the year 5138. */
-    static final long MILLIS_MIN = 100_000_000_000L;
+    public static final long MILLIS_MIN = 100_000_000_000L;
 
     static final double JULIAN_DAY_OF_1970 = 2_440_587.5;
 

@@ -7,6 +7,7 @@ import io.nextval.numbering.SequenceName;
 
 import org.jspecify.annotations.Nullable;
 
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
  * @param key the column with each row's UUID; null if there is none
  * @param placeholder the literal that stands for no number, beside NULL; null if there is none
  * @param date a plain column if the numbering sets it
+ * @param touch null if no column gets the current time with the number
  * @param scope the condition for the rows that are this application's documents at all
  * @param when the condition for a final document
  * @param visible the condition for a final document that the application can see
@@ -40,6 +42,7 @@ public record TableDescription(
         @Nullable Column series,
         @Nullable Column date,
         @Nullable Column tenant,
+        @Nullable Touch touch,
         Shape shape,
         String scope,
         String when,
@@ -50,52 +53,19 @@ public record TableDescription(
     /** A condition that all rows fulfil. */
     public static final String ALL = "1 = 1";
 
-    /** A description without warnings. */
-    public TableDescription(
-            String name,
-            SequenceName sequence,
-            String table,
-            Column id,
-            Function<String, @Nullable Object> ids,
-            @Nullable String key,
-            Column number,
-            @Nullable String placeholder,
-            @Nullable Column series,
-            @Nullable Column date,
-            @Nullable Column tenant,
-            Shape shape,
-            String scope,
-            String when,
-            String visible,
-            String orderBy,
-            Naming naming) {
-        this(
-                name,
-                sequence,
-                table,
-                id,
-                ids,
-                key,
-                number,
-                placeholder,
-                series,
-                date,
-                tenant,
-                shape,
-                scope,
-                when,
-                visible,
-                orderBy,
-                naming,
-                List.of());
-    }
-
     /** A column, or an expression with one value for each row. */
     public record Column(String sql, ColumnType type) {
         public String assignment(String value) {
             return type.assignment(sql, value);
         }
     }
+
+    /**
+     * A column that records the time of a row's last change.
+     *
+     * @param zone applies if the column has no offset
+     */
+    public record Touch(String sql, ZoneId zone) {}
 
     /**
      * The parts of the table's name in keys, for as long as no numbered row shows that name.
@@ -136,6 +106,7 @@ public record TableDescription(
                 series,
                 date,
                 tenant,
+                touch,
                 shape,
                 scope,
                 when,

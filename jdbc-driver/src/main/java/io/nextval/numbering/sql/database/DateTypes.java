@@ -93,7 +93,8 @@ record DateTypes(Probes probes, String product) {
         return ValueType.of(none.getMetaData(), 1).isText() ? Form.TEXT : timestamp(type);
     }
 
-    private @Nullable Form timestamp(String type) {
+    /** Null unless a type with this name, in lower case, is a timestamp. */
+    @Nullable Form timestamp(String type) {
         if (product.equals("SQLite") || !type.matches("timestamp.*|(small)?datetime.*")) {
             return null;
         } else if (product.matches("MySQL|MariaDB")) {

@@ -11,6 +11,7 @@ import io.nextval.numbering.sql.columns.KeyType;
 import io.nextval.numbering.sql.columns.TableDescription;
 import io.nextval.numbering.sql.columns.TableDescription.Column;
 import io.nextval.numbering.sql.columns.TableDescription.Naming;
+import io.nextval.numbering.sql.columns.TableDescription.Touch;
 import io.nextval.numbering.sql.columns.ValueType;
 
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,7 @@ import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +39,7 @@ import java.util.regex.Pattern;
  * @param where the condition for the rows of the sequence
  * @param when the condition for a final document
  * @param orderBy what tells the age of the documents of one date; null for the default
+ * @param touch the column that gets the current time with the number; null if there is none
  */
 public record JdbcColumns(
         String table,
@@ -50,7 +53,8 @@ public record JdbcColumns(
         @Nullable ZoneId timestampZone,
         String where,
         String when,
-        @Nullable String orderBy) {
+        @Nullable String orderBy,
+        @Nullable String touch) {
 
     /** What frameworks call the time at which a row was inserted. */
     private static final Pattern CREATION_TIME =
@@ -96,7 +100,7 @@ public record JdbcColumns(
         String product =
                 probes.lend(
                         connection -> {
-                            int unused = requireCommittedReads(connection);
+                            int unusedLevel = requireCommittedReads(connection);
                             return connection.getMetaData().getDatabaseProductName();
                         });
         UnaryOperator<String> escaped =
@@ -107,29 +111,38 @@ public record JdbcColumns(
         Column dates = date == null ? null : dates(date, new DateTypes(probes, product), warnings);
         String order = orderBy != null ? orderBy : defaultOrder(probes, types.id, dates, warnings);
         String inKeys = table + '.' + number;
-        return new TableDescription(
-                table,
-                sequence,
-                table,
-                new Column(id, types.id),
-                types.id::parse,
-                key,
-                new Column(number, new NumberType(storesText)),
-                placeholder(probes, types, product),
-                series == null ? null : new Column(series, seriesType(types.series)),
-                dates,
-                null,
-                new Shape(
-                        key != null,
-                        storesText,
-                        series != null,
-                        date == null ? Dates.NONE : setsDate ? Dates.SET_IF_NULL : Dates.GIVEN),
-                escaped.apply(where),
-                escaped.apply(when),
-                TableDescription.ALL,
-                escaped.apply(order),
-                new Naming(inKeys, inKeys, database, null),
-                warnings);
+        TableDescription description =
+                new TableDescription(
+                        table,
+                        sequence,
+                        table,
+                        new Column(id, types.id),
+                        types.id::parse,
+                        key,
+                        new Column(number, new NumberType(storesText)),
+                        placeholder(probes, types, product),
+                        series == null ? null : new Column(series, seriesType(types.series)),
+                        dates,
+                        null,
+                        touch == null
+                                ? null
+                                : new Touch(
+                                        touch, requireNonNullElse(timestampZone, ZoneOffset.UTC)),
+                        new Shape(
+                                key != null,
+                                storesText,
+                                series != null,
+                                date == null
+                                        ? Dates.NONE
+                                        : setsDate ? Dates.SET_IF_NULL : Dates.GIVEN),
+                        escaped.apply(where),
+                        escaped.apply(when),
+                        TableDescription.ALL,
+                        escaped.apply(order),
+                        new Naming(inKeys, inKeys, database, null),
+                        warnings);
+        TouchColumn unused = TouchColumn.of(description, probes);
+        return description;
     }
 
     /** A numeric series need not be an integer of 64 bits. */

@@ -192,7 +192,8 @@ record Subject(
                         c.timestampZone(),
                         c.where(),
                         c.when(),
-                        c.orderBy()),
+                        c.orderBy(),
+                        c.touch()),
                 table.databaseName());
     }
 

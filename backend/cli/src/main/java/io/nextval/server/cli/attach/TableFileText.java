@@ -44,6 +44,7 @@ final class TableFileText {
                         case WHERE -> unless(TableDescription.ALL, columns.where());
                         case WHEN -> unless(TableDescription.ALL, columns.when());
                         case ORDER_BY -> columns.orderBy();
+                        case TOUCH_COLUMN -> columns.touch();
                     };
             if (value != null) {
                 text.append(key.key()).append(" = ").append(value).append('\n');

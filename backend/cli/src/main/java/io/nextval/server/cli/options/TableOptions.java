@@ -67,10 +67,17 @@ public final class TableOptions {
     private @Nullable String placeholder;
 
     @Option(
+            names = "--touch-column",
+            paramLabel = "COLUMN",
+            description =
+                    "Timestamp column of --table, such as updated_at, that gets the current time when the row gets its number.")
+    private @Nullable String touch;
+
+    @Option(
             names = "--timestamp-zone",
             paramLabel = "ZONE",
             description =
-                    "Time zone of the timestamps in --date-column, if they have no offset. Default: UTC.")
+                    "Time zone of the timestamps in --date-column and --touch-column, if they have no offset. Default: UTC.")
     private @Nullable String timestampZone;
 
     @Option(
@@ -223,6 +230,7 @@ public final class TableOptions {
         put(values, TableKey.ID_COLUMN, id);
         put(values, TableKey.DEFAULT_TODAY, defaultToday ? "true" : null);
         put(values, TableKey.PLACEHOLDER, "".equals(placeholder) ? "''" : placeholder);
+        put(values, TableKey.TOUCH_COLUMN, touch);
         put(values, TableKey.TIMESTAMP_ZONE, timestampZone);
         put(values, TableKey.WHERE, where);
         put(values, TableKey.WHEN, when);

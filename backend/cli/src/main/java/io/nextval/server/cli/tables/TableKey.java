@@ -17,6 +17,7 @@ public enum TableKey {
     SERIES_COLUMN,
     DATE_COLUMN,
     DEFAULT_TODAY,
+    TOUCH_COLUMN,
     TIMESTAMP_ZONE,
     WHERE,
     WHEN,

@@ -113,7 +113,8 @@ public record TableSettings(Map<TableKey, String> values, @Nullable Path file) {
                         timestampZone(),
                         requireNonNullElse(optional(TableKey.WHERE), TableDescription.ALL),
                         requireNonNullElse(optional(TableKey.WHEN), TableDescription.ALL),
-                        optional(TableKey.ORDER_BY));
+                        optional(TableKey.ORDER_BY),
+                        optional(TableKey.TOUCH_COLUMN));
         QualifiedName sequence = sequence(schema);
         return new InvoiceTable(database(login), sequence, columns, databaseName);
     }

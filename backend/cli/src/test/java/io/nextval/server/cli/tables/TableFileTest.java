@@ -42,6 +42,7 @@ final class TableFileTest {
                     id-column=uid
                     key-column = document
                     placeholder = ''
+                    touch-column = updated_at
                     timestamp-zone = Europe/Berlin
                     where = data ? 'invoice'
                       series-column = tenant
@@ -79,7 +80,8 @@ final class TableFileTest {
                                         ZoneId.of("Europe/Berlin"),
                                         "data ? 'invoice'",
                                         "status <> 'draft' AND kind = '#1'",
-                                        "created_at, uid"),
+                                        "created_at, uid",
+                                        "updated_at"),
                                 "shop-2"));
     }
 
@@ -89,7 +91,7 @@ final class TableFileTest {
                 .isEqualTo(
                         new JdbcColumns(
                                 "invoice", "id", null, "code", null, null, null, false, null,
-                                "1 = 1", "1 = 1", null));
+                                "1 = 1", "1 = 1", null, null));
     }
 
     @ParameterizedTest

@@ -13,6 +13,7 @@ import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.MappedSuperclass;
+import jakarta.persistence.Version;
 
 import org.hibernate.SessionFactory;
 import org.hibernate.annotations.TenantId;
@@ -26,9 +27,11 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 
 /** {@code afterCommit} with a timestamp as the date. */
@@ -127,6 +130,72 @@ final class AfterCommitTimestampsIT {
         store(shop.open(OfTenant.class), "acme", new OfTenant());
         Shop.awaitStates("settled");
         assertThat(rows("SELECT code FROM OfTenant")).containsExactly("2027-1");
+    }
+
+    @MappedSuperclass
+    static class Touched {
+        @Id UUID id = UUID.randomUUID();
+
+        @NextvalSequence(value = "s", afterCommit = true, touchColumn = "updated_at")
+        @Nullable Long code;
+    }
+
+    @Entity(name = "TouchedInstant")
+    static class TouchedInstant extends Touched {
+        @Column(name = "updated_at")
+        Instant updatedAt = Instant.EPOCH;
+    }
+
+    @Entity(name = "TouchedLocal")
+    static class TouchedLocal extends Touched {
+        @Column(name = "updated_at")
+        LocalDateTime updatedAt = LocalDateTime.of(2000, 1, 1, 0, 0);
+    }
+
+    @Test
+    void theTouchColumnGetsTheTimeThatHibernateWouldWrite() {
+        SessionFactory factory =
+                shop.open(
+                        Map.of("hibernate.jdbc.time_zone", ZONE),
+                        TouchedInstant.class,
+                        TouchedLocal.class);
+        Instant before = Instant.now().minusSeconds(1);
+        UUID zoned = store(factory, new TouchedInstant()).id;
+        UUID local = store(factory, new TouchedLocal()).id;
+        Shop.awaitStates("settled", "settled");
+
+        factory.inTransaction(
+                session ->
+                        assertThat(
+                                        List.of(
+                                                session.find(TouchedInstant.class, zoned).updatedAt,
+                                                session.find(TouchedLocal.class, local)
+                                                        .updatedAt
+                                                        .atZone(ZoneId.systemDefault())
+                                                        .toInstant()))
+                                .allSatisfy(
+                                        time -> assertThat(time).isBetween(before, Instant.now())));
+    }
+
+    @Entity(name = "TouchedVersion")
+    static class TouchedVersion extends Touched {
+        @Version
+        @Column(name = "updated_at")
+        @Nullable Instant updatedAt;
+    }
+
+    @Entity(name = "TouchedText")
+    static class TouchedText extends Touched {
+        @Column(name = "updated_at")
+        @Nullable String updatedAt;
+    }
+
+    @Test
+    void anUnsuitableTouchColumnFailsTheStart() {
+        assertThatThrownBy(() -> shop.open(TouchedVersion.class))
+                .hasStackTraceContaining("is the entity's @Version");
+        assertThatThrownBy(() -> shop.open(TouchedText.class))
+                .hasStackTraceContaining("which is no timestamp");
     }
 
     @Entity(name = "WithoutZone")
