@@ -11,6 +11,9 @@ import java.util.List;
  * @param date only with a bare number
  */
 public record NumberRef(SequenceName sequence, By by, String text, String series, String date) {
+    /** The reason of a number that is void because other code has given it to a row. */
+    public static final String TAKEN_REASON = "another row has it";
+
     public enum By {
         KEY,
         CODE,

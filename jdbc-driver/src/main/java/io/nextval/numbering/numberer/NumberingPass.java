@@ -239,11 +239,11 @@ final class NumberingPass {
         rows.refuse(
                 draw.row().id(),
                 new SQLException(
-                        "the database refuses the number %s: %s. The number stays open for this row. If another row has it, advance the counter past the table's numbers, and then run in Nextval: %s"
+                        "the database refuses the number %s: %s. The number stays open for this row. If another row has it, stop the code that still gives numbers. If that row keeps its number, run in Nextval: %s"
                                 .formatted(
                                         draw.value(),
                                         e.getMessage(),
-                                        number.voidStatement("another row has it")),
+                                        number.voidStatement(NumberRef.TAKEN_REASON)),
                         SqlStates.of(e).isEmpty() ? "27000" : SqlStates.of(e),
                         e),
                 stamp);

@@ -117,7 +117,12 @@ final class EachDatabaseIT {
         assertThatThrownBy(() -> number(numberer, 2))
                 .hasMessageContaining(
                         "invoice 2 cannot be numbered: the database refuses the number INV-2");
-        cluster(statement(lab.awaitLogged("invoice 4 cannot be numbered"), "Nextval"));
+        String taken = lab.awaitLogged("invoice 4 cannot be numbered");
+        assertThat(taken)
+                .contains("stop the code that still gives numbers")
+                .doesNotContain("advance")
+                .endsWith("reason => 'another row has it')");
+        cluster(statement(taken, "Nextval"));
         assertThat(number(numberer, 4)).isEqualTo("INV-6");
         execute(url, "UPDATE invoice SET total = 1");
         assertThat(number(numberer, 2)).isEqualTo("INV-2");
