@@ -43,7 +43,7 @@ public final class Backlog {
      *
      * @param waiting includes the refused and the held documents
      * @param unannounced the numbered documents that wait for the listener
-     * @param missing the open numbers whose documents are not in their table
+     * @param missing the open numbers that their rows will not get
      * @param oldestSeconds since this JVM first saw the oldest waiting document; 0 if there is none
      * @param problems names some of the documents and numbers that need attention, with the causes
      * @param error why a table cannot be numbered until its set-up is corrected; null if none

@@ -207,7 +207,9 @@ public final class DueRows {
                     stamp);
             return;
         } else if (backlog.wasFinal(id, stamp)) {
-            warn(id, "was final, but has disappeared from the table before it got a number");
+            warn(
+                    id,
+                    "was final, but has disappeared from the table before it got a number. If one was drawn for it, that number stays open, and nextval audit reports it");
         } else if (backlog.wasCommitted(id)) {
             log.failed(
                     "read a row of " + table.name() + " after its commit",

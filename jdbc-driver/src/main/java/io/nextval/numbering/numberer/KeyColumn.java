@@ -293,7 +293,8 @@ public final class KeyColumn implements KeySource {
     }
 
     /**
-     * A key does not name its table, so the numbers of a table that shares the sequence come too.
+     * A key does not name its table, and a process cannot know which databases share the sequence.
+     * So a number whose key is on no row here is no finding.
      */
     @Override
     public void compare(SequenceName sequence, List<Account> open, OpenNumbers.Findings findings)
@@ -306,7 +307,6 @@ public final class KeyColumn implements KeySource {
             }
         }
         Map<UUID, List<Document>> found = byKey(List.copyOf(keys.values()));
-        List<Account> absent = new ArrayList<>();
         keys.forEach(
                 (account, key) -> {
                     List<Document> own = found.getOrDefault(key, List.of());
@@ -319,18 +319,7 @@ public final class KeyColumn implements KeySource {
                         findings.stored(account, has);
                     } else if (!own.isEmpty()) {
                         findings.unstored(account, own.get(0).id().toString(), own.get(0));
-                    } else if (OpenNumbers.isOld(account)) {
-                        absent.add(account);
                     }
                 });
-        for (List<Account> batch : Batches.of(absent)) {
-            Set<UUID> elsewhere =
-                    table.otherTablesWith(batch.stream().map(keys::get).toList()).keySet();
-            batch.stream()
-                    .filter(account -> !elsewhere.contains(keys.get(account)))
-                    .forEach(
-                            account ->
-                                    findings.nowhere(account, requireNonNull(keys.get(account))));
-        }
     }
 }

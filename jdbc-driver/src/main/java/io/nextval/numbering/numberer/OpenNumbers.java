@@ -12,7 +12,6 @@ import java.sql.SQLException;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -20,8 +19,9 @@ import java.util.logging.Level;
 
 /**
  * Compares the open numbers of a table's sequences with its rows. It finds the stored numbers that
- * no instance has announced, and reports those whose documents are missing. It voids nothing: a row
- * that a query does not return may still exist. {@link #search} is for one thread at a time.
+ * no instance has announced, and reports those that were drawn for a row of this table, which will
+ * not get them. It voids nothing: a row that a query does not return may still exist. {@link
+ * #search} is for one thread at a time.
  */
 public final class OpenNumbers {
     private final Numberer.Parts parts;
@@ -35,7 +35,7 @@ public final class OpenNumbers {
         this.keys = keys;
     }
 
-    /** A message for each open number of the table that no row has or waits for. Thread-safe. */
+    /** A message for each open number of the table that its row will not get. Thread-safe. */
     Collection<String> missing() {
         return missing.values();
     }
@@ -113,14 +113,6 @@ public final class OpenNumbers {
             if (cause != null) {
                 report(account, table.name() + ' ' + id + ' ' + cause);
             }
-        }
-
-        /** No row of the table has the number's key. */
-        void nowhere(Account account, UUID key) {
-            report(
-                    account,
-                    "no row of %s has its key %s. The row was deleted or lost, a filter hides it, or it is in another table that shares the sequence"
-                            .formatted(table.name(), key));
         }
 
         private void report(Account account, String cause) {

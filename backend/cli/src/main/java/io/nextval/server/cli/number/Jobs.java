@@ -156,7 +156,7 @@ public record Jobs(Resources resources, Duration patience, Streams streams) {
                 "  rows that this run has announced or numbered: " + running.completed.get());
         reportRest(rest);
         count("numbers that are not announced", rest.unannounced());
-        count("open numbers without a row", rest.missing());
+        count("open numbers that their rows will not get", rest.missing());
         return isComplete;
     }
 

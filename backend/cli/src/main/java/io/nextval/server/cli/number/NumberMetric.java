@@ -41,7 +41,7 @@ enum NumberMetric {
             Double::sum,
             status -> status.summary().unannounced()),
     DOCUMENTS_MISSING(
-            "Open numbers whose documents are not in their table",
+            "Open numbers that were drawn for rows of the table, which will not get them",
             Double::sum,
             status -> status.summary().missing()),
     DOCUMENTS_OLDEST_SECONDS(

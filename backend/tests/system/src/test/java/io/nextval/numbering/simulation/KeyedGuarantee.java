@@ -266,7 +266,14 @@ final class KeyedGuarantee {
     private void checkGap(Account gap) {
         boolean wasSummarized =
                 world.cluster.summarized().stream().anyMatch(each -> each.key().equals(gap.key()));
-        assertThat(reportedOpen).as("the reported open numbers").contains(gap.code());
+        UUID key = RowKey.uuidOf(gap.key());
+        // Without a row, no instance knows whose number it is, and only the audit reports it.
+        if (world.databases.stream()
+                .flatMap(database -> database.rows().values().stream())
+                .anyMatch(row -> row.key().equals(key))) {
+            assertThat(reportedOpen).as("the reported open numbers").contains(gap.code());
+            count("gap: reported", gap.code());
+        }
         assertThat(world.isHarmless() && !wasSummarized)
                 .as("%s is a gap without a cause", gap)
                 .isFalse();
