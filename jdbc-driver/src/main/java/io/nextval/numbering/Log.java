@@ -35,6 +35,15 @@ public final class Log {
         this.out = (level, message) -> warnings.accept(message);
     }
 
+    private Log(Log whole, String subject) {
+        this.out = (level, message) -> whole.out.accept(level, oneLine(subject) + ": " + message);
+    }
+
+    /** Returns a log whose messages begin with a subject, and that remembers its own failures. */
+    public Log about(String subject) {
+        return new Log(this, subject);
+    }
+
     /** User text must not start a log line of its own. */
     public static String oneLine(@Nullable Object text) {
         return String.valueOf(text).replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", " ");

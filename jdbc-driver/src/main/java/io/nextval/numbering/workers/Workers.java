@@ -65,8 +65,18 @@ public final class Workers implements AutoCloseable {
             Function<Numberer.Parts, KeySource> keys,
             Numberer.@Nullable Listener listener,
             Duration interval) {
+        return number(table, keys, listener, interval, log);
+    }
+
+    /** As the other method, for a table with a log of its own. */
+    public Numberer number(
+            DocumentTable table,
+            Function<Numberer.Parts, KeySource> keys,
+            Numberer.@Nullable Listener listener,
+            Duration interval,
+            Log tableLog) {
         Numberer.Host host = new Numberer.Host(numbering, settling, Meters::numberers);
-        Numberer numberer = new Numberer(table, keys, ledger, listener, log, host, interval);
+        Numberer numberer = new Numberer(table, keys, ledger, listener, tableLog, host, interval);
         numberers.add(numberer);
         Meters.add(numberer);
         numberer.start();

@@ -47,7 +47,7 @@ public record Jobs(Resources resources, Duration patience, Streams streams) {
     public int once() throws InterruptedException {
         int exitCode = StartupException.EXIT_OK;
         for (List<InvoiceTable> group : groups()) {
-            SingleRun run = new SingleRun(resources.ledger(), resources.log());
+            SingleRun run = new SingleRun(resources.ledger());
             Map<InvoiceTable, Running> running = new LinkedHashMap<>();
             Job add =
                     table -> {
@@ -138,12 +138,13 @@ public record Jobs(Resources resources, Duration patience, Streams streams) {
                         document -> {
                             checked.announce(document);
                             completed.incrementAndGet();
-                        });
+                        },
+                        resources.log(table));
         return new Running(numberer, completed);
     }
 
     private boolean report(InvoiceTable table, Running running) {
-        Summary rest = SingleRun.rest(running.numberer);
+        Summary rest = SingleRun.rest(table, running.numberer);
         boolean isComplete =
                 !running.numberer.isFailing()
                         && rest.waiting() + rest.unannounced() + rest.missing() == 0;
@@ -170,7 +171,13 @@ public record Jobs(Resources resources, Duration patience, Streams streams) {
         reportDrafts(table, rehearsal.rows().description());
         reportRest(rest);
         rest.problems()
-                .forEach(problem -> streams.report("  " + problem.replaceAll("\\R\\s*", ". ")));
+                .forEach(
+                        problem ->
+                                streams.report(
+                                        "  "
+                                                + Resources.about(
+                                                        table,
+                                                        problem.replaceAll("\\R\\s*", ". "))));
         reportCut(rehearsal);
         reportChecks(table, rehearsal.rows());
         return rest.waiting() == 0;
@@ -181,7 +188,11 @@ public record Jobs(Resources resources, Duration patience, Streams streams) {
         try {
             Ledger.Sequence sequence = resources.ledger().describe(table.sequenceName());
             rows.useZone(sequence == null ? null : sequence.zone());
-            rows.warnings().forEach(warning -> streams.report("  WARNING: " + warning));
+            rows.warnings()
+                    .forEach(
+                            warning ->
+                                    streams.report(
+                                            "  WARNING: " + Resources.about(table, warning)));
         } catch (SQLException e) {
             throw CheckedTable.failure(table, e);
         }

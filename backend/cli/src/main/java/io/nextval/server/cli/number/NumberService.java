@@ -113,7 +113,8 @@ public final class NumberService {
                             checked.announce(document);
                             table.announced.incrementAndGet();
                         },
-                        pause);
+                        pause,
+                        resources.log(table.described));
         if (hasTrigger) {
             numberer.stayReady();
         }

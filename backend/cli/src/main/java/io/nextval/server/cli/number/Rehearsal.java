@@ -47,12 +47,14 @@ record Rehearsal(
         RehearsedTable table = new RehearsedTable(rows);
         RehearsedLedger ledger = new RehearsedLedger(resources.ledger(), forecast);
         Log quiet = new Log(message -> Resources.LOG.debug("rehearsal: {}", message));
-        SingleRun run = new SingleRun(ledger, quiet);
-        Numberer numberer = run.add(table, resources.keys(rows), null);
+        SingleRun run = new SingleRun(ledger);
+        Numberer numberer = run.add(table, resources.keys(rows), null, quiet);
         run.run(patience, false);
-        Summary rest = SingleRun.rest(numberer);
+        Summary rest = SingleRun.rest(described, numberer);
         if (numberer.isFailing()) {
-            throw new StartupException(StartupException.EXIT_FAILURE, rest.problems().get(0));
+            throw new StartupException(
+                    StartupException.EXIT_FAILURE,
+                    Resources.about(described, rest.problems().get(0)));
         }
         return new Rehearsal(
                 rows,

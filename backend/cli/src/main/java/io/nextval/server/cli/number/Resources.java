@@ -82,6 +82,16 @@ public final class Resources implements AutoCloseable {
         return log;
     }
 
+    /** Returns a log that names the table's database, because several may have such a table. */
+    Log log(InvoiceTable table) {
+        return log.about(table.database().shown());
+    }
+
+    /** Returns a message about a table in the form that {@link #log(InvoiceTable)} gives it. */
+    static String about(InvoiceTable table, String message) {
+        return table.database().shown() + ": " + message;
+    }
+
     @Override
     public void close() {
         pools.values().forEach(DatabasePool::close);

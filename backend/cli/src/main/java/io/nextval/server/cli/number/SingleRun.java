@@ -6,6 +6,7 @@ import io.nextval.numbering.ledger.Ledger;
 import io.nextval.numbering.numberer.Backlog.Summary;
 import io.nextval.numbering.numberer.KeySource;
 import io.nextval.numbering.numberer.Numberer;
+import io.nextval.server.cli.tables.InvoiceTable;
 import io.nextval.server.config.StartupException;
 
 import org.jspecify.annotations.Nullable;
@@ -30,18 +31,17 @@ final class SingleRun {
     private final InlineTasks tasks = new InlineTasks();
     private final List<Numberer> numberers = new ArrayList<>();
     private final Ledger ledger;
-    private final Log log;
 
-    SingleRun(Ledger ledger, Log log) {
+    SingleRun(Ledger ledger) {
         this.ledger = ledger;
-        this.log = log;
     }
 
     /** Adds a table, and returns its numberer, which has the outcome after {@link #run}. */
     Numberer add(
             DocumentTable table,
             Function<Numberer.Parts, KeySource> keys,
-            Numberer.@Nullable Listener listener) {
+            Numberer.@Nullable Listener listener,
+            Log log) {
         // Announcing goes first, because the queue of announcements has a limit.
         Numberer.Host host =
                 new Numberer.Host(tasks.scheduler(false), tasks.scheduler(true), () -> numberers);
@@ -55,10 +55,11 @@ final class SingleRun {
      *
      * @throws StartupException if a name or a privilege is wrong
      */
-    static Summary rest(Numberer numberer) {
+    static Summary rest(InvoiceTable table, Numberer numberer) {
         Summary summary = numberer.summary();
         if (summary.error() != null) {
-            throw new StartupException(StartupException.EXIT_USAGE, summary.error());
+            throw new StartupException(
+                    StartupException.EXIT_USAGE, Resources.about(table, summary.error()));
         }
         return summary;
     }

@@ -2,6 +2,7 @@ package io.nextval.server.cli.number;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.nextval.server.cli.number.Shop.Outcome;
 import io.nextval.testkit.Sql;
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.stream.IntStream;
@@ -45,6 +47,32 @@ final class KeyedJobsIT {
     void aDryRunPrintsTheWarningsOfAStartAndStillSucceeds() throws Exception {
         Shop shop = KeyedShops.create(servers, "warned", "");
         assertThat(run(shop, 0, "--dry-run")).contains("WARNING: ", "guard", "nextval attach");
+    }
+
+    @Test
+    void eachWarningNamesItsDatabaseWithoutThePassword() throws Exception {
+        Shop eu = KeyedShops.create(servers, "named_eu", "");
+        Shop us = KeyedShops.create(servers, "named_us", "");
+        String options =
+                "--database="
+                        + servers.database("named_us")
+                        + "&password=hush --table=named_us=invoice --number-column=code --key-column=uid --series-column=tenant --date-column=issued_on";
+        String[] both = options.split(" ", -1);
+        us.insert("acme", "2026-03-02", 1);
+
+        assertWarningsNameBoth(run(eu, 0, (options + " --dry-run").split(" ", -1)));
+        try (Copy service = new Copy(eu, both)) {
+            await().atMost(Duration.ofMinutes(2))
+                    .untilAsserted(() -> assertWarningsNameBoth(service.log()));
+        }
+    }
+
+    private static void assertWarningsNameBoth(String output) {
+        assertThat(output).doesNotContain("hush");
+        assertThat(output.lines().filter(line -> line.contains("has no guard")))
+                .satisfiesExactlyInAnyOrder(
+                        line -> assertThat(line).contains("/named_eu: invoice has no guard"),
+                        line -> assertThat(line).contains("/named_us: invoice has no guard"));
     }
 
     @Test
