@@ -21,6 +21,7 @@ import io.nextval.numbering.numberer.KeyColumn;
 import io.nextval.numbering.numberer.KeySource;
 import io.nextval.numbering.numberer.Numberer;
 import io.nextval.numbering.numberer.OpenNumbers;
+import io.nextval.numbering.numberer.ReadStart;
 import io.nextval.numbering.sql.SqlTable;
 
 import org.jspecify.annotations.Nullable;
@@ -113,7 +114,7 @@ public final class InferredKeys implements KeySource {
 
     /** Takes care of the rows whose numbers an earlier pass has drawn. */
     @Override
-    public List<Object> begin(List<Object> ids, long stamp) throws SQLException {
+    public List<Object> begin(List<Object> ids, ReadStart start) throws SQLException {
         passNanos = parts.clock().nanoTime();
         passRows = ids.size();
         passRowsMax = rowsMax;
@@ -124,10 +125,10 @@ public final class InferredKeys implements KeySource {
                 (id, outcome) -> {
                     if (outcome instanceof UnstoredDraws.Stored stored) {
                         stored(stored.draw(), stored.row());
-                        parts.stored(stored.draw(), stored.row(), stamp);
+                        parts.stored(stored.draw(), stored.row(), start);
                     } else if (outcome instanceof UnstoredDraws.Overtaken overtaken) {
                         identity.overtakenOn(overtaken.row());
-                        backlog.numbered(overtaken.row(), stamp);
+                        backlog.numbered(overtaken.row(), start);
                     } else {
                         parts.rows().postponeLocked(id);
                     }

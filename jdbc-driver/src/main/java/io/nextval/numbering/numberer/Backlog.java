@@ -25,8 +25,19 @@ import java.util.stream.Stream;
  * for them and the causes of their delay. It is only a hint: a search of the table finds whatever
  * it lacks. Thread-safe.
  *
- * <p>A commit can change a row while it is being read. So an outcome comes with the {@link #stamp}
- * from before the read, and does not count if the row was offered since.
+ * <p>A row enters when a commit or a waiting caller <em>offers</em> it, or when a search lists it.
+ * {@link Turns} decides when a pass reads it. It leaves when a read finds it numbered, or not due.
+ *
+ * <p><b>Stale reads.</b> Passes and searches read rows without this lock, so the result of a read
+ * can be out of date when it arrives. It therefore comes with its {@link ReadStart}:
+ *
+ * <ul>
+ *   <li>If the row was offered since then, the read may have missed that commit. It answers no
+ *       caller and removes no row, and the offer leads to another read.
+ *   <li>If the row was first seen as final since then, a read that found a draft or no row was just
+ *       too early.
+ *   <li>If the row was seen as final before then, such a read shows that it has really changed.
+ * </ul>
  */
 public final class Backlog {
     /** The most ids that one search lists, and that commits add. */
@@ -86,32 +97,18 @@ public final class Backlog {
 
     private record Cause(Trouble trouble, String message) {}
 
-    private static final class Entry {
-        final long sinceNanos;
-        CompletableFuture<Document> number = new CompletableFuture<>();
-        long offeredAt;
-        boolean wasCommitted;
-
-        /** The stamp at which it was first seen as final; 0 if it was not. */
-        long finalAt;
-
-        @Nullable UUID key;
-        boolean wasListed;
-        int locks;
-
-        Entry(long sinceNanos) {
-            this.sinceNanos = sinceNanos;
-        }
-    }
-
     private final Scheduler clock;
     private final Turns turns = new Turns();
 
     /** In the order in which they were first seen. */
-    private final Map<Object, Entry> entries = new LinkedHashMap<>();
+    private final Map<Object, WaitingRow> byId = new LinkedHashMap<>();
 
     private final Map<Object, Cause> causes = new LinkedHashMap<>();
+
+    /** See {@link ReadStart}. */
     private long offers;
+
+    private long sightings;
     private boolean closed;
 
     Backlog(Scheduler clock) {
@@ -125,18 +122,19 @@ public final class Backlog {
 
     synchronized Summary summary() {
         return new Summary(
-                entries.size(),
+                byId.size(),
                 causes.values().stream().filter(each -> each.trouble == Trouble.REFUSED).count(),
                 causes.values().stream().filter(each -> each.trouble == Trouble.HELD).count(),
                 0,
                 0,
-                entries.isEmpty() ? 0 : waitedNanos(entries.keySet().iterator().next()) / 1e9,
+                byId.isEmpty() ? 0 : waitedNanos(byId.keySet().iterator().next()) / 1e9,
                 causes.values().stream().limit(NAMED_MAX).map(Cause::message).toList(),
                 null);
     }
 
-    public synchronized long stamp() {
-        return offers;
+    /** Call it before a read, and pass the result with each outcome of that read. */
+    synchronized ReadStart startRead() {
+        return new ReadStart(offers, sightings);
     }
 
     /** Notes that the application has committed the row. */
@@ -147,19 +145,20 @@ public final class Backlog {
     }
 
     /** Has the row read once more, and returns its outcome. */
-    synchronized CompletableFuture<Document> add(Object id) {
-        return closed ? CompletableFuture.failedFuture(closedError()) : offer(id).number;
+    synchronized CompletableFuture<Document> await(Object id) {
+        return closed ? CompletableFuture.failedFuture(closedError()) : offer(id).outcome;
     }
 
-    private Entry offer(Object id) {
-        Entry entry = entry(id);
-        entry.offeredAt = ++offers;
+    private WaitingRow offer(Object id) {
+        WaitingRow known = rowOf(id);
+        known.lastOffer = ++offers;
         turns.offer(id);
-        return entry;
+        return known;
     }
 
-    private Entry entry(Object id) {
-        return entries.computeIfAbsent(id, first -> new Entry(clock.nanoTime()));
+    /** Adds the row if it is unknown. */
+    private WaitingRow rowOf(Object id) {
+        return byId.computeIfAbsent(id, first -> new WaitingRow(clock.nanoTime()));
     }
 
     /**
@@ -173,8 +172,8 @@ public final class Backlog {
         Set<Object> listed = new HashSet<>();
         List<Lane> arrivals = new ArrayList<>();
         for (Document row : due) {
-            boolean isNew = !entry(row.id()).wasListed;
-            entry(row.id()).wasListed = true;
+            boolean isNew = !rowOf(row.id()).wasListed;
+            rowOf(row.id()).wasListed = true;
             due(row);
             if (!listed.add(row.id()) || turns.isUnderWay(row.id())) {
                 continue;
@@ -192,15 +191,18 @@ public final class Backlog {
         turns.resumeAll();
         lanes.forEach(turns::putFirst);
         arrivals.forEach(turns::arrived);
-        return entries.keySet().stream()
+        return byId.keySet().stream()
                 .filter(id -> !listed.contains(id) && !turns.isUnderWay(id) && !turns.isOffered(id))
                 .toList();
     }
 
     /** The rows that were offered some time ago, and that nothing has read as final yet. */
     synchronized List<Object> unread(long sinceNanos) {
-        return entries.entrySet().stream()
-                .filter(each -> each.getValue().finalAt == 0 && !causes.containsKey(each.getKey()))
+        return byId.entrySet().stream()
+                .filter(
+                        each ->
+                                each.getValue().firstSighting == null
+                                        && !causes.containsKey(each.getKey()))
                 .filter(each -> sinceNanos - each.getValue().sinceNanos >= 0)
                 .map(Map.Entry::getKey)
                 .toList();
@@ -219,7 +221,7 @@ public final class Backlog {
     synchronized void passEnded(Batch batch, boolean failed) {
         turns.passEnded();
         if (failed) {
-            batch.all().stream().filter(entries::containsKey).forEach(turns::offer);
+            batch.all().stream().filter(byId::containsKey).forEach(turns::offer);
         }
     }
 
@@ -250,25 +252,25 @@ public final class Backlog {
 
     /** Gives the row another turn, the later the longer it has waited. */
     public synchronized void postpone(Object id) {
-        if (entries.containsKey(id)) {
+        if (byId.containsKey(id)) {
             turns.postpone(id, retryTime(waitedNanos(id)));
         }
     }
 
     /** Gives the row another turn, after all others. */
     synchronized void retry(Object id) {
-        if (entries.containsKey(id) && !turns.isUnderWay(id) && !turns.isOffered(id)) {
+        if (byId.containsKey(id) && !turns.isUnderWay(id) && !turns.isOffered(id)) {
             turns.retry(id);
         }
     }
 
     public synchronized long waitedNanos(Object id) {
-        Entry entry = entries.get(id);
-        return entry == null ? 0 : clock.nanoTime() - entry.sinceNanos;
+        WaitingRow known = byId.get(id);
+        return known == null ? 0 : clock.nanoTime() - known.sinceNanos;
     }
 
     synchronized int size() {
-        return entries.size();
+        return byId.size();
     }
 
     synchronized int troubledCount() {
@@ -276,34 +278,36 @@ public final class Backlog {
     }
 
     public synchronized boolean contains(Object id) {
-        return entries.containsKey(id);
+        return byId.containsKey(id);
     }
 
     /**
      * Counts a turn in which the row was locked, and returns whether the lock may still be brief.
      */
     synchronized boolean noteLock(Object id) {
-        return entries.containsKey(id) && ++entry(id).locks <= BRIEF_LOCK_TURNS;
+        return byId.containsKey(id) && ++rowOf(id).lockedTurns <= BRIEF_LOCK_TURNS;
     }
 
     synchronized boolean isTroubled(Object id) {
         return causes.containsKey(id);
     }
 
-    /** Whether the row was seen as final before the stamp. */
-    synchronized boolean wasFinal(Object id, long stamp) {
-        Entry entry = entries.get(id);
-        return entry != null && entry.finalAt > 0 && entry.finalAt <= stamp;
+    /** Whether the row was seen as final before the read. */
+    synchronized boolean wasFinal(Object id, ReadStart start) {
+        return byId.containsKey(id) && rowOf(id).wasSeenFinalBefore(start);
     }
 
     /** As the other, but false if that was another document with this id. */
-    synchronized boolean wasFinal(Document row, long stamp) {
-        UUID key = entries.containsKey(row.id()) ? entry(row.id()).key : null;
-        return wasFinal(row.id(), stamp) && (key == null || key.equals(row.key()));
+    synchronized boolean wasFinal(Document row, ReadStart start) {
+        if (!wasFinal(row.id(), start)) {
+            return false;
+        }
+        UUID key = rowOf(row.id()).key;
+        return key == null || key.equals(row.key());
     }
 
     synchronized boolean wasCommitted(Object id) {
-        return entries.containsKey(id) && entry(id).wasCommitted;
+        return byId.containsKey(id) && rowOf(id).wasCommitted;
     }
 
     /**
@@ -311,89 +315,98 @@ public final class Backlog {
      * listed.
      */
     public synchronized boolean wasJustReported(Object id) {
-        Entry entry = entries.get(id);
-        return entry != null
-                && (entry.wasCommitted || (entry.offeredAt > 0 && !entry.wasListed))
+        WaitingRow known = byId.get(id);
+        return known != null
+                && (known.wasCommitted || (known.lastOffer != null && !known.wasListed))
                 && waitedNanos(id) < Draw.YOUNG_NANOS;
     }
 
     public synchronized boolean hasWaitedSince(Object id, long nanos) {
-        return entries.containsKey(id) && nanos - entry(id).sinceNanos >= 0;
+        return byId.containsKey(id) && nanos - rowOf(id).sinceNanos >= 0;
     }
 
     /** Notes that the row was read as final and without a number. */
     synchronized void due(Document row) {
-        Entry entry = entry(row.id());
+        WaitingRow known = rowOf(row.id());
         if (row.problem() == null) {
-            entry.finalAt = entry.finalAt == 0 ? ++offers : entry.finalAt;
-            entry.key = row.key();
+            if (known.firstSighting == null) {
+                known.firstSighting = ++sightings;
+            }
+            known.key = row.key();
         }
     }
 
-    public synchronized void numbered(Document row, long stamp) {
-        Entry entry = entries.get(row.id());
-        if (entry != null && entry.offeredAt <= stamp) {
+    /** Answers the callers with the row, which has its number. */
+    public synchronized void numbered(Document row, ReadStart start) {
+        WaitingRow known = byId.get(row.id());
+        if (known != null && !known.wasOfferedSince(start)) {
             remove(row.id());
-            entry.number.complete(row);
+            known.outcome.complete(row);
         }
     }
 
     /** The row does not exist, or is a draft. */
-    synchronized void notDue(Object id, SQLException reason, long stamp) {
-        Entry entry = entries.get(id);
-        if (entry != null && entry.finalAt > stamp) {
+    synchronized void notDue(Object id, SQLException reason, ReadStart start) {
+        WaitingRow known = byId.get(id);
+        if (known != null && known.wasFirstSeenFinalSince(start)) {
             postpone(id); // a later read has found it due
-        } else if (entry != null && entry.offeredAt <= stamp) {
+        } else if (known != null && !known.wasOfferedSince(start)) {
             remove(id);
-            entry.number.completeExceptionally(reason);
+            known.outcome.completeExceptionally(reason);
         }
     }
 
     /** The row has its id in another spelling. */
     synchronized void redirect(Object id, Object stored) {
-        Entry entry = entries.get(id);
-        if (entry != null) {
+        WaitingRow known = byId.get(id);
+        if (known != null) {
             remove(id);
             var unused =
                     offer(stored)
-                            .number
+                            .outcome
                             .whenComplete(
                                     (row, error) -> {
                                         if (error == null) {
-                                            entry.number.complete(row);
+                                            known.outcome.complete(row);
                                         } else {
-                                            entry.number.completeExceptionally(error);
+                                            known.outcome.completeExceptionally(error);
                                         }
                                     });
         }
     }
 
-    /** Records why the row has no number, and returns whether that is news. */
-    synchronized boolean troubled(Object id, Trouble trouble, SQLException reason, long stamp) {
-        Entry entry = entries.get(id);
-        if (entry == null) {
+    /** Answers the callers with an error, and keeps the row. Returns whether the cause is news. */
+    synchronized boolean refusedOrHeld(
+            Object id, Trouble trouble, SQLException reason, ReadStart start) {
+        WaitingRow known = byId.get(id);
+        if (known == null) {
             return false;
-        } else if (trouble != Trouble.DELAYED && entry.offeredAt <= stamp) {
-            fail(entry, reason);
+        } else if (!known.wasOfferedSince(start)) {
+            known.failWaiters(reason);
         }
-        Cause before = causes.put(id, new Cause(trouble, String.valueOf(reason.getMessage())));
+        return noteCause(id, new Cause(trouble, String.valueOf(reason.getMessage())));
+    }
+
+    /** Notes a long lock, through which the callers wait. Returns whether the cause is news. */
+    synchronized boolean delayed(Object id, String message) {
+        return byId.containsKey(id) && noteCause(id, new Cause(Trouble.DELAYED, message));
+    }
+
+    /** The message of a hold has its remedy, so a new message is news too. */
+    private boolean noteCause(Object id, Cause cause) {
+        Cause before = causes.put(id, cause);
         return before == null
-                || before.trouble != trouble
-                || (trouble == Trouble.HELD && !before.message.equals(reason.getMessage()));
+                || before.trouble != cause.trouble
+                || (cause.trouble == Trouble.HELD && !before.message.equals(cause.message));
     }
 
     /** Fails all waiting callers, and keeps the documents. */
     synchronized void failWaiters(SQLException reason) {
-        entries.values().forEach(entry -> fail(entry, reason));
-    }
-
-    private static void fail(Entry entry, SQLException reason) {
-        entry.number.completeExceptionally(reason);
-        entry.number = new CompletableFuture<>();
+        byId.values().forEach(known -> known.failWaiters(reason));
     }
 
     private void remove(Object id) {
-        entries.remove(id);
+        byId.remove(id);
         causes.remove(id);
         turns.remove(id);
     }

@@ -115,9 +115,9 @@ public final class DueRows {
     /**
      * Reports the rows that cannot draw, and returns the others in the order of the ids.
      *
-     * @param stamp of the backlog, from before the rows were read
+     * @param start from before the rows were read
      */
-    List<Document> stillDue(List<Object> ids, Map<Object, Document> found, long stamp)
+    List<Document> stillDue(List<Object> ids, Map<Object, Document> found, ReadStart start)
             throws SQLException {
         List<Document> due = new ArrayList<>();
         List<Object> missing = new ArrayList<>();
@@ -128,11 +128,11 @@ public final class DueRows {
             } else if (!row.id().equals(id)) {
                 backlog.redirect(id, row.id());
             } else if (row.number() != null && sequences.isBlank(row)) {
-                blank(row, stamp);
+                blank(row, start);
             } else if (row.number() != null) {
-                backlog.numbered(row, stamp);
+                backlog.numbered(row, start);
             } else if (!row.isFinal()) {
-                draft(row, stamp);
+                draft(row, start);
             } else {
                 backlog.due(row);
                 String problem = problem(row);
@@ -142,12 +142,12 @@ public final class DueRows {
                     refuse(
                             id,
                             new SQLException(problem, row.problem() == null ? "22004" : "22000"),
-                            stamp);
+                            start);
                 }
             }
         }
         boolean mayHideRows = !missing.isEmpty() && table.mayHideRows();
-        missing.forEach(id -> missing(id, mayHideRows, stamp));
+        missing.forEach(id -> missing(id, mayHideRows, start));
         return due;
     }
 
@@ -164,24 +164,24 @@ public final class DueRows {
                 : null;
     }
 
-    private void blank(Document row, long stamp) {
+    private void blank(Document row, ReadStart start) {
         if (row.isFinal()) {
             String problem =
                     "its number is '%s'. If that stands for no number, name it as the placeholder in the table's description"
                             .formatted(row.number());
-            refuse(row.id(), new SQLException(problem, "22000"), stamp);
+            refuse(row.id(), new SQLException(problem, "22000"), start);
         } else {
-            draft(row, stamp);
+            draft(row, start);
         }
     }
 
-    private void draft(Document row, long stamp) {
+    private void draft(Document row, ReadStart start) {
         Object id = row.id();
-        if (backlog.wasFinal(row, stamp)) {
+        if (backlog.wasFinal(row, start)) {
             hold(
                     id,
                     "it was final, but no longer fulfils the condition of when. A final document must stay final: write the condition so that it holds in all later states, as in finalized_at IS NOT NULL",
-                    stamp);
+                    start);
         } else {
             backlog.notDue(
                     id,
@@ -191,22 +191,22 @@ public final class DueRows {
                                     + id
                                     + " is a draft, and gets its number when it is final",
                             SqlStates.WRONG_STATE),
-                    stamp);
+                    start);
         }
     }
 
-    private void missing(Object id, boolean mayHideRows, long stamp) {
+    private void missing(Object id, boolean mayHideRows, ReadStart start) {
         String hidden =
                 "a view or row-level security may hide it. Give the numbering a connection that sees every row";
         if (mayHideRows
-                && (backlog.wasCommitted(id) || backlog.wasFinal(id, stamp))
+                && (backlog.wasCommitted(id) || backlog.wasFinal(id, start))
                 && backlog.waitedNanos(id) < INVISIBLE_NANOS_MAX) {
             refuse(
                     id,
                     new SQLException("it has committed but cannot be read; " + hidden, "02000"),
-                    stamp);
+                    start);
             return;
-        } else if (backlog.wasFinal(id, stamp)) {
+        } else if (backlog.wasFinal(id, start)) {
             warn(
                     id,
                     "was final, but has disappeared from the table before it got a number. If one was drawn for it, that number stays open, and nextval audit reports it");
@@ -228,36 +228,40 @@ public final class DueRows {
                                 + "; wait for a number only after the commit"
                                 + (mayHideRows ? ". Otherwise " + hidden : ""),
                         "02000"),
-                stamp);
+                start);
     }
 
-    void refuse(Object id, SQLException cause, long stamp) {
-        report(id, Trouble.REFUSED, "cannot be numbered: " + cause.getMessage(), cause, stamp);
+    void refuse(Object id, SQLException cause, ReadStart start) {
+        report(id, Trouble.REFUSED, "cannot be numbered: " + cause.getMessage(), cause, start);
     }
 
-    void hold(Object id, String reason, long stamp) {
+    void hold(Object id, String reason, ReadStart start) {
         report(
                 id,
                 Trouble.HELD,
                 "is held: " + reason,
                 new SQLException(reason, SqlStates.WRONG_STATE),
-                stamp);
+                start);
     }
 
     /** Gives a row that could not be locked or updated another turn. */
     public void postponeLocked(Object id) {
         if (!backlog.noteLock(id) && backlog.waitedNanos(id) > patienceNanos) {
-            String reason =
-                    "the row cannot be updated. A transaction locks it, or a policy or a trigger prevents the UPDATE";
-            report(id, Trouble.DELAYED, "still waits: " + reason, new SQLException(reason), 0);
+            String message =
+                    "%s %s still waits: the row cannot be updated. A transaction locks it, or a policy or a trigger prevents the UPDATE"
+                            .formatted(table.name(), id);
+            if (backlog.delayed(id, message)) {
+                log.write(Level.WARNING, message);
+            }
         }
         backlog.postpone(id);
     }
 
-    private void report(Object id, Trouble trouble, String text, SQLException cause, long stamp) {
+    private void report(
+            Object id, Trouble trouble, String text, SQLException cause, ReadStart start) {
         String message = table.name() + " " + id + " " + text;
-        if (backlog.troubled(
-                id, trouble, new SQLException(message, cause.getSQLState(), cause), stamp)) {
+        if (backlog.refusedOrHeld(
+                id, trouble, new SQLException(message, cause.getSQLState(), cause), start)) {
             log.write(Level.WARNING, message);
         }
     }

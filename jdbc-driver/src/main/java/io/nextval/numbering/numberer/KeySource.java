@@ -43,12 +43,8 @@ public interface KeySource {
         return Batches.ROWS_MAX;
     }
 
-    /**
-     * Begins a pass, and returns the rows that still need it.
-     *
-     * @param stamp see {@link Backlog#stamp}
-     */
-    default List<Object> begin(List<Object> ids, long stamp) throws SQLException {
+    /** Begins a pass, and returns the rows that still need it. */
+    default List<Object> begin(List<Object> ids, ReadStart start) throws SQLException {
         return ids;
     }
 

@@ -90,13 +90,13 @@ public final class Numberer {
         }
 
         /** Passes on a row that has committed its number. */
-        public void stored(Draw draw, Document row, long stamp) {
+        public void stored(Draw draw, Document row, ReadStart start) {
             boolean isRestored = draw.source() == Draw.Source.RESTORED;
             if (isRestored) {
                 rows.warn(row.id(), "had lost its number " + draw.value() + ", and has it again");
             }
             announcer.stored(row, draw.number(), isRestored);
-            backlog.numbered(row, stamp);
+            backlog.numbered(row, start);
         }
     }
 
@@ -209,7 +209,7 @@ public final class Numberer {
      *     or a privilege is wrong
      */
     public @Nullable Document await(Object id, Duration timeout) throws SQLException {
-        CompletableFuture<Document> number = parts.backlog.add(id);
+        CompletableFuture<Document> number = parts.backlog.await(id);
         wake();
         return result(number, timeout);
     }

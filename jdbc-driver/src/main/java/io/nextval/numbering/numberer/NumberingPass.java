@@ -42,8 +42,8 @@ final class NumberingPass {
     /** The lanes whose last draw failed. */
     private final Set<Lane> stopped = new HashSet<>();
 
-    /** See {@link Backlog#stamp}. Of the current pass. */
-    private long stamp;
+    /** Of the current pass. */
+    private ReadStart start;
 
     NumberingPass(Numberer.Parts parts, KeySource keys, DateOrder dateOrder) {
         this.parts = parts;
@@ -52,6 +52,7 @@ final class NumberingPass {
         this.rows = parts.rows();
         this.keys = keys;
         this.dateOrder = dateOrder;
+        this.start = backlog.startRead();
     }
 
     /** Drops what it remembers of rows that no longer wait. */
@@ -68,16 +69,16 @@ final class NumberingPass {
         if (batch.all().isEmpty()) {
             return;
         }
-        stamp = backlog.stamp();
+        start = backlog.startRead();
         parts.sequences().prepareReads();
-        List<Object> ids = keys.begin(batch.all(), stamp);
+        List<Object> ids = keys.begin(batch.all(), start);
         if (ids.isEmpty()) {
             return;
         }
         DueRows.Read read = keys.read(ids);
         Set<Object> listed = Set.copyOf(batch.listed());
         Map<SequenceName, List<Document>> bySequence = new LinkedHashMap<>();
-        List<Document> due = rows.stillDue(ids, read.rows(), stamp);
+        List<Document> due = rows.stillDue(ids, read.rows(), start);
         due.sort(DateOrder.BY_DATE);
         for (Document row : due) {
             Lane lane = parts.laneOf(row);
@@ -103,7 +104,7 @@ final class NumberingPass {
         if (!table.sequence().hasTenant() || SqlStates.of(e).startsWith("28")) {
             throw e;
         } else if (SqlStates.isOfSequence(e) || SqlStates.isRefusal(e)) {
-            documents.forEach(row -> rows.refuse(row.id(), e, stamp));
+            documents.forEach(row -> rows.refuse(row.id(), e, start));
         } else {
             park(documents, e);
         }
@@ -179,7 +180,7 @@ final class NumberingPass {
         refused.forEach(
                 (row, refusal) -> {
                     if (!SqlStates.isFull(refusal)) {
-                        rows.refuse(row.id(), refusal, stamp);
+                        rows.refuse(row.id(), refusal, start);
                     }
                 });
     }
@@ -201,7 +202,7 @@ final class NumberingPass {
         held.forEach(
                 (row, hold) -> {
                     if (row.equals(now.get(row.id()))) {
-                        rows.hold(row.id(), hold.reason(), stamp);
+                        rows.hold(row.id(), hold.reason(), start);
                         table.held(row, hold);
                     } else {
                         rows.postponeLocked(row.id());
@@ -227,7 +228,7 @@ final class NumberingPass {
         }
         for (Draw draw : draws) {
             if (draw.isIn(stored)) {
-                parts.stored(draw, draw.change().after(), stamp);
+                parts.stored(draw, draw.change().after(), start);
             } else {
                 rows.postponeLocked(draw.row().id());
             }
@@ -246,6 +247,6 @@ final class NumberingPass {
                                         number.voidStatement(NumberRef.TAKEN_REASON)),
                         SqlStates.of(e).isEmpty() ? "27000" : SqlStates.of(e),
                         e),
-                stamp);
+                start);
     }
 }

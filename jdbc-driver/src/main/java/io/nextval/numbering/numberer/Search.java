@@ -134,9 +134,9 @@ final class Search {
 
     private void recheck(List<Object> ids) throws SQLException {
         for (List<Object> batch : Batches.of(ids)) {
-            long stamp = parts.backlog().stamp();
+            ReadStart start = parts.backlog().startRead();
             parts.rows()
-                    .stillDue(batch, parts.rows().read(batch, null), stamp)
+                    .stillDue(batch, parts.rows().read(batch, null), start)
                     .forEach(row -> parts.backlog().retry(row.id()));
         }
     }
