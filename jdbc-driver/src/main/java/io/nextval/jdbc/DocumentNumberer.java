@@ -6,11 +6,11 @@ import io.nextval.numbering.Document;
 import io.nextval.numbering.Log;
 import io.nextval.numbering.SequenceName;
 import io.nextval.numbering.inferred.InferredKeys;
-import io.nextval.numbering.inferred.TableOrigin;
 import io.nextval.numbering.ledger.UrlConnector;
 import io.nextval.numbering.numberer.Numberer;
 import io.nextval.numbering.sql.SqlTable;
 import io.nextval.numbering.sql.columns.TableDescription;
+import io.nextval.numbering.sql.columns.TableDescription.Naming;
 import io.nextval.numbering.sql.database.Connections;
 import io.nextval.numbering.sql.database.JdbcColumns;
 import io.nextval.numbering.workers.Workers;
@@ -281,7 +281,7 @@ public final class DocumentNumberer implements AutoCloseable {
          * beside its original. By default, the numbered rows show the name.
          */
         public Builder databaseName(String name) {
-            if (!TableOrigin.isName(name)) {
+            if (!Naming.isDatabaseName(name)) {
                 throw new IllegalArgumentException(
                         "the database's name must be 1 to 63 letters, digits, dots, hyphens or underscores, but is "
                                 + name);

@@ -10,9 +10,9 @@ import io.nextval.jdbc.DocumentNumberer;
 import io.nextval.numbering.Document;
 import io.nextval.numbering.SqlStates;
 import io.nextval.numbering.inferred.InferredKeys;
-import io.nextval.numbering.inferred.TableOrigin;
 import io.nextval.numbering.numberer.Numberer;
 import io.nextval.numbering.sql.SqlTable;
+import io.nextval.numbering.sql.TablePlaces;
 import io.nextval.numbering.workers.Workers;
 
 import org.hibernate.boot.Metadata;
@@ -196,7 +196,7 @@ public final class NumberedTables {
         private long locate() {
             String action = "find the table of " + table.name();
             try {
-                TableOrigin.Place found = new TableOrigin(table).place();
+                TablePlaces.Place found = new TablePlaces(table).place();
                 leaders.remove(List.of(mapped, place), this);
                 // Behind a policy, a tenant's connection may see only that tenant's rows.
                 place = found.text() + (found.mayHideRows() ? "\0" + tenant : "");
@@ -227,7 +227,7 @@ public final class NumberedTables {
             try {
                 return place.equals(other)
                         || (!place.isEmpty()
-                                && new TableOrigin(table).place().text().equals(other));
+                                && new TablePlaces(table).place().text().equals(other));
             } catch (SQLException | RuntimeException e) {
                 return false;
             }

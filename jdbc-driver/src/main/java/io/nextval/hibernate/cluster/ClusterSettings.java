@@ -1,7 +1,7 @@
 package io.nextval.hibernate.cluster;
 
-import io.nextval.numbering.inferred.TableOrigin;
 import io.nextval.numbering.ledger.UrlConnector;
+import io.nextval.numbering.sql.columns.TableDescription.Naming;
 
 import org.jspecify.annotations.Nullable;
 
@@ -128,7 +128,7 @@ public record ClusterSettings(
 
     private static @Nullable String database(Map<String, Object> settings) {
         String name = text(settings.get(DATABASE));
-        if (name != null && !TableOrigin.isName(name)) {
+        if (name != null && !Naming.isDatabaseName(name)) {
             throw ClusterErrors.setting(
                     DATABASE
                             + " must be a name of 1 to 63 letters, digits, dots, hyphens or underscores");

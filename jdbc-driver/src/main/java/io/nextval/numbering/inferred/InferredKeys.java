@@ -38,7 +38,8 @@ import java.util.function.Function;
  * {@link KeyColumn}. So the rows of a running table can change to keys while instances of earlier
  * releases number it too: each row is numbered under one key, by all instances alike.
  *
- * <p>See {@link KeySource} for its threads.
+ * <p>A table with a key column comes here only during that switch. See {@link KeySource} for the
+ * threads.
  */
 public final class InferredKeys implements KeySource {
     private final Numberer.Parts parts;
@@ -73,7 +74,7 @@ public final class InferredKeys implements KeySource {
         this.knownKeys = new KnownKeys(sources, parts.clock(), unstored, summarizedKeys);
     }
 
-    /** The keys of a table in a real database, with or without a key column. */
+    /** Returns a function that creates the inference for a table in a real database. */
     public static Function<Numberer.Parts, KeySource> of(SqlTable table, AccountCalls cluster) {
         return parts -> new InferredKeys(parts, new SqlHistory(table), new ClusterHistory(cluster));
     }

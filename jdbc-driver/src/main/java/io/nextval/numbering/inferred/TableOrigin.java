@@ -2,84 +2,58 @@ package io.nextval.numbering.inferred;
 
 import io.nextval.numbering.inferred.TableHistory.Origin;
 import io.nextval.numbering.sql.SqlTable;
+import io.nextval.numbering.sql.TablePlaces;
+import io.nextval.numbering.sql.TablePlaces.Place;
 import io.nextval.numbering.sql.columns.TableDescription;
 import io.nextval.numbering.sql.columns.TableDescription.Naming;
-import io.nextval.numbering.sql.columns.TableName;
 import io.nextval.numbering.sql.database.Database;
 
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
-import java.util.UUID;
 
-/**
- * Asks the server which table a name stands for. Thread-safe.
- *
- * <p>The answer names a table only until the table has a number. So it need not survive a restart
- * or a failover, but no other table may get it. Neither an address nor PostgreSQL's system
- * identifier is enough for that: servers that were made from one image share both.
- */
-public final class TableOrigin {
+/** Derives the names that a table without numbers can take. Thread-safe. */
+final class TableOrigin {
     private static final int DIGEST_BYTES = 6;
-    private static final String THIS_JVM = UUID.randomUUID().toString();
 
-    private final SqlTable rows;
+    private final TablePlaces places;
     private final Database database;
     private final TableDescription table;
 
-    /**
-     * Where a table is.
-     *
-     * @param text is equal for two connections exactly if they lead to one table
-     * @param server see {@link Origin}, as for the storage
-     */
-    public record Place(String text, String server, String storage, boolean mayHideRows) {}
-
-    public TableOrigin(SqlTable rows) {
-        this.rows = rows;
+    TableOrigin(SqlTable rows) {
+        this.places = new TablePlaces(rows);
         this.database = rows.database();
         this.table = rows.description();
     }
 
-    /** Whether a user's name for a database keeps the parts of a key apart. */
-    public static boolean isName(String database) {
-        return database.matches("[\\w.-]{1,63}");
-    }
-
     Origin origin() throws SQLException {
         Naming naming = table.naming();
-        Place place = place();
+        Place place = places.place();
         String tenant = naming.tenant() == null ? "" : '/' + digest(naming.tenant().toString());
         String configured = naming.database();
         if (configured != null) {
             return new Origin(
-                    place.text,
-                    place.server,
-                    place.storage,
+                    place.text(),
+                    place.server(),
+                    place.storage(),
                     name(naming.table(), configured + tenant),
                     name(naming.legacyTable(), configured + tenant),
                     configured,
-                    place.mayHideRows);
+                    place.mayHideRows());
         }
         // Behind a policy, each tenant sees a table of its own.
         return new Origin(
-                place.text,
-                place.server,
-                place.storage,
-                name(naming.table(), digest(place.text) + (place.mayHideRows ? tenant : "")),
+                place.text(),
+                place.server(),
+                place.storage(),
+                name(naming.table(), digest(place.text()) + (place.mayHideRows() ? tenant : "")),
                 name(naming.legacyTable(), legacyDigest() + tenant),
                 null,
-                place.mayHideRows);
+                place.mayHideRows());
     }
 
     private static String name(String table, String database) {
@@ -88,83 +62,11 @@ public final class TableOrigin {
                 + database;
     }
 
-    public Place place() throws SQLException {
-        TableName name = TableName.parse(table.table());
-        boolean mayHideRows = rows.mayHideRows();
-        if (database.isPostgres() && name != null) {
-            List<String> row =
-                    query(
-                            "SELECT current_database(), extract(epoch FROM pg_postmaster_start_time()), oid, relfilenode FROM pg_class WHERE oid = to_regclass(?)",
-                            name.sql());
-            if (!row.isEmpty()) {
-                return new Place(
-                        row.subList(0, 3).toString(),
-                        row.subList(0, 2).toString(),
-                        row.get(3),
-                        mayHideRows);
-            }
-        }
-        List<String> server = server();
-        boolean isQualified = name != null && name.schema() != null;
-        boolean catalogIsSchema = database.product().matches("MySQL|MariaDB");
-        String text =
-                database.onPrimary(
-                        connection ->
-                                server
-                                        + (isQualified && catalogIsSchema
-                                                ? ""
-                                                : "\0" + connection.getCatalog())
-                                        + (isQualified ? "" : "\0" + connection.getSchema())
-                                        + '\0'
-                                        + table.table());
-        return new Place(text, text, "", mayHideRows);
-    }
-
-    private List<String> server() throws SQLException {
-        List<String> queries =
-                switch (database.product()) {
-                    case "PostgreSQL" ->
-                            List.of("SELECT extract(epoch FROM pg_postmaster_start_time())");
-                    case "MySQL", "MariaDB" ->
-                            List.of(
-                                    "SELECT @@hostname, @@port, @@datadir, @@server_uuid",
-                                    "SELECT @@hostname, @@port, @@datadir, @@server_uid",
-                                    "SELECT @@hostname, @@port, @@datadir, @@server_id");
-                    case "Microsoft SQL Server" ->
-                            List.of(
-                                    "SELECT @@SERVERNAME, create_date FROM sys.databases WHERE name = 'tempdb'");
-                    default -> List.of();
-                };
-        for (String sql : queries) {
-            List<String> row = query(sql);
-            if (!row.isEmpty()) {
-                return row;
-            }
-        }
-        String address = database.statement(false, TableOrigin::address);
-        if (address.matches("(?i).*[:/]mem(ory)?(:.*)?") && !address.contains("//")) {
-            return List.of(address, THIS_JVM);
-        }
-        // A file or a loopback address is another database on each machine.
-        boolean isFile = address.startsWith("jdbc:") && !address.contains("//");
-        boolean isLocal = isFile || address.matches(".*(localhost|127\\.0\\.0\\.1).*");
-        return List.of(
-                address, isLocal ? hostName() : "", isFile ? System.getProperty("user.dir") : "");
-    }
-
-    private static String hostName() {
-        try {
-            return InetAddress.getLocalHost().getHostName();
-        } catch (UnknownHostException e) {
-            return String.valueOf(e.getMessage()); // begins with the name
-        }
-    }
-
     /** Exactly what driver 0.4.0 derives. */
     private String legacyDigest() throws SQLException {
         List<String> identifier =
                 database.isPostgres()
-                        ? query("SELECT system_identifier FROM pg_control_system()")
+                        ? places.query("SELECT system_identifier FROM pg_control_system()")
                         : List.of();
         return database.statement(
                 false,
@@ -175,45 +77,8 @@ public final class TableOrigin {
                                         + connection.getSchema()
                                         + '\0'
                                         + (identifier.isEmpty()
-                                                ? address(connection)
+                                                ? TablePlaces.address(connection)
                                                 : identifier.get(0))));
-    }
-
-    /** Without credentials and options, which may differ between instances. */
-    private static String address(Connection connection) throws SQLException {
-        return String.valueOf(connection.getMetaData().getURL())
-                .replaceFirst("[?;].*", "")
-                .replaceFirst(".*@", "");
-    }
-
-    /** The first row; empty if there is none, or if the server lacks a function or refuses it. */
-    private List<String> query(String sql, String... values) throws SQLException {
-        Database.Clauses unused = database.clauses(); // its errors are about the table
-        try {
-            return database.onPrimary(connection -> firstRow(connection, sql, values));
-        } catch (SQLException e) {
-            if (!database.isUnsupported(e)) {
-                throw e;
-            }
-            return List.of();
-        }
-    }
-
-    private static List<String> firstRow(Connection connection, String sql, String... values)
-            throws SQLException {
-        try (PreparedStatement query = connection.prepareStatement(sql)) {
-            for (int i = 0; i < values.length; i++) {
-                query.setString(i + 1, values[i]);
-            }
-            List<String> columns = new ArrayList<>();
-            try (ResultSet row = query.executeQuery()) {
-                int count = row.next() ? row.getMetaData().getColumnCount() : 0;
-                for (int i = 1; i <= count; i++) {
-                    columns.add(String.valueOf(row.getObject(i)));
-                }
-            }
-            return columns;
-        }
     }
 
     private static String digest(String text) {

@@ -110,10 +110,14 @@ public final class Numberer {
     public record Host(
             Scheduler numbering, Scheduler settling, Supplier<Collection<Numberer>> numberers) {}
 
-    /** Starts nothing yet. */
+    /**
+     * Starts nothing yet.
+     *
+     * @param inference creates the source of keys for rows without one, if that is needed
+     */
     public Numberer(
             DocumentTable table,
-            Function<Parts, KeySource> keySource,
+            Function<Parts, KeySource> inference,
             Ledger ledger,
             @Nullable Listener listener,
             Log log,
@@ -148,7 +152,8 @@ public final class Numberer {
                                 log,
                                 host.settling,
                                 intervalNanos));
-        this.keys = keySource.apply(parts);
+        this.keys =
+                table.shape().hasKey() ? new KeySwitch(parts, inference) : inference.apply(parts);
         this.openNumbers = new OpenNumbers(parts, keys);
         this.pass = new NumberingPass(parts, keys, new DateOrder(parts, host.numberers));
         this.task = numbering.task(this::step);

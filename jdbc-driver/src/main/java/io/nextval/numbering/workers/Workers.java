@@ -62,21 +62,22 @@ public final class Workers implements AutoCloseable {
     /** Starts to number a table, and searches it now and at each interval. */
     public Numberer number(
             DocumentTable table,
-            Function<Numberer.Parts, KeySource> keys,
+            Function<Numberer.Parts, KeySource> inference,
             Numberer.@Nullable Listener listener,
             Duration interval) {
-        return number(table, keys, listener, interval, log);
+        return number(table, inference, listener, interval, log);
     }
 
     /** As the other method, for a table with a log of its own. */
     public Numberer number(
             DocumentTable table,
-            Function<Numberer.Parts, KeySource> keys,
+            Function<Numberer.Parts, KeySource> inference,
             Numberer.@Nullable Listener listener,
             Duration interval,
             Log tableLog) {
         Numberer.Host host = new Numberer.Host(numbering, settling, Meters::numberers);
-        Numberer numberer = new Numberer(table, keys, ledger, listener, tableLog, host, interval);
+        Numberer numberer =
+                new Numberer(table, inference, ledger, listener, tableLog, host, interval);
         numberers.add(numberer);
         Meters.add(numberer);
         numberer.start();

@@ -76,7 +76,12 @@ public record TableDescription(
      * @param tenant whose connections lead to the table; null unless each tenant has its own
      */
     public record Naming(
-            String table, String legacyTable, @Nullable String database, @Nullable Object tenant) {}
+            String table, String legacyTable, @Nullable String database, @Nullable Object tenant) {
+        /** Whether a user's name for a database keeps the parts of a key apart. */
+        public static boolean isDatabaseName(String name) {
+            return name.matches("[\\w.-]{1,63}");
+        }
+    }
 
     /** Returns a placeholder as a literal of standard SQL. */
     public static String placeholder(String value, boolean isText) {

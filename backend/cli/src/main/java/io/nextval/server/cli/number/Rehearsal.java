@@ -48,7 +48,7 @@ record Rehearsal(
         RehearsedLedger ledger = new RehearsedLedger(resources.ledger(), forecast);
         Log quiet = new Log(message -> Resources.LOG.debug("rehearsal: {}", message));
         SingleRun run = new SingleRun(ledger);
-        Numberer numberer = run.add(table, resources.keys(rows), null, quiet);
+        Numberer numberer = run.add(table, resources.inference(rows), null, quiet);
         run.run(patience, false);
         Summary rest = SingleRun.rest(described, numberer);
         if (numberer.isFailing()) {

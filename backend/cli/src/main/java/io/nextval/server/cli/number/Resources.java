@@ -66,7 +66,7 @@ public final class Resources implements AutoCloseable {
         return new ClusterLedger(new AccountCalls(cluster, log), draws());
     }
 
-    Function<Numberer.Parts, KeySource> keys(SqlTable table) {
+    Function<Numberer.Parts, KeySource> inference(SqlTable table) {
         return InferredKeys.of(table, new AccountCalls(cluster, log));
     }
 

@@ -39,13 +39,13 @@ final class SingleRun {
     /** Adds a table, and returns its numberer, which has the outcome after {@link #run}. */
     Numberer add(
             DocumentTable table,
-            Function<Numberer.Parts, KeySource> keys,
+            Function<Numberer.Parts, KeySource> inference,
             Numberer.@Nullable Listener listener,
             Log log) {
         // Announcing goes first, because the queue of announcements has a limit.
         Numberer.Host host =
                 new Numberer.Host(tasks.scheduler(false), tasks.scheduler(true), () -> numberers);
-        Numberer numberer = new Numberer(table, keys, ledger, listener, log, host, INTERVAL);
+        Numberer numberer = new Numberer(table, inference, ledger, listener, log, host, INTERVAL);
         numberers.add(numberer);
         return numberer;
     }

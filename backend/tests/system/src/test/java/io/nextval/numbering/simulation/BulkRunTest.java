@@ -6,7 +6,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.nextval.numbering.Batches;
 import io.nextval.numbering.Log;
-import io.nextval.numbering.numberer.KeyColumn;
 import io.nextval.numbering.numberer.Numberer;
 import io.nextval.numbering.simulation.KeyedDatabase.Row;
 
@@ -108,7 +107,7 @@ final class BulkRunTest implements FaultyProcess.Surroundings {
         Numberer numberer =
                 new Numberer(
                         new KeyedTable(process, database, "invoice", 0),
-                        KeyColumn::new,
+                        KeyedWorld::noInference,
                         new KeyedLedger(process, new StateMachine(time, 0), time),
                         document ->
                                 time.sleep(

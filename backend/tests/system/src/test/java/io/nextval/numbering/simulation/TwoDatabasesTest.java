@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nextval.numbering.Log;
 import io.nextval.numbering.ledger.Account;
 import io.nextval.numbering.numberer.Backlog.Summary;
-import io.nextval.numbering.numberer.KeyColumn;
 import io.nextval.numbering.numberer.Numberer;
 import io.nextval.numbering.simulation.KeyedDatabase.Row;
 
@@ -97,7 +96,7 @@ final class TwoDatabasesTest implements FaultyProcess.Surroundings {
         Numberer numberer =
                 new Numberer(
                         new KeyedTable(process, database, "invoice", 0),
-                        KeyColumn::new,
+                        KeyedWorld::noInference,
                         new KeyedLedger(process, cluster, time),
                         null,
                         new Log(message -> log.add(message)),
