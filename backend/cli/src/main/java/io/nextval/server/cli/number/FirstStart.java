@@ -1,5 +1,6 @@
 package io.nextval.server.cli.number;
 
+import io.nextval.numbering.Log;
 import io.nextval.numbering.SequenceName;
 import io.nextval.numbering.sql.SqlTable;
 import io.nextval.server.cli.attach.CounterComparison;
@@ -13,7 +14,6 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.logging.Level;
 
 /**
  * Compares the counters with a table before the first number of its sequence is drawn. That reads
@@ -46,7 +46,8 @@ final class FirstStart {
             throw new StartupException(
                     StartupException.EXIT_USAGE, "cannot number " + table + ": " + warnings.get(0));
         }
-        warnings.forEach(warning -> resources.log(table).write(Level.WARNING, warning));
+        warnings.forEach(
+                warning -> Resources.LOG.warn("{}", Log.oneLine(Resources.about(table, warning))));
     }
 
     private static boolean hasDrawn(Connection cluster, SequenceName sequence) throws SQLException {
