@@ -61,6 +61,7 @@ final class KeyedSimulationTest {
                             "held: a clone",
                             "held: another date",
                             "voided by the operator",
+                            "gap: reported",
                             "gap: its document was lost or changed");
         }
     }
