@@ -11,82 +11,107 @@ import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.server.state.view.Account;
 import io.nextval.sql.model.QualifiedName;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.stream.Stream;
 
 /**
- * Keeps a {@link DocumentMerge} from cancelling the calls of a listener. The driver's numbering
- * announces a document only while its number is open under the key of its row. So such a number
- * stays open, a lost one is opened again, and a document for which neither is possible is listed in
- * a file. One thread.
+ * Decides which numbers a {@link DocumentMerge} leaves open, so that the application's listener
+ * still hears of their documents. Not thread-safe.
+ *
+ * <p>The driver's numbering <em>announces</em> a document, which means that it calls the listener,
+ * only while the document's number is open under the key of its row. If the merge settled every
+ * number that it finds on a document, it would cancel those calls. So it keeps such a number open
+ * ({@link #withAccount}), or opens it again if the account is lost ({@link #withLostAccount}). If
+ * it can do neither, it lists the document in an {@link UnannouncedFile}.
+ *
+ * <p>A number without a document is normally a sign of missing documents. {@link #isAwaited} and
+ * {@link #returnsToItsRow} recognize those that the numbering is still going to store.
  */
 final class Announcements implements Closeable {
-    private static final int GAPS_NAMED_MAX = 10;
-    private static final String PROBABLY_OLD = "it is probably older than the first account";
-    private static final String CLOSED = "its period is closed";
-
-    private final List<String> gaps = new ArrayList<>();
-    private final FirstAccounts first;
+    private final FirstAccounts firstAccounts;
     private final KnownNames known;
-    private final UnannouncedFile file;
-    private TableKeys keys = new TableKeys(List.of());
-    private KeyedRows keyed = new KeyedRows(List.of());
+    private final UnannouncedFile unannounced;
+    private final AnnouncementReport report = new AnnouncementReport();
+
+    /** The keys of the rows that have a UUID in a key column. */
+    private KeyedRows keyedRows = new KeyedRows(List.of());
+
+    /** The keys of the other rows, which consist of the table's name and the row's id. */
+    private TableKeys inferredKeys = new TableKeys(List.of());
+
     private boolean hasTables;
     private boolean hasExports;
     private boolean hasWaitingRows;
-    private long keptOpen;
-    private long reopened;
-    private long awaited;
-    private long returning;
-    private long withoutEvidence;
 
-    Announcements(QualifiedName name, FirstAccounts first, KnownNames known) {
-        this.first = first;
-        this.known = known;
-        this.file = new UnannouncedFile(name);
+    /** Why a number must not be opened again, even if the key of its row is known. */
+    private enum Obstacle {
+        PROBABLY_OLD("it is probably older than the first account"),
+        PERIOD_CLOSED("its period is closed");
+
+        final String cause;
+
+        Obstacle(String cause) {
+            this.cause = cause;
+        }
     }
 
-    /** Learns the keys of the tables' rows, before any other call. */
+    Announcements(QualifiedName name, FirstAccounts firstAccounts, KnownNames known) {
+        this.firstAccounts = firstAccounts;
+        this.known = known;
+        this.unannounced = new UnannouncedFile(name);
+    }
+
+    /**
+     * Learns the keys of the tables' rows. Call it before any other method.
+     *
+     * @param sources the number of tables and exports together
+     */
     void survey(List<UnnumberedRows> tables, int sources, DocumentJoin join) throws IOException {
         hasTables = !tables.isEmpty();
         hasExports = tables.size() < sources;
         hasWaitingRows = tables.stream().anyMatch(table -> table.waitingCount() > 0);
         if (hasTables) {
-            keys = new TableKeys(tables);
-            join.visit(keys);
-            keys.resolve();
-            keyed = new KeyedRows(tables);
-            join.visit(keyed);
-            keyed.resolve();
+            inferredKeys = new TableKeys(tables);
+            join.visit(inferredKeys);
+            inferredKeys.resolve();
+            keyedRows = new KeyedRows(tables);
+            join.visit(keyedRows);
+            keyedRows.resolve();
         }
     }
 
     /** Returns a document that has an account, with the state that its number must get. */
     Document withAccount(Document document, ReportedAccount account) {
-        boolean settles =
-                account.state() == Account.State.OPEN && document.state() == Account.State.SETTLED;
-        RowKey key = settles ? RowKey.parse(account.key()) : null;
-        if (key == null) {
+        if (account.state() != Account.State.OPEN || document.state() != Account.State.SETTLED) {
+            return document;
+        }
+        RowKey drawnFor = RowKey.parse(account.key());
+        if (drawnFor == null) { // the numbering has not drawn it, so no call is pending
             return document;
         }
         String rowKey = Document.rowKeyOf(account.key());
-        boolean isOwn =
-                (rowKey.isEmpty() || document.rowKey().isEmpty())
-                        ? (document.id().isEmpty() || KnownNames.isSameId(document.id(), key.id()))
-                        : rowKey.equals(document.rowKey());
-        if (isOwn) {
-            keptOpen++;
-            return document.as(document.key(), Account.State.OPEN);
+        if (isRowOf(document, rowKey, drawnFor.id())) {
+            return open(document, document.key());
         }
-        // The key names another row, which must not get this number too.
-        file.add(
+        // If the number stayed open, the row that the key names would get it too.
+        unannounced.add(
                 document,
-                "its number was drawn for the " + (rowKey.isEmpty() ? "id " : "key ") + key.id());
+                "its number was drawn for the "
+                        + (rowKey.isEmpty() ? "id " : "key ")
+                        + drawnFor.id());
         return document;
+    }
+
+    /** Compares the row keys if both exist, and otherwise the ids. A missing id matches any. */
+    private static boolean isRowOf(Document document, String rowKey, String id) {
+        if (!rowKey.isEmpty() && !document.rowKey().isEmpty()) {
+            return rowKey.equals(document.rowKey());
+        }
+        return document.id().isEmpty() || KnownNames.isSameId(document.id(), id);
     }
 
     /**
@@ -97,65 +122,106 @@ final class Announcements implements Closeable {
      * @param isClosed whether its period is closed, and so must have no open number
      */
     Document withLostAccount(Document document, boolean ofUnknownCounter, boolean isClosed) {
-        boolean isRow = document.table() != Document.EXPORT;
-        boolean hasRowKey = RowKey.parse(document.key()) != null;
-        if (!document.rowKey().isEmpty()) {
-            return withOwnKey(document, ofUnknownCounter, isClosed);
-        } else if (document.state() != Account.State.SETTLED) {
-            return document;
-        } else if (!isRow && !hasRowKey && !known.hasRowKeys() && !hasTables) {
-            withoutEvidence += known.hasOtherKeys() || !document.key().isEmpty() ? 0 : 1;
-            return document;
-        } else if (ofUnknownCounter && first.seemsOld(document)) {
-            file.add(document, PROBABLY_OLD);
-            return document;
+        Obstacle obstacle = null;
+        if (ofUnknownCounter && firstAccounts.seemsOld(document)) {
+            obstacle = Obstacle.PROBABLY_OLD;
         } else if (isClosed) {
-            file.add(document, CLOSED);
+            obstacle = Obstacle.PERIOD_CLOSED;
+        }
+        return document.rowKey().isEmpty()
+                ? reopenWithoutRowKey(document, obstacle)
+                : reopenWithRowKey(document, obstacle);
+    }
+
+    private Document reopenWithRowKey(Document document, @Nullable Obstacle obstacle) {
+        String key = keyedRows.newKey(document);
+        if (obstacle != null) {
+            unannounced.add(document, obstacle.cause);
+            return document.as(key, Account.State.SETTLED);
+        }
+        return open(document, key);
+    }
+
+    private Document reopenWithoutRowKey(Document document, @Nullable Obstacle obstacle) {
+        if (document.state() != Account.State.SETTLED) {
             return document;
-        } else if (hasRowKey || (isRow && keys.hasKeyFor(document))) {
-            reopened++;
-            return document.as(
-                    hasRowKey ? document.key() : keys.newKey(document), Account.State.OPEN);
-        } else if (document.key().isEmpty() || !known.hasOtherKeys()) {
-            file.add(document, "the key of its row is unknown");
+        }
+        if (!mayComeFromNumbering(document)) {
+            if (document.key().isEmpty() && !known.hasOtherKeys()) {
+                report.countOfUnknownOrigin();
+            }
+            return document;
+        }
+        if (obstacle != null) {
+            unannounced.add(document, obstacle.cause);
+            return document;
+        }
+        if (hasKeyOfNumbering(document)) {
+            return open(document, document.key());
+        }
+        if (isOfTable(document) && inferredKeys.hasKeyFor(document)) {
+            return open(document, inferredKeys.newKey(document));
+        }
+        boolean hasKeyOfApplication = !document.key().isEmpty() && known.hasOtherKeys();
+        if (!hasKeyOfApplication) {
+            unannounced.add(document, "the key of its row is unknown");
         }
         return document;
     }
 
-    private Document withOwnKey(Document document, boolean ofUnknownCounter, boolean isClosed) {
-        boolean seemsOld = ofUnknownCounter && first.seemsOld(document);
-        if (seemsOld || isClosed) {
-            file.add(document, seemsOld ? PROBABLY_OLD : CLOSED);
-            return document.as(keyed.newKey(document), Account.State.SETTLED);
-        }
-        reopened++;
-        return document.as(keyed.newKey(document), Account.State.OPEN);
+    /** Whether the document, the other sources or the records show that the numbering is in use. */
+    private boolean mayComeFromNumbering(Document document) {
+        return isOfTable(document)
+                || hasKeyOfNumbering(document)
+                || hasTables
+                || known.hasRowKeys();
     }
 
-    /** Whether a settled number without a document has the key of a row that has lost it. */
+    private static boolean isOfTable(Document document) {
+        return document.table() != Document.EXPORT;
+    }
+
+    private static boolean hasKeyOfNumbering(Document document) {
+        return RowKey.parse(document.key()) != null;
+    }
+
+    private Document open(Document document, String key) {
+        report.countOpen();
+        return document.as(key, Account.State.OPEN);
+    }
+
+    /**
+     * Whether a settled number without a document has the key of a row that has lost it. The report
+     * counts each such number, so ask only once.
+     */
     boolean returnsToItsRow(ReportedAccount account) {
-        boolean returns = keyed.isAwaited(account);
-        returning += returns ? 1 : 0;
+        boolean returns = keyedRows.isAwaited(account);
+        if (returns) {
+            report.countReturning();
+        }
         return returns;
     }
 
     /**
-     * Whether an open number without a document is no sign of missing documents, because the
-     * numbering has drawn it for a row that still waits. An export cannot prove that, so it must
-     * show that it covers the counter, or that it has a row without a number.
+     * Whether the numbering has drawn an open number without a document for a row that still waits.
+     * The report counts each such number, so ask only once.
      *
-     * @param rowsWithoutNumber of the exports
+     * @param rowsWithoutNumber how many the exports have
      */
     boolean isAwaited(
             ReportedAccount account, boolean counterHasDocuments, long rowsWithoutNumber) {
-        boolean isAwaited =
-                keyed.isAwaited(account)
-                        || keys.isAwaited(account)
-                        || (hasExports
-                                && (counterHasDocuments || rowsWithoutNumber > awaited)
-                                && RowKey.parse(account.key()) != null);
-        awaited += isAwaited ? 1 : 0;
-        return isAwaited;
+        boolean inTable = keyedRows.isAwaited(account) || inferredKeys.isAwaited(account);
+        // An export cannot prove that the row waits. It must at least cover the counter, or have a
+        // row without a number that no earlier open number has claimed.
+        boolean plausibleInExport =
+                hasExports
+                        && RowKey.parse(account.key()) != null
+                        && (counterHasDocuments || rowsWithoutNumber > report.awaited());
+        if (inTable || plausibleInExport) {
+            report.countAwaited();
+            return true;
+        }
+        return false;
     }
 
     /**
@@ -163,73 +229,23 @@ final class Announcements implements Closeable {
      * probably drawn them, but so may a deleted row or another table. Only the operator can tell.
      */
     void skipped(long first, long last, String counter) {
-        if (hasWaitingRows && gaps.size() <= GAPS_NAMED_MAX) {
-            gaps.add(
-                    gaps.size() == GAPS_NAMED_MAX
-                            ? "and more"
-                            : first + (first == last ? "" : " to " + last) + " of " + counter);
+        if (hasWaitingRows) {
+            report.addGap(first, last, counter);
         }
     }
 
-    /** Whether a line of {@link #conclude} asks the operator for something. */
-    static boolean needsAction(String line) {
-        return !line.startsWith("No action is needed");
-    }
-
-    /** Writes the file, if a document is listed, and returns the lines of the verdict. */
-    List<String> conclude() throws IOException {
-        List<String> lines = new ArrayList<>();
-        if (keptOpen + reopened > 0) {
-            lines.add(
-                    String.format(
-                            Locale.ROOT,
-                            "No action is needed for the documents whose numbers are open (%,d in all). The numbering announces and settles them at its start, so close no period until then. If you have a listener, it may hear of some again.",
-                            keptOpen + reopened));
+    /** Writes the file, if a document is listed, and returns the lines for the verdict. */
+    List<AnnouncementReport.Line> conclude() throws IOException {
+        List<String> cautions = new ArrayList<>(keyedRows.cautions());
+        cautions.addAll(inferredKeys.cautions());
+        if (unannounced.count() > 0) {
+            report.nameFile(unannounced.write(), unannounced.count());
         }
-        if (awaited > 0) {
-            lines.add(
-                    String.format(
-                            Locale.ROOT,
-                            hasExports
-                                    ? "Check that the export is current. Open numbers that are on no document, and that the numbering stores if their rows still wait: %,d."
-                                    : "No action is needed for the open numbers whose rows still wait, because the numbering stores them: %,d.",
-                            awaited));
-        }
-        if (returning > 0) {
-            lines.add(
-                    String.format(
-                            Locale.ROOT,
-                            "No action is needed for the rows that have lost their numbers, because the numbering stores these again: %,d.",
-                            returning));
-        }
-        if (!gaps.isEmpty()) {
-            lines.add(
-                    "To close a gap, follow docs/incidents/restore.md#close-a-gap before you start the numbering. Rows wait for numbers, and may have drawn these skipped ones: "
-                            + String.join("; ", gaps)
-                            + ".");
-        }
-        if (file.count() > 0) {
-            lines.add(
-                    String.format(
-                            Locale.ROOT,
-                            "warning: check whether your listener has handled the documents that are settled without a call to it: %,d. They are listed in %s",
-                            file.count(),
-                            file.write()));
-        }
-        if (withoutEvidence > 0) {
-            lines.add(
-                    String.format(
-                            Locale.ROOT,
-                            "If the newer documents were numbered after their commit, give their table with --table-file instead. Otherwise no listener is called for them: %,d.",
-                            withoutEvidence));
-        }
-        Stream.concat(keyed.cautions().stream(), keys.cautions().stream())
-                .forEach(caution -> lines.add("warning: " + caution));
-        return lines;
+        return report.lines(hasExports, cautions);
     }
 
     @Override
     public void close() {
-        file.close();
+        unannounced.close();
     }
 }

@@ -1,5 +1,7 @@
 package io.nextval.server.cli.documents.merge;
 
+import io.nextval.server.cli.documents.merge.AnnouncementReport.Kind;
+import io.nextval.server.cli.documents.merge.AnnouncementReport.Line;
 import io.nextval.server.instruments.LogText;
 import io.nextval.sql.model.QualifiedName;
 
@@ -31,7 +33,7 @@ public final class MergeSummary {
     boolean hasKeys;
     boolean hasExports;
     boolean lostRows;
-    List<String> announcements = List.of();
+    List<Line> announcements = List.of();
     List<String> newSeries = List.of();
     String acceptedDoubts = "";
 
@@ -91,9 +93,7 @@ public final class MergeSummary {
                 "counters of old periods that have no documents, and skip "
                         + String.format(Locale.ROOT, "%,d", margin)
                         + " values: %,d");
-        announcements.stream()
-                .filter(line -> !Announcements.needsAction(line))
-                .forEach(line -> lines.add("  " + line));
+        announcements(Kind.NOTE).forEach(line -> lines.add("  " + line));
         return lines;
     }
 
@@ -123,7 +123,7 @@ public final class MergeSummary {
                                     ? " and " + (newSeries.size() - SERIES_NAMED_MAX) + " more"
                                     : ""));
         }
-        announcements.stream().filter(Announcements::needsAction).forEach(lines::add);
+        lines.addAll(announcements(Kind.ACTION));
         cautions.forEach(caution -> lines.add("check the documents: " + caution));
         if (!acceptedDoubts.isEmpty()) {
             lines.add(
@@ -150,7 +150,11 @@ public final class MergeSummary {
 
     /** What becomes of the calls of a listener, line by line. */
     public List<String> announcements() {
-        return announcements;
+        return announcements.stream().map(Line::text).toList();
+    }
+
+    private List<String> announcements(Kind kind) {
+        return announcements.stream().filter(line -> line.kind() == kind).map(Line::text).toList();
     }
 
     /** The result of a reconciliation, in one line. */
