@@ -99,6 +99,27 @@ final class OutageIT {
                 .hasSizeBetween(3, 4);
     }
 
+    /** The settings are the defaults, and each of the inserts needs more than the whole reserve. */
+    @ParameterizedTest
+    @EnumSource
+    @Tag("nightly")
+    void insertsThatOutrunASmallReserveLeaveThePoolToReads(Way way) throws SQLException {
+        ids.create(way, "");
+        Instance instance = ids.start(way);
+        instance.insert(1);
+        ids.relay().mode(Mode.CUT);
+
+        List<CompletableFuture<List<Long>>> requests =
+                Stream.generate(() -> insert(instance, 500)).limit(10).toList();
+        await("inserts that release their connections")
+                .atMost(PATIENCE)
+                .until(() -> requests.stream().filter(each -> !each.isDone()).count() <= 4);
+        instance.read();
+
+        ids.relay().mode(Mode.PASS);
+        await().atMost(PATIENCE).until(() -> requests.stream().allMatch(CompletableFuture::isDone));
+    }
+
     @Test
     @Tag("nightly")
     void aLaterBurstDoesNotWaitForAFailoverAgain() throws SQLException {

@@ -69,6 +69,22 @@ final class ReserveIT {
         assertThat(all).isSorted().doesNotHaveDuplicates();
     }
 
+    /** The pause outlasts the lease of a block of CACHE, which is 10 seconds. */
+    @ParameterizedTest
+    @EnumSource
+    @Tag("nightly")
+    void reservedIdsDoNotExpireDuringAnOutage(Way way) throws SQLException {
+        ids.create(way, "CACHE 1000");
+        Instance instance = ids.start(way, "retryTimeout=5000");
+        List<Long> all = fill(instance, 300);
+
+        ids.relay().mode(Mode.CUT);
+        await("a pause").pollDelay(Duration.ofSeconds(11)).atMost(PATIENCE).until(() -> true);
+        all.addAll(instance.insert(200));
+
+        assertThat(all).isSorted().doesNotHaveDuplicates();
+    }
+
     /** Each instance uses a random number of ids, and the next one has a new client. */
     @ParameterizedTest
     @CsvSource({"ANNOTATION, 5", "ANNOTATION, 2000", "WRAPPING_URL, 5", "WRAPPING_URL, 2000"})
@@ -134,6 +150,7 @@ final class ReserveIT {
         assertThat(ids.drawn()).isEqualTo(1_001);
     }
 
+    /** The count is no multiple of the default allocation size, so a block would leave a rest. */
     @ParameterizedTest
     @ValueSource(classes = {Strict.class, Revision.class})
     void strictIdsAndRevisionsAreDrawnOneByOne(Class<?> entity) throws SQLException {
@@ -142,12 +159,12 @@ final class ReserveIT {
         instance.factory()
                 .inSession(
                         session -> {
-                            for (int i = 0; i < 100; i++) {
+                            for (int i = 0; i < 101; i++) {
                                 session.persist(
                                         entity == Strict.class ? new Strict() : new Revision());
                             }
                         });
-        assertThat(ids.drawn()).isEqualTo(100);
+        assertThat(ids.drawn()).isEqualTo(101);
     }
 
     /**
@@ -292,6 +309,26 @@ final class ReserveIT {
         assertThat(ids.log)
                 .anyMatch(line -> line.matches("INFO .* are global.*: local_seq"))
                 .anyMatch(line -> line.matches("WARNING .* does not list .*: Forgotten_SEQ\\. .*"));
+    }
+
+    /** After an import, the database's copy has a cap, so its draws would fail some day. */
+    @Test
+    void theStartWarnsOfAnUnlistedSequenceThatTheClusterHasToo() throws SQLException {
+        ids.create(Way.WRAPPING_URL, "");
+        ids.cluster().execute("CREATE SEQUENCE forgotten_seq INCREMENT BY 50 START WITH 10001");
+        ids.sql("CREATE SEQUENCE forgotten_seq INCREMENT BY 50 MAXVALUE 9900");
+        try {
+            ids.start(Way.WRAPPING_URL, List.of(LocalRow.class, Forgotten.class));
+
+            assertThat(ids.log)
+                    .anyMatch(
+                            line ->
+                                    line.matches(
+                                            "WARNING .* does not list .*: Forgotten_SEQ\\. .*"));
+        } finally {
+            ids.cluster().execute("DROP SEQUENCE forgotten_seq");
+            ids.sql("DROP SEQUENCE forgotten_seq");
+        }
     }
 
     /** Uses at least so many ids, and then more until the reserve is nearly as large. */

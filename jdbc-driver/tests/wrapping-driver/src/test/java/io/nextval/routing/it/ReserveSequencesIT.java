@@ -73,7 +73,7 @@ final class ReserveSequencesIT {
 
     @Test
     void insertsThroughTheWrappingDriverOutlastAnOutage() throws SQLException {
-        try (Connection connection = wrapped()) {
+        try (Connection connection = wrapped(";nextval.reserveSequences=ids")) {
             Numbers.run(connection, "CREATE TABLE orders (id bigint PRIMARY KEY)");
             try (PreparedStatement insert =
                     connection.prepareStatement("INSERT INTO orders VALUES (NEXT VALUE FOR ids)")) {
@@ -140,7 +140,7 @@ final class ReserveSequencesIT {
 
     @Test
     void anErrorOfTheClusterNamesNextvalAndKeepsItsClass() throws SQLException {
-        try (Connection connection = wrapped()) {
+        try (Connection connection = wrapped("")) {
             assertThatThrownBy(() -> Numbers.run(connection, "CREATE SEQUENCE ids INCREMENT BY 3"))
                     .isInstanceOf(SQLSyntaxErrorException.class)
                     .hasMessageStartingWith("Nextval cluster: ");
@@ -188,10 +188,11 @@ final class ReserveSequencesIT {
                         + "/public?reserveSequences=id*&retryTimeout=10000");
     }
 
-    private Connection wrapped() throws SQLException {
+    private Connection wrapped(String settings) throws SQLException {
         return DriverManager.getConnection(
                 "jdbc:nextval:h2:mem:;nextval.cluster=127.0.0.1:"
                         + relay.port()
-                        + ";nextval.sequences=*;nextval.reserveSequences=ids;nextval.retryTimeout=10000");
+                        + ";nextval.sequences=*;nextval.retryTimeout=10000"
+                        + settings);
     }
 }
