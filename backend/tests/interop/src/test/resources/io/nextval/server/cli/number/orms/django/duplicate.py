@@ -1,0 +1,2 @@
+invoice.pk = None
+invoice.save()

@@ -1,0 +1,1 @@
+# Rails finds the root of the application by this file.

@@ -1,0 +1,10 @@
+require "rails"
+require "active_record/railtie"
+require "action_controller/railtie"
+
+class Shop < Rails::Application
+  config.load_defaults 6.1
+  config.eager_load = false
+  config.secret_key_base = "test"
+  config.hosts.clear
+end
