@@ -134,7 +134,7 @@ class StatementHandler extends Handler implements Interruptible {
         }
         PreparedStatement other = connection.prepared(PreparedStatement.class, route);
         other.setQueryTimeout(real.getQueryTimeout());
-        other.setMaxRows(real.getMaxRows());
+        other.setMaxRows(Math.max(0, real.getMaxRows())); // ShardingSphere reports -1
         instead = other;
         Object result =
                 switch (method.getName()) {

@@ -10,7 +10,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.lang.reflect.Proxy;
 import java.sql.Connection;
+import java.sql.Driver;
 import java.sql.DriverManager;
 import java.sql.DriverPropertyInfo;
 import java.sql.PreparedStatement;
@@ -19,6 +21,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Properties;
 
 /** A database with names in upper case and the standard's NEXT VALUE FOR. */
 @Timeout(60)
@@ -163,5 +166,50 @@ final class H2IT {
         DriverPropertyInfo[] infos = DriverManager.getDriver(URL).getPropertyInfo(URL, null);
         assertThat(Arrays.stream(infos).map(info -> info.name))
                 .contains("nextval.cluster", "nextval.sequences", "nextval.retryTimeout");
+    }
+
+    /** ShardingSphere's statements report -1 where JDBC requires 0. */
+    @Test
+    void acceptsADriverWhoseStatementsHaveANegativeRowLimit() throws SQLException {
+        Driver driver =
+                new org.h2.Driver() {
+                    @Override
+                    public boolean acceptsURL(String url) {
+                        return url.startsWith("jdbc:unlimited:");
+                    }
+
+                    @Override
+                    public Connection connect(String url, Properties info) throws SQLException {
+                        return acceptsURL(url)
+                                ? withNegativeLimit(
+                                        Connection.class,
+                                        DriverManager.getConnection("jdbc:h2:mem:RoutingH2IT"))
+                                : null;
+                    }
+                };
+        DriverManager.registerDriver(driver);
+        try (Connection wrapped =
+                DriverManager.getConnection(
+                        "jdbc:nextval:unlimited:x?nextval.cluster=mem:RoutingH2IT&nextval.sequences=orders")) {
+            assertThat(Numbers.of(wrapped, "select next value for orders")).containsExactly(100L);
+        } finally {
+            DriverManager.deregisterDriver(driver);
+        }
+    }
+
+    private static <T> T withNegativeLimit(Class<T> type, T real) {
+        return type.cast(
+                Proxy.newProxyInstance(
+                        type.getClassLoader(),
+                        new Class<?>[] {type},
+                        (proxy, method, arguments) ->
+                                switch (method.getName()) {
+                                    case "getMaxRows" -> -1;
+                                    case "createStatement" ->
+                                            withNegativeLimit(
+                                                    Statement.class,
+                                                    (Statement) method.invoke(real, arguments));
+                                    default -> method.invoke(real, arguments);
+                                }));
     }
 }
