@@ -124,7 +124,7 @@ final class DateColumnsIT {
                         connections,
                         new JdbcColumns(
                                         "invoice", "id", null, "code", null, null, "issued", false,
-                                        null, "1 = 1", "1 = 1", null)
+                                        null, "1 = 1", "1 = 1", null, null)
                                 .describe(connections, new SequenceName("", "inv"), null),
                         sequence -> "");
         table.useZone(BERLIN);
@@ -327,7 +327,7 @@ final class DateColumnsIT {
                         connections,
                         new JdbcColumns(
                                         "invoice", "id", null, "code", null, null, "issued", false,
-                                        null, "1 = 1", "1 = 0", null)
+                                        null, "1 = 1", "1 = 0", null, null)
                                 .describe(connections, new SequenceName("", "inv"), null),
                         sequence -> "");
         assertThat(drafts.read(List.of(2L), DocumentTable.Freshness.ANY).values())

@@ -67,7 +67,7 @@ final class StandbySearchIT {
                 connections,
                 new JdbcColumns(
                                 "invoice", "id", null, "code", null, null, null, false, null,
-                                "1 = 1", "1 = 1", null)
+                                "1 = 1", "1 = 1", null, null)
                         .describe(connections, new SequenceName("", "inv"), null),
                 sequence -> "");
     }

@@ -160,16 +160,16 @@ final class NumberConnectionsIT {
         shop.execute(TRIGGER);
         Path rules = Path.of(Sql.rows(servers.database("rotated"), "SHOW hba_file").get(0));
         Files.writeString(
-                rules, "host all clerk 127.0.0.1/32 scram-sha-256\n" + Files.readString(rules));
+                rules, "host all rotator 127.0.0.1/32 scram-sha-256\n" + Files.readString(rules));
         shop.execute(
-                "SELECT pg_reload_conf(); CREATE USER clerk PASSWORD 'first-secret'; GRANT SELECT, UPDATE ON invoice TO clerk");
-        Path file = Files.writeString(servers.directory().resolve("clerk"), "first-secret\n");
-        shop.edit("= postgres", "= clerk\ndatabase-password-file = " + file);
+                "SELECT pg_reload_conf(); CREATE USER rotator PASSWORD 'first-secret'; GRANT SELECT, UPDATE ON invoice TO rotator");
+        Path file = Files.writeString(servers.directory().resolve("rotator"), "first-secret\n");
+        shop.edit("= postgres", "= rotator\ndatabase-password-file = " + file);
         String disconnect =
-                "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'clerk'";
+                "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'rotator'";
         try (Copy copy = new Copy(shop, "--interval=1")) {
             eventually(() -> assertThat(copy.metric(LISTENING)).containsExactly(1.0));
-            shop.execute("ALTER USER clerk PASSWORD 'second-secret'");
+            shop.execute("ALTER USER rotator PASSWORD 'second-secret'");
             shop.execute(disconnect);
             eventually(() -> assertThat(copy.get("/health/ready")).startsWith("503"));
             shop.insert("acme", "2026-03-02", 1);
