@@ -1,10 +1,13 @@
 -- Written by nextval attach. Run these statements outside a transaction.
-SET lock_timeout = '2s';
-
 -- The key says which document a row is. Without a default, adding it rewrites no row.
-ALTER TABLE invoices_invoice ADD COLUMN nextval_key uuid;
+DO $step$BEGIN
+SET LOCAL lock_timeout = '2s';
+ALTER TABLE invoices_invoice ADD COLUMN IF NOT EXISTS nextval_key uuid;
+END $step$;
 
 -- The guard fills the key of a new row, and protects the key, number, series and date.
+DO $step$BEGIN
+SET LOCAL lock_timeout = '2s';
 CREATE FUNCTION "public"."nextval_invoices_invoice_guard_c49ccf"() RETURNS trigger LANGUAGE plpgsql AS $nextval$
 #variable_conflict use_column
 DECLARE
@@ -42,16 +45,20 @@ BEGIN
   END IF;
   RETURN NEW;
 END $nextval$;
-
 CREATE TRIGGER "nextval_invoices_invoice_guard_c49ccf" BEFORE INSERT OR UPDATE ON invoices_invoice FOR EACH ROW EXECUTE FUNCTION "public"."nextval_invoices_invoice_guard_c49ccf"();
+END $step$;
 
 -- Every new row gets a key.
+DO $step$BEGIN
+SET LOCAL lock_timeout = '2s';
 ALTER TABLE invoices_invoice ALTER COLUMN nextval_key SET DEFAULT gen_random_uuid();
+END $step$;
 
 -- Only the rows without a number get keys. With --apply, the command updates them in small batches.
+DO $step$BEGIN
+SET LOCAL lock_timeout = '2s';
 UPDATE invoices_invoice SET nextval_key = gen_random_uuid() WHERE (number IS NULL OR number = '') AND coalesce(lower(translate(CAST(nextval_key AS text), '- ', '')), '') IN ('', '00000000000000000000000000000000');
-
-SET lock_timeout = '600s';
+END $step$;
 
 -- Two rows cannot have the same key.
 CREATE UNIQUE INDEX CONCURRENTLY "nextval_invoices_invoice_key_b70d8b" ON invoices_invoice (nextval_key) WHERE nextval_key IS NOT NULL;
@@ -61,5 +68,3 @@ CREATE UNIQUE INDEX CONCURRENTLY "nextval_invoices_invoice_number_b84f60f9259d" 
 
 -- The search finds the due rows without reading the others.
 CREATE INDEX CONCURRENTLY "nextval_invoices_invoice_due_b84f608cfd24" ON invoices_invoice (finalized_at, id) WHERE (number IS NULL OR number = '') AND (finalized_at IS NOT NULL);
-
-RESET lock_timeout;

@@ -112,15 +112,24 @@ final class Spellings {
                             && series.type() == ValueType.TEXT
                             && TableName.parse(series.sql()) != null
                             && TableName.parse(table.id().sql()) != null
-                            && database.probes()
-                                    .holds(
-                                            "SELECT count(*) FROM (%s UNION SELECT 'a' UNION SELECT 'A') spellings"
-                                                    .formatted(
-                                                            database.probes()
-                                                                    .select(series.sql())));
+                            && equatesCases(series.sql());
             ignoresCase = result;
         }
         return result;
+    }
+
+    private boolean equatesCases(String column) throws SQLException {
+        try {
+            return database.probes()
+                    .holds(
+                            "SELECT count(*) FROM (%s UNION SELECT 'a' UNION SELECT 'A') spellings"
+                                    .formatted(database.probes().select(column)));
+        } catch (SQLException e) {
+            if ("22P02".equals(e.getSQLState())) {
+                return false; // PostgreSQL reports an enum as a text, but it takes only its labels
+            }
+            throw e;
+        }
     }
 
     private String lookUp(Object id, String series) throws SQLException {

@@ -131,7 +131,9 @@ public final class TableChecks {
         TableCatalog catalog = rules.catalog();
         Relation unprotected =
                 lacking(catalog, index -> rules.isOnNumber(index) && rules.weakness(index) == null);
-        if (unprotected != null && catalog.field(table.number().sql()) != null) {
+        if (unprotected != null
+                && catalog.field(table.number().sql()) != null
+                && !new Triggers(database, table).read().checksNumbers()) {
             Index weak =
                     unprotected.indexes().stream()
                             .filter(rules::isOnNumber)

@@ -29,8 +29,11 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 
 /** {@code nextval attach}: prepares a table and its sequence for the numbering after the commit. */
@@ -38,15 +41,15 @@ import java.util.concurrent.Callable;
         name = "attach",
         sortOptions = false,
         description = {
-            "Prepare an existing table for gap-free numbers.",
+            "Prepare the existing tables of a sequence for gap-free numbers.",
             "It prints a migration with a key column, a guard trigger and indexes, the statements that"
-                    + " continue the table's numbers, and the table file. It changes nothing without"
+                    + " continue the table's numbers, and the table file. It rehearses the migration, and changes nothing without"
                     + " --apply. See docs/reference/attach.md."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:Nothing is in doubt.",
-            "1:A finding needs attention, a step has failed, or a switch is not complete.",
+            "1:A finding needs attention, the rehearsal or a step has failed, or a switch is not complete.",
             "2:An option, the table or the sequence is wrong. Nothing was changed.",
             "4:Cannot connect to the cluster or the database."
         })
@@ -75,6 +78,19 @@ final class AttachCommand implements Callable<Integer> {
     private boolean applies;
 
     @Option(
+            names = "--strict-guard",
+            negatable = true,
+            description =
+                    "Make the guard refuse every number that the numbering has not stored, or end that. The numbering needs release 0.7.0 or later. Default: leave the guard as it is.")
+    private @Nullable Boolean isStrict;
+
+    @Option(
+            names = "--take-over-again",
+            description =
+                    "Accept as old the numbers that the application has given since the takeover, and move the counters past them.")
+    private boolean takesOverAgain;
+
+    @Option(
             names = "--switch",
             description =
                     "State that every instance which numbers the table has key-column by now. This completes the switch of a running table.")
@@ -95,14 +111,15 @@ final class AttachCommand implements Callable<Integer> {
     @Option(
             names = "--migration-file",
             paramLabel = "FILE",
-            description = "Also write the migration to FILE, unless it is empty.")
-    private @Nullable Path migrationFile;
+            description =
+                    "Also write the migration to FILE, unless it is empty. Repeat it for each table.")
+    private List<Path> migrationFiles = new ArrayList<>();
 
     @Option(
             names = "--write-table-file",
             paramLabel = "FILE",
-            description = "With --apply, write the table file to FILE.")
-    private @Nullable Path tableFile;
+            description = "With --apply, write the table file to FILE. Repeat it for each table.")
+    private List<Path> tableFiles = new ArrayList<>();
 
     @Option(
             names = "--timeout",
@@ -114,9 +131,6 @@ final class AttachCommand implements Callable<Integer> {
     private final Streams streams;
     private final Map<String, String> environment;
 
-    /** That of the table file, or else that of the command line. */
-    private @Nullable Path passwordFile;
-
     AttachCommand(Streams streams, Map<String, String> environment) {
         this.streams = streams;
         this.environment = environment;
@@ -127,18 +141,16 @@ final class AttachCommand implements Callable<Integer> {
         checkOptions();
         Target target =
                 connection.target(passwords.get("Password: ", streams, environment), environment);
-        InvoiceTable table = describedTable(target.schema());
         Request request =
                 new Request(
-                        table,
-                        passwordFile,
+                        describedTables(target.schema()),
                         sequenceOptions,
                         applies,
                         switches,
                         notifies,
+                        isStrict,
                         acceptsOldNumbers,
-                        migrationFile,
-                        tableFile,
+                        takesOverAgain,
                         Duration.ofSeconds(timeout));
         try (Connection cluster = connect(target)) {
             return Attachment.run(request, cluster, streams);
@@ -157,41 +169,41 @@ final class AttachCommand implements Callable<Integer> {
         if (timeout < 1 || timeout > SECONDS_MAX) {
             throw DatabaseOptions.usage(
                     "bad value " + timeout + " for --timeout; allowed: 1 to 86400 seconds");
-        } else if (tableFile != null && !applies) {
+        } else if (!tableFiles.isEmpty() && !applies) {
             throw DatabaseOptions.usage(
                     "--write-table-file requires --apply, because the file names the key column");
         }
         columns.check(tables);
-        requireWritable(migrationFile, "--migration-file");
-        requireWritable(tableFile, "--write-table-file");
-        if (tableFile != null && Files.exists(tableFile)) {
+        for (Path file : tableFiles) {
+            requireWritable(file, "--write-table-file");
             try {
-                TableSettings unused = TableFile.read(tableFile);
+                TableSettings unused = Files.exists(file) ? TableFile.read(file) : null;
             } catch (StartupException e) {
                 throw DatabaseOptions.usage(
                         "--write-table-file would replace "
-                                + tableFile
+                                + file
                                 + ", which is no table file; name another file");
             }
         }
-        if (migrationFile != null
-                && Files.isRegularFile(migrationFile)
-                && Files.size(migrationFile) > 0
-                && !Attachment.isMigration(migrationFile)) {
-            throw DatabaseOptions.usage(
-                    "--migration-file would replace "
-                            + migrationFile
-                            + ", which this command has not written; name another file");
+        for (Path file : migrationFiles) {
+            requireWritable(file, "--migration-file");
+            if (Files.isRegularFile(file)
+                    && Files.size(file) > 0
+                    && !Attachment.isMigration(file)) {
+                throw DatabaseOptions.usage(
+                        "--migration-file would replace "
+                                + file
+                                + ", which this command has not written; name another file");
+            }
         }
     }
 
-    private static void requireWritable(@Nullable Path file, String option) {
-        Path directory = file == null ? null : file.toAbsolutePath().getParent();
-        if (file != null
-                && (directory == null
-                        || Files.isDirectory(file)
-                        || !Files.isDirectory(directory)
-                        || !Files.isWritable(Files.exists(file) ? file : directory))) {
+    private static void requireWritable(Path file, String option) {
+        Path directory = file.toAbsolutePath().getParent();
+        if (directory == null
+                || Files.isDirectory(file)
+                || !Files.isDirectory(directory)
+                || !Files.isWritable(Files.exists(file) ? file : directory)) {
             throw DatabaseOptions.usage(
                     "cannot write "
                             + file
@@ -201,24 +213,59 @@ final class AttachCommand implements Callable<Integer> {
         }
     }
 
-    private InvoiceTable describedTable(String schema) {
+    private List<Request.Table> describedTables(String schema) {
         TableSettings.Login usual = login.login(streams, environment);
+        List<@Nullable Path> passwordFiles = new ArrayList<>();
         List<InvoiceTable> described =
                 columns.tables(
                         tables,
                         schema,
                         (url, user, own) -> {
-                            passwordFile =
+                            passwordFiles.add(
                                     own != null
                                             ? own
                                             : spec.findOption("--database-password-file")
-                                                    .getValue();
+                                                    .getValue());
                             return usual.at(url, user, own);
                         });
-        if (described.size() != 1) {
+        if (described.isEmpty()) {
             throw DatabaseOptions.usage(
-                    "describe one table, with --table-file FILE or --table SEQUENCE=TABLE; see docs/reference/attach.md");
+                    "describe one table or more, with --table-file FILE or --table SEQUENCE=TABLE; see docs/reference/attach.md");
         }
-        return described.get(0);
+        Set<List<String>> places = new HashSet<>();
+        List<Request.Table> all = new ArrayList<>();
+        for (int i = 0; i < described.size(); i++) {
+            InvoiceTable table = described.get(i);
+            if (!table.sequence().equals(described.get(0).sequence())) {
+                throw DatabaseOptions.usage(
+                        "%s has another sequence than %s; attach the tables of each sequence with a command of their own"
+                                .formatted(table, described.get(0)));
+            } else if (!places.add(
+                    List.of(
+                            table.database().url(),
+                            String.valueOf(table.database().user()),
+                            table.name()))) {
+                throw DatabaseOptions.usage(
+                        table
+                                + " is described twice; write one description, and join the conditions with OR");
+            }
+            all.add(
+                    new Request.Table(
+                            table,
+                            passwordFiles.get(i),
+                            fileOf(i, described.size(), migrationFiles, "--migration-file"),
+                            fileOf(i, described.size(), tableFiles, "--write-table-file")));
+        }
+        return all;
+    }
+
+    private static @Nullable Path fileOf(int table, int tables, List<Path> files, String option) {
+        if (!files.isEmpty() && (files.size() != tables || Set.copyOf(files).size() != tables)) {
+            throw DatabaseOptions.usage(
+                    "give "
+                            + option
+                            + " once for each table, with different files, in the order of the tables");
+        }
+        return files.isEmpty() ? null : files.get(table);
     }
 }

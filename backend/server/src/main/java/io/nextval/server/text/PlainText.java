@@ -16,4 +16,9 @@ public final class PlainText {
     public static String oneLine(String text) {
         return CONTROL.matcher(text).replaceAll("\uFFFD");
     }
+
+    /** Whether {@link #oneLine} leaves the text as it is. */
+    public static boolean isPlain(String text) {
+        return !CONTROL.matcher(text).find();
+    }
 }

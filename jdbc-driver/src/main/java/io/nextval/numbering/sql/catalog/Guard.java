@@ -23,12 +23,39 @@ public record Guard(String sequence, String key, String number) {
     /** Every mark begins with this. */
     static final String PREFIX = "nextval guard:";
 
-    /** The trigger of {@code nextval attach --notify} has this before the mark of its guard. */
-    public static final String NOTIFIER = "nextval notifier of ";
-
     private static final String PART = "((?:[\\w.*+-]|%\\p{XDigit}{2})++)";
     private static final Pattern MARK =
             Pattern.compile(PREFIX + " sequence " + PART + ", key " + PART + ", number " + PART);
+
+    /** What a trigger with a mark does. */
+    public enum Role {
+        /** Sends the notifications of {@code --notify}. */
+        NOTIFIER("nextval notifier of "),
+        /** Refuses the numbers that the numbering has not stored, for {@code --strict-guard}. */
+        STRICT("nextval strict part of "),
+        /** Stands in for the unique index of the numbers. */
+        UNIQUE("nextval unique check of "),
+        /** Holds a {@link TakeoverRecord}, and does nothing. */
+        TAKEOVER("nextval takeover of "),
+        /** Fills the key, and protects it and the number. */
+        GUARD("");
+
+        private final String words;
+
+        Role(String words) {
+            this.words = words;
+        }
+
+        /** Returns null for a trigger of the application. */
+        public static @Nullable Role of(String source) {
+            for (Role role : values()) {
+                if (source.contains(role.words + PREFIX)) {
+                    return role;
+                }
+            }
+            return null;
+        }
+    }
 
     /** Returns null if the source of a trigger has no mark. */
     public static @Nullable Guard in(String source) {
@@ -39,9 +66,9 @@ public record Guard(String sequence, String key, String number) {
     }
 
     /** Needs no escapes in a literal of any database. */
-    public String mark() {
+    public String mark(Role role) {
         return "%s sequence %s, key %s, number %s"
-                .formatted(PREFIX, encoded(sequence), encoded(key), encoded(number));
+                .formatted(role.words + PREFIX, encoded(sequence), encoded(key), encoded(number));
     }
 
     /** Whether it protects this column, however the name is quoted. */

@@ -34,6 +34,9 @@ public record TableCatalog(
     private static final String NAME =
             "\"(?:[^\"]|\"\")++\"|`(?:[^`]|``)++`|[\\p{L}_][\\p{L}\\d_$]*+";
 
+    /** PostgreSQL folds no other letters. */
+    private static final Pattern CAPITALS = Pattern.compile("[A-Z]+");
+
     /** Group 1 is a name, unless it is in a literal, or names a type or a function. */
     private static final Pattern TOKEN =
             Pattern.compile(
@@ -119,7 +122,9 @@ public record TableCatalog(
         if (sql.substring(0, 1).matches("[\"`]")) {
             return SqlQuotes.unquoted(sql);
         }
-        return product.equals("PostgreSQL") ? sql.toLowerCase(Locale.ROOT) : sql;
+        return product.equals("PostgreSQL")
+                ? CAPITALS.matcher(sql).replaceAll(part -> part.group().toLowerCase(Locale.ROOT))
+                : sql;
     }
 
     /** Returns the column that this SQL names; null for an expression or an unknown name. */

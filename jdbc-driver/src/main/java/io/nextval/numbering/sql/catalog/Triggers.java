@@ -47,11 +47,23 @@ public final class Triggers {
      *
      * @param guard that of the number's column; null if there is none, or the user may not see it
      * @param hasOthers whether the table has a trigger of the application
+     * @param takeover that of the guard's sequence; null if none is recorded
+     * @param checksNumbers whether a trigger stands in for the unique index of the numbers
      * @param siblings the guards of other tables, by the table as SQL
      */
-    public record Found(@Nullable Guard guard, boolean hasOthers, Map<String, Guard> siblings) {}
+    public record Found(
+            @Nullable Guard guard,
+            boolean hasOthers,
+            @Nullable TakeoverRecord takeover,
+            boolean checksNumbers,
+            Map<String, Guard> siblings) {}
 
-    private record Trigger(String table, boolean isOwn, @Nullable Guard guard) {}
+    private record Trigger(String table, boolean isOwn, String source) {
+        /** Returns null unless the trigger has this role. */
+        @Nullable Guard as(Guard.Role role) {
+            return Guard.Role.of(source) == role ? Guard.in(source) : null;
+        }
+    }
 
     public Triggers(Database database, TableDescription table) {
         this.database = database;
@@ -60,31 +72,43 @@ public final class Triggers {
 
     /** Finds nothing in another database, or if the table is an expression. */
     public Found read() throws SQLException {
-        Guard own = null;
-        boolean hasOthers = false;
         List<Trigger> all = triggers();
-        for (Trigger each : all) {
-            hasOthers |= each.isOwn && each.guard == null;
-            // If a condition shares the table out, another sequence's guard protects other rows.
-            if (each.isOwn
-                    && each.guard != null
-                    && each.guard.protects(table.number().sql())
-                    && (namesSequence(each.guard)
-                            || (own == null && table.scope().equals(TableDescription.ALL)))) {
-                own = each.guard;
-            }
-        }
+        Trigger guarding = own(all, Guard.Role.GUARD);
+        Guard own = guarding == null ? null : guarding.as(Guard.Role.GUARD);
         Map<String, Guard> siblings = new TreeMap<>();
         for (Trigger each : all) {
+            Guard guard = each.as(Guard.Role.GUARD);
             // After a rename of the sequence, both guards still have its earlier name.
             if (!each.isOwn
-                    && each.guard != null
-                    && (namesSequence(each.guard)
-                            || (own != null && own.sequence().equals(each.guard.sequence())))) {
-                siblings.put(each.table, each.guard);
+                    && guard != null
+                    && (namesSequence(guard)
+                            || (own != null && own.sequence().equals(guard.sequence())))) {
+                siblings.put(each.table, guard);
             }
         }
-        return new Found(own, hasOthers, siblings);
+        Trigger takeover = own(all, Guard.Role.TAKEOVER);
+        return new Found(
+                own,
+                all.stream().anyMatch(each -> each.isOwn && Guard.in(each.source) == null),
+                takeover == null ? null : TakeoverRecord.in(takeover.source),
+                own(all, Guard.Role.UNIQUE) != null,
+                siblings);
+    }
+
+    /** If a condition shares the table out, another sequence's trigger is for other rows. */
+    private @Nullable Trigger own(List<Trigger> all, Guard.Role role) {
+        Trigger own = null;
+        for (Trigger each : all) {
+            Guard guard = each.as(role);
+            if (each.isOwn
+                    && guard != null
+                    && guard.protects(table.number().sql())
+                    && (namesSequence(guard)
+                            || (own == null && table.scope().equals(TableDescription.ALL)))) {
+                own = each;
+            }
+        }
+        return own;
     }
 
     private boolean namesSequence(Guard guard) {
@@ -116,14 +140,11 @@ public final class Triggers {
                         List<Trigger> triggers = new ArrayList<>();
                         try (ResultSet row = query.executeQuery()) {
                             while (row.next()) {
-                                String source = String.valueOf(row.getString(3));
-                                if (!source.contains(Guard.NOTIFIER)) {
-                                    triggers.add(
-                                            new Trigger(
-                                                    row.getString(1),
-                                                    row.getInt(2) == 1,
-                                                    Guard.in(source)));
-                                }
+                                triggers.add(
+                                        new Trigger(
+                                                row.getString(1),
+                                                row.getInt(2) == 1,
+                                                String.valueOf(row.getString(3))));
                             }
                         }
                         return triggers;

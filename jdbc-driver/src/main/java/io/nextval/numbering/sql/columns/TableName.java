@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
  * @param name without quotes
  */
 public record TableName(String sql, @Nullable String schema, String name) {
-    private static final String PART = "(?:[\\w$]+|\"[^\"]+\"|`[^`]+`|\\[[^]]+])";
+    private static final String WORD = "[\\w$\\p{L}\\p{M}\\p{N}]+";
+    private static final String PART = "(?:" + WORD + "|\"[^\"]+\"|`[^`]+`|\\[[^]]+])";
     private static final Pattern TABLE = Pattern.compile("(?:(" + PART + ")\\.)*(" + PART + ")");
 
     /** Returns null if the table is an expression. */
@@ -28,6 +29,6 @@ public record TableName(String sql, @Nullable String schema, String name) {
     }
 
     private static String bare(String part) {
-        return part.matches("[\\w$]+") ? part : part.substring(1, part.length() - 1);
+        return part.matches(WORD) ? part : part.substring(1, part.length() - 1);
     }
 }

@@ -3,7 +3,6 @@ package io.nextval.server.cli.attach;
 import io.nextval.numbering.RowKey;
 import io.nextval.numbering.SequenceName;
 import io.nextval.numbering.sql.SqlTable;
-import io.nextval.numbering.sql.catalog.Triggers;
 import io.nextval.server.cli.attach.Counters.Position;
 import io.nextval.server.cli.attach.TableNumbers.Item;
 import io.nextval.server.cli.documents.Takeover;
@@ -19,7 +18,11 @@ import org.jspecify.annotations.Nullable;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 import java.util.stream.StreamSupport;
 
 /**
@@ -41,16 +44,25 @@ public final class CounterComparison implements AutoCloseable {
     private final Tally ahead = new Tally();
     private final Tally gaps = new Tally();
     private final Tally duplicates = new Tally();
-    private boolean hasOtherTables;
-    private boolean hasInferredKeys;
+    private final Tally firstGaps = new Tally();
+    private final Tally ofOtherTables = new Tally();
 
     /**
-     * The move of a counter to the greatest number in the table.
+     * The move of a counter to the greatest number in one table.
      *
      * @param exists whether the counter has moved before
      * @param id that of the row with this number
+     * @param table the index of its table
+     * @param counter is the same in all moves of one counter
      */
-    record Advance(String series, int day, boolean exists, long rank, String id) {}
+    record Advance(
+            String series,
+            int day,
+            boolean exists,
+            long rank,
+            String id,
+            int table,
+            long counter) {}
 
     private CounterComparison(Counters counters, boolean readsHistory) {
         this.counters = counters;
@@ -98,11 +110,16 @@ public final class CounterComparison implements AutoCloseable {
      *
      * @param exists false if the sequence has yet to be created
      */
-    static CounterComparison withHistory(Counters counters, boolean exists, SqlTable table)
+    static CounterComparison withHistory(Counters counters, boolean exists, List<Subject> subjects)
             throws SQLException {
         CounterComparison comparison = new CounterComparison(counters, true);
         try {
-            comparison.compare(List.of(table), exists);
+            for (Subject subject : subjects) {
+                comparison.numbers.read(
+                        subject.keyedRows(),
+                        new RowCounts(subjects.size() == 1 ? "" : " of " + subject.described()));
+            }
+            comparison.compare(List.of(), exists);
         } catch (SQLException | RuntimeException e) {
             comparison.close();
             throw e;
@@ -110,12 +127,9 @@ public final class CounterComparison implements AutoCloseable {
         return comparison;
     }
 
-    private void compare(List<SqlTable> tables, boolean exists) throws SQLException {
-        for (SqlTable table : tables) {
-            numbers.read(table);
-            hasOtherTables |=
-                    new Triggers(table.database(), table.description()).read().siblings().size()
-                            >= tables.size();
+    private void compare(List<SqlTable> unread, boolean exists) throws SQLException {
+        for (SqlTable table : unread) {
+            numbers.read(table, new RowCounts(""));
         }
         if (exists) {
             counters.forEach(numbers::add);
@@ -143,6 +157,9 @@ public final class CounterComparison implements AutoCloseable {
         private final Counters.Accounts accounts;
         private @Nullable Item last;
 
+        /** The last row of each table that is beyond the counter. */
+        private final Map<Integer, Item> beyond = new HashMap<>();
+
         /** A counter's position sorts before its rows. */
         Walk(Item first) {
             this.position =
@@ -163,29 +180,58 @@ public final class CounterComparison implements AutoCloseable {
         void add(Item row) throws SQLException {
             Item before = last;
             last = row;
+            if (row.rank() - position.last() >= counters.step()) {
+                beyond.put(row.table(), row);
+            }
             if (!readsHistory) {
                 return;
-            } else if (before != null && before.rank() == row.rank()) {
+            }
+            long previous =
+                    before != null
+                            ? before.rank()
+                            : Math.max(counters.origin(), position.forgotten());
+            if (before != null && previous == row.rank()) {
                 duplicates.add(
-                        () -> name() + row.text() + " on ids " + before.id() + " and " + row.id());
-                return;
-            } else if (before != null && row.rank() - before.rank() > counters.step()) {
+                        () -> name() + row.text() + " on ids " + id(before) + " and " + id(row));
+            } else if (row.rank() > previous && row.rank() - previous > counters.step()) {
                 String missing =
-                        unexplained(
-                                before.rank() + counters.step(),
-                                row.rank() - counters.step(),
-                                false);
-                if (missing != null) {
+                        unexplained(previous + counters.step(), row.rank() - counters.step());
+                if (missing != null && before != null) {
                     gaps.add(() -> name() + missing + ", after " + before.text());
+                } else if (missing != null) {
+                    firstGaps.add(() -> name() + missing + ", before " + row.text());
                 }
             }
-            if (!hasInferredKeys && hasMoved() && row.rank() > counters.origin()) {
-                Counters.Entry account = accounts.from(row.rank());
-                hasInferredKeys =
-                        account != null
-                                && account.first() <= row.rank()
-                                && account.hasInferredKey();
+            count(row);
+        }
+
+        /** Decides whether the cluster has drawn a row's number for that row. */
+        private void count(Item row) throws SQLException {
+            RowCounts counts = numbers.counts(row.table());
+            Counters.Entry account =
+                    hasMoved() && row.rank() > counters.origin() ? accounts.from(row.rank()) : null;
+            if (account == null || account.first() > row.rank() || account.isOld()) {
+                if (row.rank() > position.forgotten()) {
+                    counts.addOld(!row.key().isEmpty());
+                }
+                return;
             }
+            counts.hasInferredKeys |= account.hasInferredKey();
+            UUID key = RowKey.uuidOf(account.key());
+            // A summarized range shows only its last key.
+            if (key != null
+                    && (account.first() == account.last()
+                            ? !key.toString().equals(row.key())
+                            : row.key().isEmpty())) {
+                counts.issuedElsewhere.add(() -> name() + "id " + row.id() + " has " + row.text());
+                counts.addOld(!row.key().isEmpty());
+            } else {
+                counts.hasDrawn |= key != null;
+            }
+        }
+
+        private String id(Item row) {
+            return row.id() + numbers.counts(row.table()).place;
         }
 
         private boolean hasMoved() {
@@ -198,21 +244,27 @@ public final class CounterComparison implements AutoCloseable {
                 behind.add(
                         () ->
                                 "%sid %s has %s, but the next number is %s"
-                                        .formatted(name(), row.id(), row.text(), next()));
-                advances.add(
-                        List.of(
-                                row.series(),
-                                Integer.toString(row.day()),
-                                Boolean.toString(hasMoved()),
-                                Long.toString(row.rank()),
-                                row.id()));
+                                        .formatted(name(), id(row), row.text(), next()));
+                List<Item> greatestFirst = new ArrayList<>(beyond.values());
+                greatestFirst.sort(Comparator.comparingLong(Item::rank).reversed());
+                for (Item each : greatestFirst) {
+                    advances.add(
+                            List.of(
+                                    each.series(),
+                                    Integer.toString(each.day()),
+                                    Boolean.toString(hasMoved()),
+                                    Long.toString(each.rank()),
+                                    each.id(),
+                                    Integer.toString(each.table()),
+                                    Long.toString(behind.count())));
+                }
                 return;
             }
             long greatest =
                     Math.max(position.forgotten(), row == null ? counters.origin() : row.rank());
             String missing =
                     greatest < position.last()
-                            ? unexplained(greatest + counters.step(), position.last(), true)
+                            ? unexplained(greatest + counters.step(), position.last())
                             : null;
             if (missing != null) {
                 ahead.add(
@@ -235,13 +287,11 @@ public final class CounterComparison implements AutoCloseable {
         }
 
         /**
-         * Returns the first numbers of a range that have no account; null if all have one.
-         *
-         * @param isAtEnd whether the range follows the last row. A skipped range that begins there
-         *     is deliberate. One that also covers the last row was meant to end with it
+         * Returns the first numbers of a range that have no account; null if all have one. A
+         * skipped range that begins within it is deliberate, and the takeover that ends within it
+         * was that of another table.
          */
-        private @Nullable String unexplained(long from, long to, boolean isAtEnd)
-                throws SQLException {
+        private @Nullable String unexplained(long from, long to) throws SQLException {
             for (long rank = from; rank <= to; ) {
                 Counters.Entry entry = hasMoved() ? accounts.from(rank) : null;
                 if (entry == null || entry.first() > rank) {
@@ -250,10 +300,13 @@ public final class CounterComparison implements AutoCloseable {
                             entry == null ? to : Math.min(to, entry.first() - counters.step()));
                 }
                 boolean isTakeover = entry.reason().equals(Takeover.REASON);
-                if (entry.isSkipped()
-                        && (isTakeover ? !(isAtEnd && hasOtherTables) : entry.first() < from)) {
+                if (entry.isSkipped() && (isTakeover ? entry.last() > to : entry.first() < from)) {
                     return range(rank, Math.min(to, entry.last()));
-                } else if (entry.last() >= to) {
+                } else if (entry.isSkipped() && isTakeover) {
+                    String taken = name() + range(rank, entry.last());
+                    ofOtherTables.add(() -> taken);
+                }
+                if (entry.last() >= to) {
                     break;
                 }
                 rank = entry.last() + counters.step();
@@ -277,6 +330,7 @@ public final class CounterComparison implements AutoCloseable {
         }
     }
 
+    /** The moves of one counter follow each other, and the greatest is the first. */
     Iterable<Advance> advances() {
         return () ->
                 StreamSupport.stream(advances.spliterator(), false)
@@ -287,7 +341,9 @@ public final class CounterComparison implements AutoCloseable {
                                                 Integer.parseInt(row.get(1)),
                                                 Boolean.parseBoolean(row.get(2)),
                                                 Long.parseLong(row.get(3)),
-                                                row.get(4)))
+                                                row.get(4),
+                                                Integer.parseInt(row.get(5)),
+                                                Long.parseLong(row.get(6))))
                         .iterator();
     }
 
@@ -302,9 +358,16 @@ public final class CounterComparison implements AutoCloseable {
         return behind.count();
     }
 
-    /** Whether a row has a number that was drawn under an inferred key. */
-    boolean hasInferredKeys() {
-        return hasInferredKeys;
+    List<String> ofOtherTables() {
+        return ofOtherTables.report(
+                "numbers that an earlier takeover has recorded, and that no row here has",
+                "The audit checks them when it gets all tables of the sequence");
+    }
+
+    List<String> firstGaps() {
+        return firstGaps.report(
+                "gaps before the first old number of a counter",
+                "Check the date and the series of that row, and the sequence's START. If another table has the numbers, give its table file too");
     }
 
     TableNumbers numbers() {
@@ -333,17 +396,18 @@ public final class CounterComparison implements AutoCloseable {
                 new ArrayList<>(
                         gaps.report(
                                 "gaps in the old numbers",
-                                hasOtherTables
-                                        ? "Another table of the sequence may have them"
-                                        : "Find out what became of them"));
+                                "Find out what became of them. If another table has them, give its table file too"));
         lines.addAll(
                 duplicates.report("old duplicates", "Correct one row of each pair if you may"));
-        lines.addAll(
-                numbers.unfit()
-                        .report(
-                                "old numbers that the sequence cannot give, and that move no counter",
-                                "Check the sequence's FORMAT, the series and the date of these rows, and whether the text is a placeholder"));
+        lines.addAll(unfit());
         return lines;
+    }
+
+    List<String> unfit() {
+        return numbers.unfit()
+                .report(
+                        "old numbers that the sequence cannot give, and that move no counter",
+                        "Check the sequence's FORMAT, the series and the date of these rows, and whether the text is a placeholder");
     }
 
     @Override

@@ -1,21 +1,25 @@
 package io.nextval.server.cli.attach;
 
+import io.nextval.numbering.NumberRef;
 import io.nextval.numbering.RowKey;
 import io.nextval.numbering.SequenceName;
 import io.nextval.rules.SqlQuotes;
 import io.nextval.server.cli.attach.CounterComparison.Advance;
 import io.nextval.server.cli.documents.Takeover;
 import io.nextval.sql.model.Days;
+import io.nextval.sql.model.Numbering;
 import io.nextval.sql.model.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
@@ -37,6 +41,11 @@ record Counters(Session cluster, SequenceName sequence, SequenceDefinition defin
 
     /** The account of one number, or a range. Its ends are ranks. */
     record Entry(long first, long last, boolean isSkipped, String reason, String key) {
+        /** Whether its numbers are those of an earlier system, or of nobody. */
+        boolean isOld() {
+            return isSkipped || reason.equals(NumberRef.TAKEN_REASON);
+        }
+
         boolean hasInferredKey() {
             RowKey parsed = RowKey.parse(key);
             return parsed != null && !parsed.name().equals(RowKey.KEYED);
@@ -108,7 +117,7 @@ record Counters(Session cluster, SequenceName sequence, SequenceDefinition defin
     String statement(Advance advance) {
         return statement(
                 Long.toString(rank(advance.rank())),
-                SqlQuotes.literal(advance.series()),
+                PostgresDialect.escaped(advance.series(), SqlQuotes.literal(advance.series())),
                 "'" + Days.text(advance.day()) + "'");
     }
 
@@ -133,6 +142,38 @@ record Counters(Session cluster, SequenceName sequence, SequenceDefinition defin
                         SqlQuotes.literal(Takeover.REASON),
                         definition.numbering().series() ? ", series => " + series : "",
                         definition.numbering().needsDate() ? ", on_date => " + date : "");
+    }
+
+    /** Whether the sequence has issued a number. */
+    boolean hasDrawn() throws SQLException {
+        String sql =
+                "SELECT 1 FROM nextval.numbers" + OF_SEQUENCE + " AND state <> 'skipped' LIMIT 1";
+        return !cluster.rows(sql, names()).isEmpty();
+    }
+
+    /** Whether a number was drawn for the row with this key, and is not summarized. */
+    boolean hasDrawnFor(UUID key) throws SQLException {
+        List<Object> values = new ArrayList<>(names());
+        values.add(RowKey.of(key, 1).text());
+        return !cluster.rows(
+                        "SELECT 1 FROM nextval.numbers" + OF_SEQUENCE + " AND key = ? LIMIT 1",
+                        values)
+                .isEmpty();
+    }
+
+    /** A number as a table stores it today. */
+    String text(long rank, boolean isFormatted) {
+        int today = Days.of(LocalDate.now(ZoneOffset.UTC));
+        Numbering numbering = definition.numbering();
+        String code =
+                isFormatted && !numbering.lacksSecret()
+                        ? numbering.codeIfKnown(
+                                numbering.series() ? "x" : "",
+                                numbering.periodStart(today),
+                                today,
+                                rank(rank))
+                        : null;
+        return code == null ? Long.toString(rank(rank)) : code;
     }
 
     /** The inferred keys of the open numbers. */

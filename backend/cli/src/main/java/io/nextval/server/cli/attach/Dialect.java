@@ -1,5 +1,6 @@
 package io.nextval.server.cli.attach;
 
+import io.nextval.numbering.sql.catalog.Guard;
 import io.nextval.numbering.sql.catalog.TableCatalog.Field;
 import io.nextval.numbering.sql.catalog.TableCatalog.Relation;
 import io.nextval.sql.model.Numbering;
@@ -8,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
 import java.time.ZoneId;
+import java.util.HexFormat;
 import java.util.List;
 
 /** The SQL that differs between the databases. Stateless. */
@@ -20,7 +22,12 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, SqliteDialect {
      *
      * @param drop the statements that remove it
      */
-    record Trigger(String source, boolean isEnabled, List<String> drop) {}
+    record Trigger(String name, String source, boolean isEnabled, List<String> drop) {
+        /** Null for a trigger of the application. */
+        Guard.@Nullable Role role() {
+            return Guard.Role.of(source);
+        }
+    }
 
     /** Triggers that are created together, with the statements that remove them. */
     record Creation(List<String> create, List<String> drop) {}
@@ -34,7 +41,21 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, SqliteDialect {
 
     String quoted(String name);
 
+    /** The literal has no control character, so that it can be printed. */
     String literal(String text);
+
+    /** The literal for a value that the database has returned. */
+    default String literalOf(Object value) {
+        if (value instanceof Number) {
+            return value.toString();
+        } else if (value instanceof byte[] bytes) {
+            return "x'" + HexFormat.of().formatHex(bytes) + '\'';
+        }
+        return literal(value.toString());
+    }
+
+    /** A text as an expression that equals only the same spelling. */
+    String spelling(String text);
 
     /** Names a table or an index in the schema of a relation. */
     default String qualified(Relation relation, String name) {
@@ -67,14 +88,16 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, SqliteDialect {
     /** The statement after which a session passes the guard. */
     String correction();
 
-    /** Limits how long the following statements wait for a lock while writers queue after them. */
-    List<String> briefLocks();
+    /** The statements with which the numbering runs an UPDATE, within a transaction. */
+    List<String> asNumbering(String update);
 
-    /** Lets the following statements wait for other transactions, which blocks no writer. */
-    List<String> patientLocks(long seconds);
-
-    /** Ends both limits. */
-    List<String> defaultLocks();
+    /**
+     * Writes statements for a script, so that they wait only briefly for a lock while writers queue
+     * after them. No setting outlasts the result.
+     *
+     * @param separator a line break or a space
+     */
+    List<String> briefly(List<String> statements, String separator);
 
     /** Whether a statement has given up waiting for another transaction. */
     boolean isBusy(SQLException error);
@@ -92,8 +115,11 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, SqliteDialect {
     /** The guard's triggers, whose names begin with this one. */
     Creation guard(GuardRules rules, String name, String mark) throws SQLException;
 
-    /** How many triggers a guard has. */
-    int guardTriggers();
+    /** The triggers that refuse a number which the numbering has not stored. */
+    Creation strictGuard(GuardRules rules, String name, String mark);
+
+    /** A trigger that only has a mark. */
+    Creation marker(Subject subject, String name, String mark);
 
     /**
      * Returns the period of a date.

@@ -16,10 +16,12 @@ import java.util.stream.Collectors;
  * What the guard does with an UPDATE, as conditions on the rows OLD and NEW. Each {@link Dialect}
  * puts them into triggers. Immutable.
  *
- * <p>It never fills a key that is NULL. During a switch, such a row may have a number under an
- * inferred key, and would draw a second one with a key of its own.
+ * <p>It never fills the key of a row that stays in the sequence. During a switch, such a row may
+ * have a number under an inferred key, and would draw a second one with a key of its own.
+ *
+ * @param fillsKeys whether a row without a key gets one when it enters {@code where}
  */
-record GuardRules(Subject subject) {
+record GuardRules(Subject subject, boolean fillsKeys) {
     /** A change that fails. */
     record Refusal(String condition, String message) {}
 
@@ -127,6 +129,12 @@ record GuardRules(Subject subject) {
                 rule.formatted(
                         lacksKey("NEW") + " OR NOT (" + lacksKey("OLD") + ")",
                         assign.apply(key, "OLD." + key)));
+        if (fillsKeys) {
+            text.append(
+                    rule.formatted(
+                            lacksKey("NEW") + " AND " + entersScope(),
+                            assign.apply(key, subject.newKey())));
+        }
         String date = subject.columns().date();
         if (date != null && stored(date) != null) {
             text.append(
@@ -135,6 +143,16 @@ record GuardRules(Subject subject) {
                             assign.apply(date, "OLD." + date)));
         }
         return text.toString();
+    }
+
+    String entersScope() {
+        String where = subject.columns().where();
+        return holds("NEW", where) + " AND NOT (" + holds("OLD", where) + ')';
+    }
+
+    /** The message for a number that the numbering has not stored. */
+    String foreignNumber() {
+        return refusal("", "only the numbering gives numbers").message();
     }
 
     private Refusal ofNumbered(String condition, String what) {
@@ -152,10 +170,15 @@ record GuardRules(Subject subject) {
     }
 
     private String isNumbered() {
+        return isNumbered("OLD");
+    }
+
+    /** The condition that a row has a number of the sequence. It is never NULL. */
+    String isNumbered(String row) {
         String where = subject.columns().where();
         return "NOT "
-                + lacksNumber("OLD")
-                + (where.equals(TableDescription.ALL) ? "" : " AND " + holds("OLD", where));
+                + lacksNumber(row)
+                + (where.equals(TableDescription.ALL) ? "" : " AND " + holds(row, where));
     }
 
     /** An empty text is never a number, whatever the placeholder. */

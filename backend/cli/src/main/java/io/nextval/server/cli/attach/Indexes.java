@@ -8,6 +8,8 @@ import io.nextval.numbering.sql.catalog.TableCatalog.Relation;
 import io.nextval.numbering.sql.columns.TableDescription;
 import io.nextval.sql.model.Numbering;
 
+import org.jspecify.annotations.Nullable;
+
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -73,7 +75,8 @@ final class Indexes {
         }
     }
 
-    void ofNumber(Numbering numbering) throws SQLException {
+    /** Returns the index that a trigger must stand in for; null if there is none. */
+    @Nullable IndexDefinition ofNumber(Numbering numbering) throws SQLException {
         UniqueNumbers unique = new UniqueNumbers(subject, numbering, findings);
         for (Index index : catalog.relation().indexes()) {
             if (rules.isOnNumber(index) && unique.isTooStrict(index)) {
@@ -84,9 +87,9 @@ final class Indexes {
         }
         IndexDefinition plain = unique.definition();
         if (plain == null) {
-            return;
+            return null;
         }
-        plan(
+        Wanted wanted =
                 new Wanted(
                         "Two documents cannot have the same number.",
                         role("number"),
@@ -95,11 +98,45 @@ final class Indexes {
                                 rules.isOnNumber(index)
                                         && rules.weakness(index) == null
                                         && !unique.isTooStrict(index),
-                        () -> unique.withoutOldDuplicates(plain)));
+                        () -> unique.withoutOldDuplicates(plain));
+        if (doesHarm(wanted, unique, plain)) {
+            for (Index index : catalog.relation().indexes()) {
+                if (isOwn(index, wanted)) {
+                    replace(catalog.relation(), index, false);
+                }
+            }
+            return plain;
+        }
+        plan(wanted);
         if (catalog.isPartitioned()) {
             findings.notes.add(
                     "a unique index that the command adds covers one partition. Run the command again after you add a partition");
         }
+        return null;
+    }
+
+    /**
+     * Whether the index needs a virtual column that does harm. In MariaDB, any such column ends the
+     * instant ADD COLUMN. If its value depends on the session, writes corrupt the index.
+     */
+    private boolean doesHarm(Wanted wanted, UniqueNumbers unique, IndexDefinition plain)
+            throws SQLException {
+        List<Index> all = catalog.relation().indexes();
+        if (!(dialect instanceof MySqlDialect mySql)
+                || all.stream()
+                        .anyMatch(index -> !isOwn(index, wanted) && wanted.serves.test(index))) {
+            return false;
+        }
+        return unique.dependsOnSession(plain)
+                || (mySql.isMariaDb()
+                        && all.stream().noneMatch(index -> isCurrent(index, wanted))
+                        && !(plain.isPlain() && wanted.source.get().isPlain()));
+    }
+
+    private static boolean isCurrent(Index index, Wanted wanted) {
+        return isOwn(index, wanted)
+                && index.isValid()
+                && index.name().endsWith(wanted.role + wanted.version);
     }
 
     /** The index has the condition and the order of the numbering's search. */
@@ -162,14 +199,7 @@ final class Indexes {
             List<Index> own =
                     leaf.indexes().stream().filter(index -> isOwn(index, wanted)).toList();
             Index current =
-                    own.stream()
-                            .filter(
-                                    index ->
-                                            index.isValid()
-                                                    && index.name()
-                                                            .endsWith(wanted.role + wanted.version))
-                            .findFirst()
-                            .orElse(null);
+                    own.stream().filter(index -> isCurrent(index, wanted)).findFirst().orElse(null);
             List<String> create = new ArrayList<>();
             List<String> cleanup = List.of();
             if (current != null) {
@@ -185,7 +215,7 @@ final class Indexes {
                 wayBack.addAll(drop);
             }
             if (!create.isEmpty()) {
-                steps.add(new Step.Online(wanted.purpose, create, cleanup));
+                steps.add(new Step.Online(wanted.purpose, create, cleanup, definition));
             }
             for (Index outdated : own) {
                 if (!outdated.equals(current)) {
@@ -199,11 +229,11 @@ final class Indexes {
     private void replace(Relation leaf, Index outdated, boolean hasSuccessor) {
         List<String> drop = drop(leaf, outdated.name());
         if (!hasSuccessor) {
-            steps.add(new Step.Online("This index is invalid or outdated.", drop, List.of()));
+            steps.add(new Step.Online("This index is invalid or outdated.", drop, List.of(), null));
         } else if (steps.remove(steps.size() - 1) instanceof Step.Online last) {
             List<String> all = new ArrayList<>(last.statements());
             all.addAll(outdated.isValid() ? all.size() : 0, drop);
-            steps.add(new Step.Online(last.purpose(), all, last.cleanup()));
+            steps.add(new Step.Online(last.purpose(), all, last.cleanup(), last.index()));
         }
     }
 

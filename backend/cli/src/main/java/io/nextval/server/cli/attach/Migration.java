@@ -1,31 +1,45 @@
 package io.nextval.server.cli.attach;
 
 import io.nextval.numbering.sql.catalog.Guard;
-import io.nextval.server.cli.attach.Dialect.Creation;
-import io.nextval.server.cli.attach.Dialect.Trigger;
+import io.nextval.numbering.sql.catalog.TableCatalog.Field;
+import io.nextval.numbering.sql.catalog.TakeoverRecord;
 import io.nextval.sql.model.Numbering;
+
+import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.stream.Stream;
 
 /** The steps that a table still lacks, and the statements that undo all steps. One thread. */
 final class Migration {
     static final String HEADER =
             "-- Written by nextval attach. Run these statements outside a transaction.\n";
 
-    private static final long SCRIPT_PATIENCE_SECONDS = 600;
-
     private final Subject subject;
     private final Dialect dialect;
     private final List<Step> steps = new ArrayList<>();
-    private final List<String> wayBack = new ArrayList<>();
+    private final List<Step> strictGuard = new ArrayList<>();
+    private final List<Step> record = new ArrayList<>();
 
-    private interface Source {
-        Creation create(String name, String mark) throws SQLException;
-    }
+    /** The part of the way back that locks the table. */
+    private final List<String> briefWayBack = new ArrayList<>();
+
+    private final List<String> onlineWayBack = new ArrayList<>();
+    private boolean changesGuard;
+
+    /**
+     * What a table is to have.
+     *
+     * @param hasInferredKeys whether a due row without a key may have drawn its number already
+     * @param takeover null to record none
+     */
+    record Aim(
+            Numbering numbering,
+            boolean hasInferredKeys,
+            boolean notifies,
+            boolean isStrict,
+            @Nullable TakeoverRecord takeover) {}
 
     private Migration(Subject subject) {
         this.subject = subject;
@@ -36,53 +50,72 @@ final class Migration {
     static Migration ofColumn(Subject subject) {
         Migration migration = new Migration(subject);
         migration.addColumn();
-        migration.dropColumn();
         return migration;
     }
 
-    /**
-     * Plans all steps. The guard comes first, so that every later row has a key, and keeps it.
-     *
-     * @param hasInferredKeys whether a due row without a key may have drawn its number already
-     */
-    static Migration of(
-            Subject subject,
-            Numbering numbering,
-            boolean hasInferredKeys,
-            boolean notifies,
-            Findings findings)
-            throws SQLException {
+    /** Plans all steps. The guard comes first, so that every later row has a key, and keeps it. */
+    static Migration of(Subject subject, Aim aim, Findings findings) throws SQLException {
         Migration migration = new Migration(subject);
+        migration.plan(aim, findings);
+        return migration;
+    }
+
+    private void plan(Aim aim, Findings findings) throws SQLException {
         Names names = new Names(subject);
-        List<Trigger> triggers = subject.dialect().triggers(subject);
-        List<Guard> others =
-                triggers.stream()
-                        .filter(trigger -> !migration.isOwn(trigger))
-                        .map(trigger -> Guard.in(trigger.source()))
-                        .filter(Objects::nonNull)
-                        .toList();
+        OwnTriggers triggers = new OwnTriggers(subject, names, aim.hasInferredKeys);
+        List<Guard> others = triggers.others();
         boolean sharesKey = others.stream().anyMatch(guard -> guard.hasKey(subject.keySql()));
-        migration.addColumn();
-        migration.addTriggers(triggers, names, notifies);
-        migration.addDefault(sharesKey);
-        migration.addKeys(hasInferredKeys, sharesKey);
+        addColumn();
+        changesGuard = steps.addAll(triggers.guard());
+        steps.addAll(triggers.notifier(aim.notifies));
+        addDefault(sharesKey);
+        addKeys(aim.hasInferredKeys);
+
         Indexes indexes = new Indexes(subject, names, findings);
         indexes.ofKey(sharesKey);
-        indexes.ofNumber(numbering);
+        IndexDefinition checked = indexes.ofNumber(aim.numbering);
         indexes.ofDueRows();
-        migration.steps.addAll(indexes.steps());
-        migration.wayBack.addAll(indexes.wayBack());
-        if (!sharesKey) {
-            migration.dropColumn();
+        steps.addAll(indexes.steps());
+        steps.addAll(triggers.uniqueCheck(checked));
+        if (checked != null) {
+            findings.notes.add(
+                    "a trigger keeps the numbers unique, because an index would need a virtual column that harms this table. It cannot see a number that another transaction is writing. See docs/reference/attach.md#the-migration");
         }
-        if (others.isEmpty() && subject.dialect() instanceof SqliteDialect sqlite) {
-            migration.wayBack.addAll(sqlite.dropCorrections(subject));
+
+        strictGuard.addAll(triggers.strictGuard(aim.isStrict));
+        record.addAll(triggers.takeover(aim.takeover));
+        briefWayBack.addAll(0, triggers.wayBack());
+        if (others.isEmpty() && dialect instanceof SqliteDialect sqlite) {
+            briefWayBack.addAll(sqlite.dropCorrections(subject));
         }
-        return migration;
+        (dialect instanceof PostgresDialect ? onlineWayBack : briefWayBack)
+                .addAll(indexes.wayBack());
     }
 
+    /** The steps that may run while the application still gives its own numbers. */
     List<Step> steps() {
         return steps;
+    }
+
+    /** The steps that end the application's own numbers, or allow them again. */
+    List<Step> strictGuard() {
+        return strictGuard;
+    }
+
+    /** The steps that record the takeover, after the counters have moved. */
+    List<Step> record() {
+        return record;
+    }
+
+    /** The steps that can affect the application's writes. */
+    List<Step> rehearsed() {
+        List<Step> all = new ArrayList<>(steps);
+        all.addAll(strictGuard);
+        return all;
+    }
+
+    boolean changesGuard() {
+        return changesGuard;
     }
 
     private void addColumn() {
@@ -95,158 +128,73 @@ final class Migration {
         }
     }
 
-    /** A column with another name may be the application's. */
-    private boolean ownsColumn() {
-        return !subject.hasKeyColumn() || subject.key().name().equals(Subject.DEFAULT_KEY);
-    }
-
-    private void dropColumn() {
-        if (ownsColumn()) {
-            wayBack.add("ALTER TABLE " + subject.table() + " DROP COLUMN " + subject.keySql());
-        }
-    }
-
+    /** A column with another name may be the application's, and so may its default. */
     private void addDefault(boolean sharesKey) {
         List<String> set = dialect.setDefault(subject.table(), subject.keySql(), subject.newKey());
-        if (!subject.key().hasDefault() && !set.isEmpty()) {
+        boolean adds = !subject.key().hasDefault() && !set.isEmpty();
+        if (adds) {
             steps.add(new Step.Brief("Every new row gets a key.", set));
-            if (!ownsColumn() && !sharesKey && subject.key().isNullable()) {
-                wayBack.addAll(dialect.setDefault(subject.table(), subject.keySql(), null));
-            }
+        }
+        if ((adds || subject.key().name().equals(Subject.DEFAULT_KEY))
+                && !sharesKey
+                && subject.key().isNullable()) {
+            briefWayBack.addAll(dialect.setDefault(subject.table(), subject.keySql(), null));
         }
     }
 
-    private void addKeys(boolean hasInferredKeys, boolean sharesKey) throws SQLException {
+    private void addKeys(boolean hasInferredKeys) throws SQLException {
         String condition = subject.description().lacksNumber();
-        if (subject.hasScope() && (hasInferredKeys || sharesKey)) {
+        if (subject.hasScope()) {
             condition += " AND (" + subject.columns().where() + ")";
         }
         if (hasInferredKeys) {
             condition += " AND CASE WHEN " + subject.columns().when() + " THEN 1 ELSE 0 END = 0";
         }
-        condition += " AND " + dialect.lacksKey(subject.key(), subject.keySql());
+        String lacksKey = dialect.lacksKey(subject.key(), subject.keySql());
         // Until the guard exists, the application can add such rows.
-        if (subject.guard() == null || !subject.hasKeyColumn() || subject.hasRow(condition)) {
-            steps.add(
-                    new Step.Keys(
-                            (hasInferredKeys ? "Only the drafts" : "Only the rows without a number")
-                                    + " get keys. With --apply, the command updates them in small batches.",
-                            "UPDATE "
-                                    + subject.table()
-                                    + " SET "
-                                    + subject.keySql()
-                                    + " = "
-                                    + subject.newKey(),
-                            condition));
-        }
-    }
-
-    private Guard guard() {
-        return new Guard(
-                subject.described().sequenceName().readable(),
-                subject.keySql(),
-                subject.columns().number());
-    }
-
-    /** A description without {@code where} claims all rows, even from another sequence's guard. */
-    private boolean isOwn(Trigger trigger) {
-        Guard found = Guard.in(trigger.source());
-        return found != null
-                && (found.sequence().equals(guard().sequence())
-                        || (!subject.hasScope() && found.protects(guard().number())));
-    }
-
-    private void addTriggers(List<Trigger> all, Names names, boolean notifies) throws SQLException {
-        GuardRules rules = new GuardRules(subject);
-        List<Trigger> own = all.stream().filter(this::isOwn).toList();
-        List<Trigger> notifiers =
-                own.stream().filter(each -> each.source().contains(Guard.NOTIFIER)).toList();
-        addTrigger(
-                "The guard fills the key of a new row, and protects the key, number, series and date.",
-                own.stream().filter(each -> !notifiers.contains(each)).toList(),
-                dialect.guardTriggers(),
-                names,
-                "guard",
-                (name, mark) -> dialect.guard(rules, name, mark));
-        if (notifies && dialect instanceof PostgresDialect postgres) {
-            addTrigger(
-                    "This trigger tells nextval number of each row that becomes due.",
-                    notifiers,
-                    1,
-                    names,
-                    "notify",
-                    (name, mark) -> postgres.notifier(rules, name, Guard.NOTIFIER + mark));
-        } else if (!notifiers.isEmpty()) {
-            steps.add(new Step.Brief("Without --notify, the notifications end.", drops(notifiers)));
-        }
-    }
-
-    /** New triggers are created before the old ones are dropped, so the table is never without. */
-    private void addTrigger(
-            String purpose, List<Trigger> own, int count, Names names, String role, Source source)
-            throws SQLException {
-        String mark = guard().mark();
-        // A trigger stays current when its table is renamed.
-        String text = String.join("\n", source.create("", mark).create());
-        String version =
-                Names.digest(
-                        text.replace(subject.alias(), "").replaceAll(" ON .* FOR EACH ROW", ""));
-        String versioned = mark + ", version " + version;
-        List<Trigger> current =
-                own.stream()
-                        .filter(each -> each.isEnabled() && each.source().contains(versioned))
-                        .toList();
-        if (current.size() == count) {
-            List<Trigger> outdated = own.stream().filter(each -> !current.contains(each)).toList();
-            if (!outdated.isEmpty()) {
-                steps.add(new Step.Brief("These triggers are outdated.", drops(outdated)));
-            }
-            wayBack.addAll(drops(current));
+        if (subject.guard() != null
+                && subject.hasKeyColumn()
+                && !subject.hasRow(condition + " AND " + lacksKey)) {
             return;
         }
-        Creation creation =
-                source.create(
-                        names.free(subject.catalog().relation(), '_' + role + '_' + version),
-                        versioned);
+        StringBuilder update =
+                new StringBuilder(
+                        "UPDATE %s SET %s = %s"
+                                .formatted(subject.table(), subject.keySql(), subject.newKey()));
+        if (dialect instanceof MySqlDialect mySql) {
+            for (Field kept : mySql.updatedColumns(subject)) {
+                update.append(", %1$s = %1$s".formatted(dialect.quoted(kept.name())));
+            }
+        }
         steps.add(
-                new Step.Brief(
-                        purpose,
-                        Stream.concat(creation.create().stream(), drops(own).stream()).toList()));
-        wayBack.addAll(creation.drop());
-    }
-
-    private static List<String> drops(List<Trigger> triggers) {
-        return triggers.stream().flatMap(trigger -> trigger.drop().stream()).toList();
+                new Step.Keys(
+                        (hasInferredKeys ? "Only the drafts" : "Only the rows without a number")
+                                + " get keys. With --apply, the command updates them in small batches.",
+                        update.toString(),
+                        condition,
+                        lacksKey));
     }
 
     /** The steps as SQL. An empty line separates two statements, and none is inside one. */
-    String script() {
-        if (steps.isEmpty()) {
-            return "";
-        }
+    String script(List<Step> some) {
         List<String> blocks = new ArrayList<>();
-        List<String> locks = List.of();
-        for (Step step : steps) {
-            List<String> wanted =
-                    step instanceof Step.Online
-                            ? dialect.patientLocks(SCRIPT_PATIENCE_SECONDS)
-                            : dialect.briefLocks();
-            if (!wanted.equals(locks)) {
-                wanted.forEach(statement -> blocks.add(dialect.terminated(statement)));
-                locks = wanted;
-            }
+        for (Step step : some) {
+            // CREATE INDEX CONCURRENTLY blocks no writer while it waits.
+            boolean isPatient = step instanceof Step.Online && dialect instanceof PostgresDialect;
             String comment = "-- " + step.purpose() + '\n';
-            for (String statement : step.statements()) {
+            for (String statement :
+                    isPatient ? step.statements() : dialect.briefly(step.statements(), "\n")) {
                 blocks.add(dialect.terminated(comment + statement));
                 comment = "";
             }
         }
-        dialect.defaultLocks().forEach(statement -> blocks.add(dialect.terminated(statement)));
-        return HEADER + String.join("\n\n", blocks) + '\n';
+        return String.join("\n\n", blocks);
     }
 
-    /** The way back as SQL, in the form of {@link #script}. */
+    /** The way back as SQL, in the form of {@link #script}. It keeps the keys. */
     String wayBack() {
-        return String.join("\n\n", wayBack.stream().map(dialect::terminated).toList());
+        List<String> all = new ArrayList<>(dialect.briefly(briefWayBack, " "));
+        all.addAll(onlineWayBack);
+        return String.join("\n\n", all.stream().map(dialect::terminated).toList());
     }
 }

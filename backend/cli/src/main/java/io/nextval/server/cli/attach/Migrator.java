@@ -6,6 +6,7 @@ import io.nextval.numbering.sql.database.QuestionMarks;
 import io.nextval.server.config.StartupException;
 
 import org.jspecify.annotations.Nullable;
+import org.postgresql.PGConnection;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -28,45 +29,74 @@ record Migrator(Subject subject, Duration patience, Findings findings) {
     private static final long PAUSE_MILLIS = 1_000;
 
     /** MySQL's errors for an ALGORITHM that a table does not allow, or no longer allows. */
-    private static final List<Integer> OTHER_ALGORITHM = List.of(1845, 1846, 4092);
+    static final List<Integer> OTHER_ALGORITHM = List.of(1845, 1846, 4092);
 
-    private interface Attempt {
+    interface Attempt {
         void run() throws SQLException;
     }
 
     /** Returns whether the step is complete. Only an index can fail without an exception. */
     boolean run(Step step) throws SQLException, InterruptedException {
-        Dialect dialect = subject.dialect();
-        execute(
-                step instanceof Step.Online
-                        ? dialect.patientLocks(patience.toSeconds())
-                        : dialect.briefLocks());
+        try {
+            execute(step);
+            return true;
+        } catch (SQLException e) {
+            if (!(step instanceof Step.Online) || Database.isOfServer(e)) {
+                throw new StartupException(StartupException.EXIT_FAILURE, failure(step, e), e);
+            }
+            findings.doubts.add(failure(step, e));
+            return false;
+        }
+    }
+
+    /** Leaves no setting on the connection, which a pooler may give to the application next. */
+    void execute(Step step) throws SQLException, InterruptedException {
+        Session session = subject.session();
+        String reset = null;
+        if (subject.dialect() instanceof MySqlDialect) {
+            session.execute(MySqlDialect.BRIEF_WAITS);
+            reset = MySqlDialect.DEFAULT_WAITS;
+        } else if (step instanceof Step.Online && hasOwnPostgresSession()) {
+            session.execute("SET lock_timeout = '" + patience.toSeconds() + "s'");
+            reset = "RESET lock_timeout";
+        }
         try {
             if (step instanceof Step.Online online) {
-                return run(online);
+                run(online);
             } else if (step instanceof Step.Brief brief) {
                 run(brief);
             } else if (step instanceof Step.Keys keys) {
                 run(keys);
             }
-        } catch (SQLException e) {
-            throw new StartupException(StartupException.EXIT_FAILURE, failure(step, e), e);
+        } finally {
+            boolean unused = reset == null || session.accepts(reset); // else the session is gone
         }
-        return true;
+    }
+
+    /** At the login, a pooler names a process that it has made up. */
+    private boolean hasOwnPostgresSession() throws SQLException {
+        Connection connection = subject.session().connection();
+        return connection.isWrapperFor(PGConnection.class)
+                && subject.session()
+                        .values("SELECT pg_backend_pid()")
+                        .contains(connection.unwrap(PGConnection.class).getBackendPID());
     }
 
     private String failure(Step step, SQLException e) {
-        String statement = step.statements().get(0).lines().findFirst().orElse("");
         return subject.dialect().isBusy(e)
-                ? "another transaction has blocked %s for %s seconds. Run the command again when it has ended, or raise --timeout"
-                        .formatted(subject.table(), patience.toSeconds())
+                ? blocked()
                 : "the step that begins with %s has failed: %s. Remove the cause, and run the command again"
-                        .formatted(statement, subject.described().database().words(e));
+                        .formatted(step.firstLine(), subject.described().database().words(e));
+    }
+
+    String blocked() {
+        return "another transaction has blocked %s for %s seconds. Run the command again when it has ended, or raise --timeout"
+                .formatted(subject.table(), patience.toSeconds());
     }
 
     private void run(Step.Brief step) throws SQLException, InterruptedException {
         if (!(subject.dialect() instanceof MySqlDialect)) {
-            retry(() -> inTransaction(step.statements()));
+            retry(() -> inTransaction(() -> runLocking(step.statements())));
             return;
         }
         try {
@@ -79,38 +109,38 @@ record Migrator(Subject subject, Duration patience, Findings findings) {
         }
     }
 
-    private void inTransaction(List<String> statements) throws SQLException {
+    private void inTransaction(Attempt work) throws SQLException {
         boolean unused =
                 subject.rows()
                         .database()
                         .transaction(
                                 true,
                                 connection -> {
-                                    if (subject.dialect() instanceof PostgresDialect postgres) {
-                                        execute(postgres.beginRetried(subject.table()));
-                                    }
-                                    execute(statements);
+                                    work.run();
                                     return true;
                                 });
     }
 
-    private boolean run(Step.Online step) throws SQLException, InterruptedException {
+    /** Runs statements in the current transaction of PostgreSQL or SQLite. */
+    void runLocking(List<String> statements) throws SQLException {
+        if (subject.dialect() instanceof PostgresDialect postgres) {
+            subject.session().execute(postgres.beginRetried(subject.table()));
+        }
+        subject.session().execute(statements);
+    }
+
+    private void run(Step.Online step) throws SQLException, InterruptedException {
         boolean isBuilt = false;
         try {
             for (String statement : step.statements()) {
                 retry(() -> subject.session().execute(statement));
                 isBuilt |= statement.matches("(?s).*(CREATE|ADD) (UNIQUE )?INDEX .*");
             }
-            return true;
         } catch (SQLException e) {
-            if (Database.isOfServer(e)) {
-                throw e;
-            }
-            findings.doubts.add(failure(step, e));
             if (!isBuilt && !subject.dialect().isBusy(e)) {
                 cleanUp(step);
             }
-            return false;
+            throw e;
         }
     }
 
@@ -128,10 +158,6 @@ record Migrator(Subject subject, Duration patience, Findings findings) {
                 subject.dialect() instanceof PostgresDialect
                         ? QuestionMarks.escaped(step.condition())
                         : step.condition();
-        if (subject.dialect() instanceof PostgresDialect) {
-            subject.session()
-                    .execute("SET lock_timeout = '250ms'"); // a waiting batch holds its other rows
-        }
         for (List<Object> ids = ids(condition, null);
                 !ids.isEmpty();
                 ids = ids(condition, ids.get(ids.size() - 1))) {
@@ -143,12 +169,16 @@ record Migrator(Subject subject, Duration patience, Findings findings) {
                                     id,
                                     String.join(", ", Collections.nCopies(ids.size(), "?")),
                                     condition);
-            retry(
-                    () -> {
-                        try (PreparedStatement update = prepare(sql, batch)) {
-                            int unused = update.executeUpdate();
-                        }
-                    });
+            retry(() -> inTransaction(() -> update(sql, batch)));
+        }
+    }
+
+    private void update(String sql, List<Object> ids) throws SQLException {
+        if (subject.dialect() instanceof PostgresDialect) {
+            subject.session().execute(PostgresDialect.BRIEF_WAIT); // it holds its other rows
+        }
+        try (PreparedStatement update = prepare(sql, ids)) {
+            int unused = update.executeUpdate();
         }
     }
 
@@ -185,19 +215,14 @@ record Migrator(Subject subject, Duration patience, Findings findings) {
         return statement;
     }
 
-    private void execute(List<String> statements) throws SQLException {
-        for (String statement : statements) {
-            subject.session().execute(statement);
-        }
-    }
-
     private void retryEach(List<String> statements) throws SQLException, InterruptedException {
         for (String statement : statements) {
             retry(() -> subject.session().execute(statement));
         }
     }
 
-    private void retry(Attempt attempt) throws SQLException, InterruptedException {
+    /** Repeats an attempt while other transactions block it. */
+    void retry(Attempt attempt) throws SQLException, InterruptedException {
         long begin = System.nanoTime();
         while (true) {
             try {

@@ -3,29 +3,54 @@ package io.nextval.server.cli.attach;
 import io.nextval.numbering.sql.catalog.TableCatalog.Field;
 import io.nextval.numbering.sql.catalog.TableCatalog.Relation;
 import io.nextval.rules.SqlQuotes;
+import io.nextval.server.text.PlainText;
 import io.nextval.sql.model.Numbering;
 
 import org.jspecify.annotations.Nullable;
 
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 
 /** The SQL of MySQL 8.0.23 and MariaDB 10.4, and of their later versions. Stateless. */
-final class MySqlDialect implements Dialect {
+record MySqlDialect(boolean isMariaDb) implements Dialect {
+    /** Even online DDL needs an exclusive lock for a moment, and writers queue after it. */
+    static final String BRIEF_WAITS =
+            "SET SESSION lock_wait_timeout = 1, innodb_lock_wait_timeout = 1";
+
+    static final String DEFAULT_WAITS =
+            "SET SESSION lock_wait_timeout = DEFAULT, innodb_lock_wait_timeout = DEFAULT";
+    static final String END_NUMBERING = "SET @nextval_numbering = NULL";
+
+    private static final String DROP = "DROP TRIGGER IF EXISTS ";
     private static final int LOCK_TIMEOUT = 1205;
     private static final int DEADLOCK = 1213;
     private static final String ONLINE = ", ALGORITHM=INPLACE, LOCK=NONE";
     private static final String TRIGGER =
             """
-            CREATE TRIGGER %s BEFORE %s ON %s FOR EACH ROW
+            CREATE TRIGGER %s %s ON %s FOR EACH ROW
             BEGIN
               DECLARE nextval_mark TEXT DEFAULT '%s';
               IF %s THEN
             %s  END IF;
             END""";
+
+    private static final String UNIQUE_CHECK =
+            """
+            BEGIN
+              DECLARE nextval_copies BIGINT;
+              SELECT count(*) INTO nextval_copies FROM %1$s AS %2$s WHERE %3$s = NEW.%3$s AND %4$s = %5$s;
+              IF nextval_copies > 1 THEN
+                SIGNAL SQLSTATE '23000' SET MYSQL_ERRNO = 1062, MESSAGE_TEXT = 'Nextval guard: duplicate number. Another row has it';
+              END IF;
+            END;""";
+
+    /** What a trigger does, and when. */
+    private record Rule(String condition, String body) {}
 
     @Override
     public String quoted(String name) {
@@ -80,20 +105,16 @@ final class MySqlDialect implements Dialect {
     }
 
     @Override
-    public List<String> briefLocks() {
-        return List.of("SET SESSION lock_wait_timeout = 1, innodb_lock_wait_timeout = 1");
-    }
-
-    /** Even online DDL needs an exclusive lock for a moment, and writers queue after it. */
-    @Override
-    public List<String> patientLocks(long seconds) {
-        return briefLocks();
+    public List<String> asNumbering(String update) {
+        return List.of("SET @nextval_numbering = 1", update, END_NUMBERING);
     }
 
     @Override
-    public List<String> defaultLocks() {
-        return List.of(
-                "SET SESSION lock_wait_timeout = DEFAULT, innodb_lock_wait_timeout = DEFAULT");
+    public List<String> briefly(List<String> statements, String separator) {
+        List<String> all = new ArrayList<>(List.of(BRIEF_WAITS));
+        all.addAll(statements);
+        all.add(DEFAULT_WAITS);
+        return all;
     }
 
     @Override
@@ -101,9 +122,10 @@ final class MySqlDialect implements Dialect {
         return error.getErrorCode() == LOCK_TIMEOUT || error.getErrorCode() == DEADLOCK;
     }
 
+    /** An invisible column leaves {@code SELECT *} and INSERT without a column list as they are. */
     @Override
     public Step.Brief addColumn(String purpose, String table, String definition) {
-        String add = "ALTER TABLE " + table + " ADD COLUMN " + definition;
+        String add = "ALTER TABLE " + table + " ADD COLUMN " + definition + " INVISIBLE";
         return new Step.Brief(purpose, List.of(add + ", ALGORITHM=INSTANT"), List.of(add + ONLINE));
     }
 
@@ -125,13 +147,20 @@ final class MySqlDialect implements Dialect {
                 + schema(relation);
     }
 
-    private String schema(Relation relation) {
+    String schema(Relation relation) {
         return relation.schema() == null ? "DATABASE()" : literal(relation.schema());
     }
 
     @Override
     public String literal(String text) {
-        return SqlQuotes.backslashLiteral(text);
+        return PlainText.isPlain(text)
+                ? SqlQuotes.backslashLiteral(text)
+                : "_utf8mb4 " + literalOf(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Override
+    public String spelling(String text) {
+        return "CONVERT(RTRIM(" + text + ") USING utf8mb4) COLLATE utf8mb4_bin";
     }
 
     @Override
@@ -144,9 +173,10 @@ final class MySqlDialect implements Dialect {
                 .map(
                         row ->
                                 new Trigger(
+                                        row.get(1),
                                         row.get(0),
                                         true,
-                                        List.of("DROP TRIGGER " + qualified(relation, row.get(1)))))
+                                        List.of(DROP + qualified(relation, row.get(1)))))
                 .toList();
     }
 
@@ -155,35 +185,108 @@ final class MySqlDialect implements Dialect {
     public Creation guard(GuardRules rules, String name, String mark) {
         Subject subject = rules.subject();
         String key = subject.keySql();
-        String onUpdate = qualified(subject.catalog().relation(), name);
-        String onInsert = qualified(subject.catalog().relation(), name + "_insert");
         String update =
                 rules.procedure(
-                        (column, value) -> "SET NEW." + column + " = " + value,
-                        message ->
-                                "SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = " + literal(message));
+                        (column, value) -> "SET NEW." + column + " = " + value, this::signal);
+        return pair(
+                subject,
+                name,
+                mark,
+                "BEFORE",
+                new Rule("NOT (@nextval_correction <=> 1)", update),
+                new Rule(
+                        lacksKey(subject.key(), "NEW." + key),
+                        "SET NEW." + key + " = " + subject.newKey() + ";"));
+    }
+
+    /** Unlike a BEFORE trigger, it lets INSERT ... ON DUPLICATE KEY UPDATE save a numbered row. */
+    @Override
+    public Creation strictGuard(GuardRules rules, String name, String mark) {
+        String foreign =
+                "NOT (@nextval_numbering <=> 1 OR @nextval_correction <=> 1) AND "
+                        + rules.isNumbered("NEW");
+        return pair(
+                rules.subject(),
+                name,
+                mark,
+                "AFTER",
+                new Rule(
+                        foreign + " AND NOT (" + rules.isNumbered("OLD") + ')',
+                        signal(rules.foreignNumber()) + ';'),
+                new Rule(foreign, signal(rules.foreignNumber()) + ';'));
+    }
+
+    /**
+     * Triggers that refuse what a unique index would. They read without locks, because gap locks
+     * would make writers deadlock, and so they miss a row that another transaction is writing.
+     */
+    Creation uniqueCheck(GuardRules rules, IndexDefinition index, String name, String mark) {
+        Subject subject = rules.subject();
+        String number = subject.columns().number();
+        String compared =
+                "CASE WHEN %s THEN %s END"
+                        .formatted(index.predicate(), compared(index.parts()).get(0));
+        String ofNew = rules.valueOf("NEW", compared);
+        String check =
+                UNIQUE_CHECK.formatted(subject.table(), subject.alias(), number, compared, ofNew);
+        return pair(
+                subject,
+                name,
+                mark,
+                "AFTER",
+                new Rule(
+                        ofNew + " IS NOT NULL AND " + differ(ofNew, rules.valueOf("OLD", compared)),
+                        check),
+                new Rule(ofNew + " IS NOT NULL", check));
+    }
+
+    @Override
+    public Creation marker(Subject subject, String name, String mark) {
+        String trigger = qualified(subject.catalog().relation(), name);
+        return new Creation(
+                List.of(
+                        "CREATE TRIGGER %s AFTER DELETE ON %s FOR EACH ROW DO '%s'"
+                                .formatted(trigger, subject.table(), mark)),
+                List.of(DROP + trigger));
+    }
+
+    private String signal(String message) {
+        return "SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = " + literal(message);
+    }
+
+    private Creation pair(
+            Subject subject, String name, String mark, String time, Rule update, Rule insert) {
+        String onUpdate = qualified(subject.catalog().relation(), name);
+        String onInsert = qualified(subject.catalog().relation(), name + "_insert");
         return new Creation(
                 List.of(
                         TRIGGER.formatted(
                                 onUpdate,
-                                "UPDATE",
+                                time + " UPDATE",
                                 subject.table(),
                                 mark,
-                                "NOT (@nextval_correction <=> 1)",
-                                update.indent(4)),
+                                update.condition,
+                                update.body.indent(4)),
                         TRIGGER.formatted(
                                 onInsert,
-                                "INSERT",
+                                time + " INSERT",
                                 subject.table(),
                                 mark,
-                                lacksKey(subject.key(), "NEW." + key),
-                                ("SET NEW." + key + " = " + subject.newKey() + ";").indent(4))),
-                List.of("DROP TRIGGER " + onUpdate, "DROP TRIGGER " + onInsert));
+                                insert.condition,
+                                insert.body.indent(4))),
+                List.of(DROP + onUpdate, DROP + onInsert));
     }
 
-    @Override
-    public int guardTriggers() {
-        return 2;
+    /** The columns that every UPDATE sets to the current time, unless it assigns them. */
+    List<Field> updatedColumns(Subject subject) throws SQLException {
+        Relation relation = subject.catalog().relation();
+        String sql =
+                "SELECT column_name FROM information_schema.columns WHERE table_schema = %s AND table_name = %s AND LOWER(extra) LIKE '%%on update%%' ORDER BY ordinal_position"
+                        .formatted(schema(relation), literal(relation.name()));
+        return subject.session().rows(sql).stream()
+                .map(row -> subject.catalog().field(quoted(row.get(0))))
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     @Override

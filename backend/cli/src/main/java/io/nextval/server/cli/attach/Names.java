@@ -31,6 +31,11 @@ final class Names {
                 .substring(0, DIGEST_CHARS);
     }
 
+    /** Lets a new object have the name of one that is dropped first. */
+    void release(String name) {
+        taken.remove(name);
+    }
+
     /** Returns an unused name with this ending. It fits the limit of every database. */
     String free(Relation relation, String ending) {
         String table = relation.name().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "_");

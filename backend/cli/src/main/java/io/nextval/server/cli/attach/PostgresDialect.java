@@ -4,17 +4,43 @@ import io.nextval.numbering.sql.catalog.TableCatalog.Field;
 import io.nextval.numbering.sql.catalog.TableCatalog.Relation;
 import io.nextval.rules.Per;
 import io.nextval.rules.SqlQuotes;
+import io.nextval.server.text.PlainText;
 import io.nextval.sql.model.Numbering;
 
 import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
 import java.time.ZoneId;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The SQL of PostgreSQL 13 and later. Stateless. */
 final class PostgresDialect implements Dialect {
+    /** Lasts for the transaction. */
+    static final String BRIEF_WAIT = "SET LOCAL lock_timeout = '250ms'";
+
+    private static final String AUTOVACUUM_WAIT = "SET LOCAL lock_timeout = '2s'";
+
+    private static final String FUNCTION =
+            "\n#variable_conflict use_column\nDECLARE\n  nextval_mark CONSTANT text := '%s';\nBEGIN\n%sEND ";
+
+    /** A row that moves to another partition is deleted and inserted. */
+    private static final String STRICT =
+            """
+            IF TG_OP = 'DELETE' THEN
+              PERFORM set_config('nextval.moved', CAST(OLD.%1$s AS text), true);
+            ELSIF %2$s AND (TG_OP = 'INSERT' OR NOT (%3$s))
+                AND current_setting('nextval.numbering', true) IS DISTINCT FROM 'on'
+                AND current_setting('nextval.correction', true) IS DISTINCT FROM 'on'
+                AND current_setting('nextval.moved', true) IS DISTINCT FROM CAST(NEW.%1$s AS text) THEN
+              RAISE EXCEPTION USING ERRCODE = '23000', MESSAGE = %4$s;
+            END IF;
+            RETURN NULL;
+            """;
+
     private static final String GUARD =
             """
             IF TG_OP = 'INSERT' THEN
@@ -45,7 +71,28 @@ final class PostgresDialect implements Dialect {
 
     @Override
     public String literal(String text) {
-        return SqlQuotes.postgresLiteral(text);
+        return escaped(text, SqlQuotes.postgresLiteral(text));
+    }
+
+    /** Returns the usual literal if it can be printed. Nextval reads the other form too. */
+    static String escaped(String text, String usual) {
+        if (PlainText.isPlain(text)) {
+            return usual;
+        }
+        return SqlQuotes.backslashLiteral(text)
+                .codePoints()
+                .mapToObj(Character::toString)
+                .map(
+                        c ->
+                                PlainText.isPlain(c)
+                                        ? c
+                                        : "\\u" + HexFormat.of().toHexDigits(c.charAt(0)))
+                .collect(Collectors.joining("", "E", ""));
+    }
+
+    @Override
+    public String spelling(String text) {
+        return "rtrim(CAST(" + text + " AS text)) COLLATE \"C\"";
     }
 
     @Override
@@ -97,29 +144,38 @@ final class PostgresDialect implements Dialect {
         return "SET LOCAL nextval.correction = 'on'";
     }
 
-    /** Autovacuum gives way to a statement that has waited for a second. */
     @Override
-    public List<String> briefLocks() {
-        return List.of("SET lock_timeout = '2s'");
+    public List<String> asNumbering(String update) {
+        return List.of("SET LOCAL nextval.numbering = 'on'", update);
+    }
+
+    /** A DO block is a transaction of its own. Autovacuum gives way after a second. */
+    @Override
+    public List<String> briefly(List<String> statements, String separator) {
+        String body =
+                Stream.concat(Stream.of(AUTOVACUUM_WAIT), statements.stream())
+                        .map(statement -> statement + ';' + separator)
+                        .collect(Collectors.joining());
+        return List.of("DO " + dollarQuoted("step", "BEGIN" + separator + body + "END "));
     }
 
     /**
-     * Waits for autovacuum with a lock that blocks no writer, and then for the others only briefly.
+     * Begins a transaction that is retried. It waits for autovacuum with a lock that blocks no
+     * writer, and then for the others only briefly.
      */
     List<String> beginRetried(String table) {
         return List.of(
+                AUTOVACUUM_WAIT,
                 "LOCK TABLE " + table + " IN SHARE UPDATE EXCLUSIVE MODE",
-                "SET LOCAL lock_timeout = '250ms'");
+                BRIEF_WAIT);
     }
 
-    @Override
-    public List<String> patientLocks(long seconds) {
-        return List.of("SET lock_timeout = '" + seconds + "s'");
-    }
-
-    @Override
-    public List<String> defaultLocks() {
-        return List.of("RESET lock_timeout");
+    private static String dollarQuoted(String word, String text) {
+        String tag = '$' + word + '$';
+        for (int i = 2; text.contains(tag); i++) {
+            tag = '$' + word + i + '$';
+        }
+        return tag + text + tag;
     }
 
     @Override
@@ -130,7 +186,8 @@ final class PostgresDialect implements Dialect {
     @Override
     public Step.Brief addColumn(String purpose, String table, String definition) {
         return new Step.Brief(
-                purpose, List.of("ALTER TABLE " + table + " ADD COLUMN " + definition));
+                purpose,
+                List.of("ALTER TABLE " + table + " ADD COLUMN IF NOT EXISTS " + definition));
     }
 
     @Override
@@ -162,6 +219,7 @@ final class PostgresDialect implements Dialect {
                 .map(
                         row ->
                                 new Trigger(
+                                        row.get(2),
                                         row.get(0),
                                         row.get(1).matches("[OA]"),
                                         drop(
@@ -176,8 +234,8 @@ final class PostgresDialect implements Dialect {
 
     private List<String> drop(Subject subject, String trigger, String function) {
         return List.of(
-                "DROP TRIGGER " + quoted(trigger) + " ON " + subject.table(),
-                "DROP FUNCTION " + function + "()");
+                "DROP TRIGGER IF EXISTS " + quoted(trigger) + " ON " + subject.table(),
+                "DROP FUNCTION IF EXISTS " + function + "()");
     }
 
     @Override
@@ -196,12 +254,26 @@ final class PostgresDialect implements Dialect {
                         key,
                         subject.newKey(),
                         update.indent(2));
-        return trigger(subject, name, mark, "BEFORE", body);
+        return trigger(subject, name, mark, "BEFORE INSERT OR UPDATE", "", body);
     }
 
     @Override
-    public int guardTriggers() {
-        return 1;
+    public Creation strictGuard(GuardRules rules, String name, String mark) {
+        Subject subject = rules.subject();
+        String body =
+                STRICT.formatted(
+                        subject.columns().number(),
+                        rules.isNumbered("NEW"),
+                        rules.isNumbered("OLD"),
+                        literal(rules.foreignNumber()));
+        String events =
+                "INSERT OR UPDATE" + (subject.catalog().isPartitioned() ? " OR DELETE" : "");
+        return trigger(subject, name, mark, "AFTER " + events, "", body);
+    }
+
+    @Override
+    public Creation marker(Subject subject, String name, String mark) {
+        return trigger(subject, name, mark, "AFTER INSERT", " WHEN (false)", "RETURN NULL;\n");
     }
 
     /** The trigger that tells {@code nextval number} of each row that becomes due. */
@@ -216,28 +288,28 @@ final class PostgresDialect implements Dialect {
                                 ? PARTITION_ROOT
                                 : "TG_TABLE_SCHEMA || '.' || TG_TABLE_NAME",
                         rules.valueOf("NEW", subject.columns().id()));
-        return trigger(subject, name, mark, "AFTER", body);
+        return trigger(subject, name, mark, "AFTER INSERT OR UPDATE", "", body);
     }
 
     /**
      * It names no column outside its function, because that would keep ALTER COLUMN from working.
      */
-    private Creation trigger(Subject subject, String name, String mark, String time, String body) {
+    private Creation trigger(
+            Subject subject, String name, String mark, String events, String when, String body) {
         String function = qualified(subject.catalog().relation(), name);
         // A condition may name other tables and functions, which another session may not find.
         String path = subject.conditionsArePlain() ? "" : " SET search_path FROM CURRENT";
         return new Creation(
                 List.of(
-                        """
-                        CREATE FUNCTION %s() RETURNS trigger LANGUAGE plpgsql%s AS $nextval$
-                        #variable_conflict use_column
-                        DECLARE
-                          nextval_mark CONSTANT text := '%s';
-                        BEGIN
-                        %sEND $nextval$"""
-                                .formatted(function, path, mark, body.indent(2)),
-                        "CREATE TRIGGER %s %s INSERT OR UPDATE ON %s FOR EACH ROW EXECUTE FUNCTION %s()"
-                                .formatted(quoted(name), time, subject.table(), function)),
+                        "CREATE FUNCTION %s() RETURNS trigger LANGUAGE plpgsql%s AS %s"
+                                .formatted(
+                                        function,
+                                        path,
+                                        dollarQuoted(
+                                                "nextval",
+                                                FUNCTION.formatted(mark, body.indent(2)))),
+                        "CREATE TRIGGER %s %s ON %s FOR EACH ROW%s EXECUTE FUNCTION %s()"
+                                .formatted(quoted(name), events, subject.table(), when, function)),
                 drop(subject, name, function));
     }
 

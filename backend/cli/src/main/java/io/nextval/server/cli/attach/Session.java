@@ -79,6 +79,28 @@ record Session(Connection connection) implements Connections, AutoCloseable {
         }
     }
 
+    /** Returns the first column of a query's rows, as the driver reads it, without NULL. */
+    List<Object> values(String sql) throws SQLException {
+        List<Object> values = new ArrayList<>();
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(sql)) {
+            while (row.next()) {
+                Object value = row.getObject(1);
+                if (value != null) {
+                    values.add(value);
+                }
+            }
+        }
+        return values;
+    }
+
+    /** Runs statements in their order. */
+    void execute(List<String> statements) throws SQLException {
+        for (String statement : statements) {
+            execute(statement);
+        }
+    }
+
     private static List<List<String>> texts(ResultSet result) throws SQLException {
         List<List<String>> rows = new ArrayList<>();
         int columns = result.getMetaData().getColumnCount();

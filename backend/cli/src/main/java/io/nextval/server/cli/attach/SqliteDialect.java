@@ -3,6 +3,7 @@ package io.nextval.server.cli.attach;
 import io.nextval.numbering.sql.catalog.TableCatalog.Field;
 import io.nextval.numbering.sql.catalog.TableCatalog.Relation;
 import io.nextval.rules.SqlQuotes;
+import io.nextval.server.text.PlainText;
 import io.nextval.sql.model.Numbering;
 
 import org.jspecify.annotations.Nullable;
@@ -10,7 +11,9 @@ import org.jspecify.annotations.Nullable;
 import java.sql.SQLException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -18,6 +21,15 @@ import java.util.stream.Stream;
 final class SqliteDialect implements Dialect {
     /** A trigger cannot read a session's state, but only one transaction writes at a time. */
     private static final String CORRECTIONS = "nextval_correction";
+
+    private static final String DROP = "DROP TRIGGER IF EXISTS ";
+    private static final String BEFORE_ON = "(?is)(?:(?!\\bON\\b).)*?\\b";
+    private static final Pattern ON_UPDATE = Pattern.compile(BEFORE_ON + "UPDATE\\b");
+    private static final Pattern AFTER_WRITE =
+            Pattern.compile(BEFORE_ON + "AFTER\\s+(INSERT|UPDATE)\\b");
+
+    /** Matches an empty line, or as group 1 a literal or a comment, which must stay as it is. */
+    private static final Pattern EMPTY_LINE = Pattern.compile("('[^']*+'|--.*+)|\\n(?=\\n)");
 
     private static final int BUSY = 5;
     private static final int LOCKED = 6;
@@ -82,18 +94,13 @@ final class SqliteDialect implements Dialect {
     }
 
     @Override
-    public List<String> briefLocks() {
-        return List.of();
+    public List<String> asNumbering(String update) {
+        return List.of(correction(), update, "DELETE FROM " + CORRECTIONS);
     }
 
     @Override
-    public List<String> patientLocks(long seconds) {
-        return List.of();
-    }
-
-    @Override
-    public List<String> defaultLocks() {
-        return List.of();
+    public List<String> briefly(List<String> statements, String separator) {
+        return statements;
     }
 
     @Override
@@ -121,21 +128,31 @@ final class SqliteDialect implements Dialect {
     @Override
     public List<Trigger> triggers(Subject subject) throws SQLException {
         String sql =
-                "SELECT sql, name FROM sqlite_master WHERE type = 'trigger' AND lower(tbl_name) = lower(%s) ORDER BY name"
+                "SELECT sql, name FROM sqlite_master WHERE type = 'trigger' AND lower(tbl_name) = lower(%s) ORDER BY rowid"
                         .formatted(literal(subject.catalog().relation().name()));
         return subject.session().rows(sql).stream()
                 .map(
                         row ->
                                 new Trigger(
+                                        row.get(1),
                                         row.get(0),
                                         true,
-                                        List.of("DROP TRIGGER " + quoted(row.get(1)))))
+                                        List.of(DROP + quoted(row.get(1)))))
                 .toList();
     }
 
     @Override
     public String literal(String text) {
-        return SqlQuotes.literal(text);
+        return PlainText.isPlain(text)
+                ? SqlQuotes.literal(text)
+                : text.codePoints()
+                        .mapToObj(Integer::toString)
+                        .collect(Collectors.joining(", ", "char(", ")"));
+    }
+
+    @Override
+    public String spelling(String text) {
+        return "rtrim(" + text + ") COLLATE BINARY";
     }
 
     /** A trigger cannot change NEW, so two of them update the row after the statement has. */
@@ -176,13 +193,16 @@ final class SqliteDialect implements Dialect {
                                         .collect(Collectors.joining(" OR ")),
                                 IS_GUARDED);
         String fill =
-                "UPDATE %s SET %s = %s WHERE %s AND %s;"
+                "UPDATE %s SET %s = %s WHERE %s AND %s"
                         .formatted(
                                 table,
                                 subject.keySql(),
                                 subject.newKey(),
                                 row,
                                 lacksKey(subject.key(), subject.keySql()));
+        if (rules.fillsKeys()) {
+            restore += '\n' + fill + " AND " + rules.entersScope() + ';';
+        }
         return new Creation(
                 List.of(
                         "CREATE TABLE IF NOT EXISTS "
@@ -201,10 +221,8 @@ final class SqliteDialect implements Dialect {
                                 "AFTER INSERT",
                                 table,
                                 mark,
-                                fill.indent(2))),
-                Stream.of("", "_insert", "_keep")
-                        .map(end -> "DROP TRIGGER " + quoted(name + end))
-                        .toList());
+                                (fill + ';').indent(2))),
+                Stream.of("", "_insert", "_keep").map(end -> DROP + quoted(name + end)).toList());
     }
 
     /** Drops the table of the corrections, unless the guard of another table reads it. */
@@ -217,9 +235,73 @@ final class SqliteDialect implements Dialect {
                 : List.of();
     }
 
+    /**
+     * The guard restores an erased number with an UPDATE, which must pass. So the erasing UPDATE
+     * leaves the number in the table of the corrections, as a row that has long expired.
+     */
     @Override
-    public int guardTriggers() {
-        return 3;
+    public Creation strictGuard(GuardRules rules, String name, String mark) {
+        String table = quoted(rules.subject().catalog().relation().name());
+        String number = rules.subject().columns().number();
+        String erased = CORRECTIONS + " WHERE began = '- ' || NEW." + number;
+        String refuse =
+                "SELECT RAISE(ABORT, %s)\n  WHERE %s AND %s"
+                        .formatted(
+                                literal(rules.foreignNumber()),
+                                rules.isNumbered("NEW"),
+                                IS_GUARDED);
+        String onUpdate =
+                """
+                %s AND NOT (%s) AND NOT EXISTS (SELECT 1 FROM %s);
+                DELETE FROM %3$s;
+                INSERT INTO %s SELECT '- ' || OLD.%s WHERE %s AND %2$s AND %s;
+                """
+                        .formatted(
+                                refuse,
+                                rules.isNumbered("OLD"),
+                                erased,
+                                CORRECTIONS,
+                                number,
+                                rules.lacksNumber("NEW"),
+                                IS_GUARDED);
+        return new Creation(
+                List.of(
+                        TRIGGER.formatted(
+                                quoted(name), "BEFORE UPDATE", table, mark, onUpdate.indent(2)),
+                        TRIGGER.formatted(
+                                quoted(name + "_insert"),
+                                "AFTER INSERT",
+                                table,
+                                mark,
+                                (refuse + ';').indent(2))),
+                List.of(DROP + quoted(name), DROP + quoted(name + "_insert")));
+    }
+
+    @Override
+    public Creation marker(Subject subject, String name, String mark) {
+        String table = quoted(subject.catalog().relation().name());
+        return new Creation(
+                List.of(TRIGGER.formatted(quoted(name), "AFTER DELETE", table, mark, "")),
+                List.of(DROP + quoted(name)));
+    }
+
+    /**
+     * Creates the application's AFTER triggers again, because SQLite runs the newest first. They
+     * must see a write before the guard's UPDATE, as those of a full-text index assume.
+     */
+    List<String> runFirst(Subject subject) throws SQLException {
+        List<Trigger> others =
+                triggers(subject).stream().filter(each -> each.role() == null).toList();
+        List<String> statements = new ArrayList<>();
+        if (others.stream().anyMatch(each -> ON_UPDATE.matcher(each.source()).lookingAt())) {
+            for (Trigger each : others) {
+                if (AFTER_WRITE.matcher(each.source()).lookingAt()) {
+                    statements.addAll(each.drop());
+                    statements.add(EMPTY_LINE.matcher(each.source()).replaceAll("$1"));
+                }
+            }
+        }
+        return statements;
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.nextval.server.cli.attach;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
 
 /** One step of a migration. The table is usable after each. */
@@ -9,6 +11,11 @@ sealed interface Step {
 
     /** None contains an empty line. */
     List<String> statements();
+
+    /** Names the step in a message. */
+    default String firstLine() {
+        return statements().get(0).lines().findFirst().orElse("");
+    }
 
     /**
      * Statements that lock the table for a moment. They share a transaction where DDL has one.
@@ -26,18 +33,30 @@ sealed interface Step {
      * migration goes on.
      *
      * @param cleanup removes what a failure has left
+     * @param index null if the step builds none
      */
-    record Online(String purpose, List<String> statements, List<String> cleanup) implements Step {}
+    record Online(
+            String purpose,
+            List<String> statements,
+            List<String> cleanup,
+            @Nullable IndexDefinition index)
+            implements Step {}
 
     /**
      * Gives keys to rows.
      *
      * @param update the statement up to its WHERE
+     * @param rows the condition for the rows that need a key
+     * @param lacksKey the condition for those that have none
      */
-    record Keys(String purpose, String update, String condition) implements Step {
+    record Keys(String purpose, String update, String rows, String lacksKey) implements Step {
+        String condition() {
+            return rows + " AND " + lacksKey;
+        }
+
         @Override
         public List<String> statements() {
-            return List.of(update + " WHERE " + condition);
+            return List.of(update + " WHERE " + condition());
         }
     }
 }

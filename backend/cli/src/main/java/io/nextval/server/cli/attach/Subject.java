@@ -8,6 +8,7 @@ import io.nextval.numbering.sql.catalog.Guard;
 import io.nextval.numbering.sql.catalog.TableCatalog;
 import io.nextval.numbering.sql.catalog.TableCatalog.Field;
 import io.nextval.numbering.sql.catalog.TableCatalog.Relation;
+import io.nextval.numbering.sql.catalog.TakeoverRecord;
 import io.nextval.numbering.sql.catalog.Triggers;
 import io.nextval.numbering.sql.columns.TableDescription;
 import io.nextval.numbering.sql.database.JdbcColumns;
@@ -15,6 +16,7 @@ import io.nextval.rules.SqlQuotes;
 import io.nextval.server.cli.tables.InvoiceTable;
 import io.nextval.server.config.StartupException;
 import io.nextval.sql.model.Numbering;
+import io.nextval.sql.model.QualifiedName;
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +25,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -33,6 +36,7 @@ import java.util.stream.Stream;
  *
  * @param rows reads the table without its key column, which may not exist yet
  * @param guard that of this sequence's numbers; null if there is none
+ * @param takeover null if none is recorded
  * @param keySql the key column, as SQL
  * @param key the key column as it is, or as it will be added
  */
@@ -43,6 +47,7 @@ record Subject(
         TableCatalog catalog,
         SqlTable rows,
         @Nullable Guard guard,
+        @Nullable TakeoverRecord takeover,
         String keySql,
         Field key) {
     static final String DEFAULT_KEY = "nextval_key";
@@ -61,22 +66,17 @@ record Subject(
      */
     static Subject inspect(Session session, InvoiceTable described) throws SQLException {
         JdbcColumns columns = described.columns();
-        if (Stream.of(
-                        columns.series(),
-                        columns.date(),
-                        columns.where(),
-                        columns.when(),
-                        columns.orderBy())
-                .anyMatch(sql -> sql != null && sql.chars().anyMatch(Character::isISOControl))) {
-            throw refusal(
-                    described,
-                    "write each condition on one line and without tabs, as a table file has it");
-        }
+        TableFileText.check(described);
         String product = session.connection().getMetaData().getDatabaseProductName();
         Dialect dialect =
                 switch (product) {
                     case "PostgreSQL" -> new PostgresDialect();
-                    case "MySQL", "MariaDB" -> new MySqlDialect();
+                    case "MySQL", "MariaDB" ->
+                            new MySqlDialect(
+                                    session.rows("SELECT VERSION()")
+                                            .get(0)
+                                            .get(0)
+                                            .contains("MariaDB"));
                     case "SQLite" -> new SqliteDialect();
                     default ->
                             throw refusal(
@@ -112,7 +112,8 @@ record Subject(
                     "its column %s has the default '%s', so a new row would seem to have a number. Name that value with placeholder, or drop the default"
                             .formatted(columns.number(), initial));
         }
-        Guard guard = new Triggers(rows.database(), rows.description()).read().guard();
+        Triggers.Found triggers = new Triggers(rows.database(), rows.description()).read();
+        Guard guard = triggers.guard();
         String keySql =
                 requireNonNullElse(
                         described.columns().key(), guard == null ? DEFAULT_KEY : guard.key());
@@ -131,7 +132,16 @@ record Subject(
                             .formatted(keySql, key.type()));
         }
         Subject subject =
-                new Subject(session, described, dialect, catalog, rows, guard, keySql, key);
+                new Subject(
+                        session,
+                        described,
+                        dialect,
+                        catalog,
+                        rows,
+                        guard,
+                        triggers.takeover(),
+                        keySql,
+                        key);
         subject.checkExpressions();
         return subject;
     }
@@ -176,12 +186,17 @@ record Subject(
     }
 
     static InvoiceTable withKey(InvoiceTable table, @Nullable String key) {
+        return with(table, table.sequence(), table.name(), key);
+    }
+
+    static InvoiceTable with(
+            InvoiceTable table, QualifiedName sequence, String name, @Nullable String key) {
         JdbcColumns c = table.columns();
         return new InvoiceTable(
                 table.database(),
-                table.sequence(),
+                sequence,
                 new JdbcColumns(
-                        c.table(),
+                        name,
                         c.id(),
                         key,
                         c.number(),
@@ -247,6 +262,42 @@ record Subject(
     /** The name by which an expression may refer to the table. */
     String alias() {
         return dialect.quoted(catalog.relation().name());
+    }
+
+    /** Reads the table with the key column under which it has been numbered, if it has one. */
+    SqlTable keyedRows() throws SQLException {
+        String column = guard != null && catalog.field(guard.key()) != null ? guard.key() : keySql;
+        return catalog.field(column) == null ? rows : rows(session, withKey(described, column));
+    }
+
+    /** The mark of the table's triggers. */
+    Guard newGuard() {
+        return new Guard(described.sequenceName().readable(), keySql, columns().number());
+    }
+
+    /** What a row without a number has in the number's column. */
+    String blank() {
+        return requireNonNullElse(description().placeholder(), "NULL");
+    }
+
+    /** The columns on which a row's number, or its claim to one, depends. */
+    Set<Field> describedFields() {
+        return catalog.mentioned(
+                catalog.expanded(
+                        String.join(" ", expressions())
+                                + ' '
+                                + columns().number()
+                                + ' '
+                                + columns().id()));
+    }
+
+    /** The columns that select a row's counter. */
+    Set<Field> counterFields() {
+        return catalog.mentioned(
+                catalog.expanded(
+                        Objects.toString(columns().series(), "")
+                                + ' '
+                                + Objects.toString(columns().date(), "")));
     }
 
     boolean hasKeyColumn() {

@@ -5,19 +5,45 @@ import io.nextval.numbering.sql.database.JdbcColumns;
 import io.nextval.rules.SqlQuotes;
 import io.nextval.server.cli.tables.InvoiceTable;
 import io.nextval.server.cli.tables.TableKey;
+import io.nextval.server.text.PlainText;
 
 import org.jspecify.annotations.Nullable;
 
 import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.Objects;
 
 /** Writes a description as a table file. It leaves out defaults and passwords. */
 final class TableFileText {
     private TableFileText() {}
 
+    /** Refuses a description that a table file or a report would change. */
+    static void check(InvoiceTable table) {
+        values(table, table.database().passwordFile())
+                .forEach(
+                        (key, value) -> {
+                            if (!PlainText.isPlain(value)) {
+                                throw Subject.refusal(
+                                        table,
+                                        "write %s on one line, and without tabs or other control characters, as a table file has it"
+                                                .formatted(key.key()));
+                            }
+                        });
+    }
+
     static String of(InvoiceTable table, @Nullable Path passwordFile) {
-        JdbcColumns columns = table.columns();
         StringBuilder text = new StringBuilder();
+        values(table, passwordFile)
+                .forEach(
+                        (key, value) ->
+                                text.append(key.key()).append(" = ").append(value).append('\n'));
+        return text.toString();
+    }
+
+    private static Map<TableKey, String> values(InvoiceTable table, @Nullable Path passwordFile) {
+        JdbcColumns columns = table.columns();
+        Map<TableKey, String> values = new EnumMap<>(TableKey.class);
         for (TableKey key : TableKey.values()) {
             String value =
                     switch (key) {
@@ -47,22 +73,28 @@ final class TableFileText {
                         case TOUCH_COLUMN -> columns.touch();
                     };
             if (value != null) {
-                text.append(key.key()).append(" = ").append(value).append('\n');
+                values.put(key, value);
             }
         }
-        return text.toString();
+        return values;
     }
 
     private static @Nullable String unless(String usual, String value) {
         return value.equals(usual) ? null : value;
     }
 
-    /** Removes the password of {@code //user:password@host}, and each property that has one. */
+    /**
+     * Removes the password of {@code //user:password@host}, and each property that has one: in
+     * MySQL's {@code (host=h,password=p)} and {@code (host=h)(password=p)}, or after the path.
+     */
     static String withoutPassword(String url) {
-        return url.replaceFirst("(//[^/@:;?]*+):[^/;?]*@", "$1@")
-                .replaceAll(
-                        "(?i)(?<=[?&;,(])[\\w.]*(?:password|pwd)\\d*+\\s*+=(?:(?<=\\(password=)[^)]*+|[^&]*+)&?",
-                        "")
+        String name = "(?i)[\\w.]*(?:password|pwd)\\d*+\\s*+=";
+        return url.replaceFirst("(//[^/@:;?(\\[]*+):(?!\\d*+/)(?:(?![?&;][\\w.]+=).)*@", "$1@")
+                .replaceFirst("(//[^/@:;?(\\[]*+):[^/?]*@(?=[^/@?;]*+/)", "$1@")
+                .replaceAll("\\(\\s*" + name + "[^,)]*+\\)", "")
+                .replaceAll("(?<=\\()\\s*" + name + "[^,)]*+,", "")
+                .replaceAll(",\\s*" + name + "[^,)]*+(?=[^(]*\\))", "")
+                .replaceAll("(?<=[?&;,])" + name + "[^&]*+&?", "")
                 .replaceFirst("[?&]$", "");
     }
 }

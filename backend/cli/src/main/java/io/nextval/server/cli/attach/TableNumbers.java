@@ -20,8 +20,11 @@ import java.sql.SQLException;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
 
 /** The numbers of a sequence's rows and its counters' positions, sorted by counter. One thread. */
 final class TableNumbers implements Iterable<TableNumbers.Item>, AutoCloseable {
@@ -40,6 +43,8 @@ final class TableNumbers implements Iterable<TableNumbers.Item>, AutoCloseable {
                     out.putLong(item.rank).putLong(item.forgotten).putInt(item.day);
                     Codec.writeText(out, item.id);
                     Codec.writeText(out, item.text);
+                    Codec.writeText(out, item.key);
+                    out.putInt(item.table);
                 }
 
                 @Override
@@ -52,7 +57,9 @@ final class TableNumbers implements Iterable<TableNumbers.Item>, AutoCloseable {
                             in.getLong(),
                             in.getInt(),
                             Codec.readText(in),
-                            Codec.readText(in));
+                            Codec.readText(in),
+                            Codec.readText(in),
+                            in.getInt());
                 }
             };
 
@@ -61,14 +68,15 @@ final class TableNumbers implements Iterable<TableNumbers.Item>, AutoCloseable {
     private final SortedSpill<Item> items = new SortedSpill<>(CODEC, ORDER);
     private final Tally unfit = new Tally();
     private final int today = Days.of(LocalDate.now(ZoneOffset.UTC));
-    private long fitting;
-    private long misdated;
-    private @Nullable Document blank;
+    private final List<RowCounts> tables = new ArrayList<>();
+    private long greatest;
 
     /**
      * A numbered row, or else the {@link Position} of a counter.
      *
      * @param day a date in the row's period
+     * @param key the row's UUID; empty if it has none
+     * @param table the index of its table
      */
     record Item(
             String series,
@@ -78,7 +86,9 @@ final class TableNumbers implements Iterable<TableNumbers.Item>, AutoCloseable {
             long forgotten,
             int day,
             String id,
-            String text) {
+            String text,
+            String key,
+            int table) {
         Position position() {
             return new Position(series, period, rank, forgotten);
         }
@@ -87,9 +97,12 @@ final class TableNumbers implements Iterable<TableNumbers.Item>, AutoCloseable {
     TableNumbers(Counters counters) {
         this.counters = counters;
         this.numbering = counters.definition().numbering();
+        this.greatest = counters.origin();
     }
 
-    void read(SqlTable table) throws SQLException {
+    /** Adds the next table. */
+    void read(SqlTable table, RowCounts counts) throws SQLException {
+        tables.add(counts);
         table.useZone(numbering.zone().isEmpty() ? null : ZoneId.of(numbering.zone()));
         boolean isText = table.shape().storesText();
         NumberedRows.forEach(
@@ -98,17 +111,21 @@ final class TableNumbers implements Iterable<TableNumbers.Item>, AutoCloseable {
                     String text = requireNonNullElse(row.number(), "");
                     Item item = item(row, text, isText);
                     if (item != null) {
-                        fitting++;
-                        misdated +=
+                        counts.fitting++;
+                        greatest = Math.max(greatest, item.rank);
+                        counts.misdated +=
                                 table.description().date() != null && !isDatedIn(row, item) ? 1 : 0;
                         items.add(item);
                     } else if (Document.BLANKS.contains(text)) {
-                        blank = row;
+                        counts.blank = row;
                     } else {
+                        counts.unfit++;
+                        counts.addOld(row.key() != null);
                         unfit.add(
                                 () ->
                                         "id "
                                                 + row.id()
+                                                + counts.place
                                                 + " has "
                                                 + text
                                                 + (row.problem() == null
@@ -124,11 +141,6 @@ final class TableNumbers implements Iterable<TableNumbers.Item>, AutoCloseable {
                 ? row.problem() == null
                 : Days.isValid(Days.of(date))
                         && numbering.periodStart(Days.of(date)) == item.period;
-    }
-
-    /** Whether most rows have a date that is unreadable, or not in the period of their text. */
-    boolean hasWrongDates() {
-        return misdated > fitting / 2;
     }
 
     /** The period in a text counts, even if the row has another date. */
@@ -169,7 +181,9 @@ final class TableNumbers implements Iterable<TableNumbers.Item>, AutoCloseable {
                 0,
                 day == Days.NONE ? today : day,
                 row.id().toString(),
-                text);
+                text,
+                Objects.toString(row.key(), ""),
+                tables.size() - 1);
     }
 
     void add(Position counter) {
@@ -182,21 +196,22 @@ final class TableNumbers implements Iterable<TableNumbers.Item>, AutoCloseable {
                         counter.forgotten(),
                         Days.NONE,
                         "",
-                        ""));
+                        "",
+                        "",
+                        0));
     }
 
-    /** How many rows have a number that the sequence can give. */
-    long fitting() {
-        return fitting;
+    RowCounts counts(int table) {
+        return tables.get(table);
+    }
+
+    /** The greatest rank on any row. */
+    long greatest() {
+        return greatest;
     }
 
     Tally unfit() {
         return unfit;
-    }
-
-    /** A row with a value that is probably a placeholder; null if there is none. */
-    @Nullable Document blank() {
-        return blank;
     }
 
     @Override

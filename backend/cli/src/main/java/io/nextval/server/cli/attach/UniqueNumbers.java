@@ -13,7 +13,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -129,7 +128,10 @@ record UniqueNumbers(Subject subject, Numbering numbering, Findings findings) {
             while (row.next()) {
                 List<String> equal = new ArrayList<>();
                 for (int i = 0; i < values.size(); i++) {
-                    equal.add(values.get(i) + " = " + literal(row.getObject(i + 1)));
+                    equal.add(
+                            values.get(i)
+                                    + " = "
+                                    + subject.dialect().literalOf(row.getObject(i + 1)));
                 }
                 terms.add(" AND NOT (" + String.join(" AND ", equal) + ")");
             }
@@ -151,12 +153,13 @@ record UniqueNumbers(Subject subject, Numbering numbering, Findings findings) {
                 index.isPlain() && terms.isEmpty());
     }
 
-    private String literal(Object value) {
-        if (value instanceof Number) {
-            return value.toString();
-        } else if (value instanceof byte[] bytes) {
-            return "x'" + HexFormat.of().formatHex(bytes) + '\'';
-        }
-        return subject.dialect().literal(value.toString());
+    /** Whether MySQL would compute an index's value in the time zone of each session. */
+    boolean dependsOnSession(IndexDefinition index) {
+        return !index.isPlain()
+                && subject
+                        .catalog()
+                        .mentioned(String.join(" ", index.parts()) + ' ' + index.predicate())
+                        .stream()
+                        .anyMatch(field -> field.type().startsWith("timestamp"));
     }
 }

@@ -175,7 +175,7 @@ public final class Audit implements Closeable {
                         definition,
                         reader,
                         first,
-                        tableRows.hasTables());
+                        documents.unnumbered());
         try (RowFilter filter = new RowFilter(comparison, old, first, known)) {
             documents.resolve(known, filter);
             visit(old, !sources.isEmpty());

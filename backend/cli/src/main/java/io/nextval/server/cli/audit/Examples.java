@@ -22,6 +22,10 @@ final class Examples {
         return count;
     }
 
+    String shown() {
+        return shown.toString();
+    }
+
     /** Adds the note, unless there is no example. */
     void note(AuditReport report, String heading) {
         if (count > 0) {

@@ -7,6 +7,7 @@ import io.nextval.server.cli.documents.FirstAccounts;
 import io.nextval.server.cli.documents.FirstAccounts.Age;
 import io.nextval.server.cli.documents.ForeignRow;
 import io.nextval.server.cli.documents.Takeover;
+import io.nextval.server.cli.documents.source.UnnumberedRows;
 import io.nextval.server.command.value.Summary;
 import io.nextval.server.instruments.LogText;
 import io.nextval.server.monitoring.report.AuditReport;
@@ -20,6 +21,7 @@ import io.nextval.sql.model.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
 import java.util.Objects;
 
 /**
@@ -27,11 +29,13 @@ import java.util.Objects;
  * Nextval continues their numbers. It shows their gaps and duplicates, which are no discrepancies.
  * One thread.
  *
- * <p>{@link FirstAccounts} says which rows are old. A counter's old numbers lie before its first
- * account, or in an <i>old range</i>: a skipped range that {@code nextval attach} has recorded, or
- * one before the first draw. The <i>seam</i> is the last old number. It must be on a row if the
- * counter has old rows, or if {@code nextval attach} has seen some. A margin is no old range, and
- * neither is a range that has a user's reason and no rows, because both explain their numbers.
+ * <p>In a table with a recorded takeover, the cluster's ranges and {@link RecordedTakeovers} say
+ * which rows are old. For any other, {@link FirstAccounts} infers it. A counter's old numbers lie
+ * before its first account, or in an <i>old range</i>: a skipped range that {@code nextval attach}
+ * has recorded, or one before the first draw. The <i>seam</i> is the last old number. It must be on
+ * a row if the counter has old rows, or if {@code nextval attach} has seen some. A margin is no old
+ * range, and neither is a range that has a user's reason and no rows, because both explain their
+ * numbers.
  */
 final class OldNumbers implements DocumentJoin.Visitor {
     private static final String GAP = "gap at the takeover";
@@ -43,6 +47,7 @@ final class OldNumbers implements DocumentJoin.Visitor {
     private final AccountReader reader;
     private final FirstAccounts firstAccounts;
     private final boolean hasTables;
+    private final RecordedTakeovers recorded;
     private final Examples rows = new Examples();
     private final Examples gaps = new Examples();
     private final Examples duplicates = new Examples();
@@ -82,19 +87,20 @@ final class OldNumbers implements DocumentJoin.Visitor {
             SequenceDefinition definition,
             AccountReader reader,
             FirstAccounts firstAccounts,
-            boolean hasTables) {
+            List<UnnumberedRows> tables) {
         this.to = to;
         this.report = report;
         this.scope = scope;
         this.definition = definition;
         this.reader = reader;
         this.firstAccounts = firstAccounts;
-        this.hasTables = hasTables;
+        this.hasTables = !tables.isEmpty();
+        this.recorded = new RecordedTakeovers(tables);
     }
 
     /** Takes a row with a foreign text unless it is certainly new, and returns whether it has. */
     boolean takes(ForeignRow row) {
-        Age age = firstAccounts.ageOf(row);
+        Age age = ageOf(row);
         if (age == Age.UNKNOWN && firstAccounts.hasIssued()) {
             report.addUnchecked(
                     new Finding(
@@ -109,7 +115,7 @@ final class OldNumbers implements DocumentJoin.Visitor {
                                     + LogText.quoted(row.code())
                                     + " does not fit the sequence's format, and nothing shows that the row is older than Nextval; if it is, exclude it with where in the table's description"));
         } else if (age != Age.NEW) {
-            rows.add(row.where());
+            addOld(row.table(), row.rowKey(), row.where());
             foreign.add(row.where() + " has " + LogText.quoted(row.code()));
         }
         return age != Age.NEW;
@@ -117,11 +123,44 @@ final class OldNumbers implements DocumentJoin.Visitor {
 
     /** Takes a row that lacks its date or its series if it is old, and returns whether it is. */
     boolean takesUnplaced(ForeignRow row) {
-        boolean isOld = firstAccounts.ageOf(row) == Age.OLD;
+        boolean isOld = ageOf(row) == Age.OLD;
         if (isOld) {
-            rows.add(row.where());
+            addOld(row.table(), row.rowKey(), row.where());
         }
         return isOld;
+    }
+
+    private Age ageOf(ForeignRow row) {
+        if (!recorded.has(row.table())) {
+            return firstAccounts.ageOf(row);
+        }
+        return recorded.rulesOut(row.table(), row.rowKey()) ? Age.NEW : Age.OLD;
+    }
+
+    private void addOld(int table, String rowKey, String where) {
+        rows.add(where);
+        recorded.count(table, rowKey, where);
+    }
+
+    /** A user who has voided the number for the row's sake has accepted the row. */
+    private void addOld(Document document) {
+        if (ofLatest != null && ofLatest.state() == Account.State.VOID) {
+            rows.add(document.where());
+        } else if (!recorded.rulesOut(document.table(), document.rowKey())) {
+            addOld(document.table(), document.rowKey(), document.where());
+        } else if (scope.includes(document.statedDay())) {
+            report.addDiscrepancy(
+                    new Finding(
+                            RecordedTakeovers.NOT_DRAWN,
+                            document.series(),
+                            definition.numbering().periodStart(document.day()),
+                            document.number(),
+                            document.code(),
+                            document.rowKey(),
+                            document.where()
+                                    + ": Nextval has not drawn its number. "
+                                    + RecordedTakeovers.REMEDY));
+        }
     }
 
     @Override
@@ -136,11 +175,19 @@ final class OldNumbers implements DocumentJoin.Visitor {
             to.document(document, account);
             return;
         }
-        rows.add(document.where());
+        addOld(document);
+        if (account != null && account.state() == Account.State.VOID) {
+            return;
+        }
         // An application may use 0 or negative numbers for something else.
         if (definition.increment() < 0 || document.number() >= Math.min(1, definition.minValue())) {
             Document before = counter.lastOld;
-            if (before != null
+            if (before == null
+                    && account != null
+                    && Takeover.isRecordedIn(account)
+                    && account.number() != document.number()) {
+                gaps.add("before " + shown(document));
+            } else if (before != null
                     && isBefore(before.number() + definition.increment(), document.number())) {
                 gaps.add("between " + shown(before) + " and " + shown(document));
             }
@@ -150,11 +197,14 @@ final class OldNumbers implements DocumentJoin.Visitor {
 
     @Override
     public void duplicate(Document document, Document first) {
-        boolean isOld = isOld(document, ofLatest);
+        // Such a void accepts one row.
+        boolean isOld =
+                isOld(document, ofLatest)
+                        && !(ofLatest != null && ofLatest.state() == Account.State.VOID);
         if (isOld) {
-            rows.add(document.where());
+            addOld(document);
             duplicates.add(shown(document) + " and " + first.where());
-        } else if (latestIsOld) {
+        } else if (latestIsOld && !isOld(document, ofLatest)) {
             latestIsOld = false;
             to.document(document, ofLatest);
         } else {
@@ -165,11 +215,12 @@ final class OldNumbers implements DocumentJoin.Visitor {
     /** The user selects the rows of an export, so only a recorded takeover excuses one. */
     private boolean isOld(Document document, @Nullable ReportedAccount account) {
         if (account != null && account.state() != Account.State.SKIPPED) {
-            return false;
+            return Takeover.isTaken(account);
         }
         return document.table() == Document.EXPORT
                 ? firstAccounts.isTakenOver(document)
-                : firstAccounts.isOld(document) || firstAccounts.seemsOld(document);
+                : firstAccounts.isOld(document)
+                        || (!recorded.has(document.table()) && firstAccounts.seemsOld(document));
     }
 
     private static boolean mayBeOld(Counter counter, ReportedAccount account) {
@@ -299,6 +350,7 @@ final class OldNumbers implements DocumentJoin.Visitor {
 
     /** Adds the old rows to the report, after the last document and the last account. */
     void describe() {
+        recorded.check(report);
         if (rows.count() > 0) {
             report.notCompared(Counts.of(rows.count(), "row") + " from before the first account");
         }

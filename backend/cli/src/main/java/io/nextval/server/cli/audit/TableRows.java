@@ -18,10 +18,6 @@ final class TableRows {
         this.tables = tables;
     }
 
-    boolean hasTables() {
-        return !tables.isEmpty();
-    }
-
     DescribedTable table(Document row) {
         return tables.get(row.table() - 1).source();
     }

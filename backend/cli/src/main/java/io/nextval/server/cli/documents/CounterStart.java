@@ -47,6 +47,11 @@ final class CounterStart {
         }
     }
 
+    /** Takes a number that was voided because an earlier system has given it. */
+    void addTaken(long number) {
+        takenOver.add(new Skipped(number, number));
+    }
+
     void addAccount(long number, boolean isOwn) {
         if (firstAccount == null || isBefore(number, firstAccount)) {
             firstAccount = number;

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.documents;
 
+import io.nextval.numbering.NumberRef;
 import io.nextval.numbering.RowKey;
 import io.nextval.rules.Per;
 import io.nextval.server.command.value.AccountEntry;
@@ -98,6 +99,9 @@ public final class FirstAccounts {
     public void add(ReportedAccount account) {
         Counter counter = counter(account.series(), account.period());
         Summary range = account.summary();
+        if (Takeover.isTaken(account)) {
+            start(counter).addTaken(account.number());
+        }
         if (account.state() == Account.State.SKIPPED) {
             long millis = Math.max(account.drawnMillis(), account.endedMillis());
             addSkipped(counter, account.number(), account.last(), account.reason(), millis);
@@ -118,6 +122,10 @@ public final class FirstAccounts {
     public void add(CounterChoice of, AccountEntry entry, @Nullable RowKey key) {
         Counter counter = counter(of.series(), of.day());
         Summary range = entry.summary();
+        if (entry.kind() == AccountEntry.Kind.VOID
+                && entry.reason().equals(NumberRef.TAKEN_REASON)) {
+            start(counter).addTaken(entry.number());
+        }
         if (entry.kind() == AccountEntry.Kind.FORGOTTEN) {
             addForgotten(of.series(), of.day());
         } else if (entry.kind() == AccountEntry.Kind.SKIPPED) {

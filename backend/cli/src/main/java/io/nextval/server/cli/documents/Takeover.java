@@ -1,5 +1,6 @@
 package io.nextval.server.cli.documents;
 
+import io.nextval.numbering.NumberRef;
 import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.server.state.view.Account;
 
@@ -20,6 +21,12 @@ public final class Takeover {
     /** Whether {@code nextval attach} has skipped these numbers. */
     public static boolean isRecordedIn(ReportedAccount account) {
         return account.state() == Account.State.SKIPPED && account.reason().equals(REASON);
+    }
+
+    /** Whether a user has voided this number because an earlier system has given it. */
+    public static boolean isTaken(ReportedAccount account) {
+        return account.state() == Account.State.VOID
+                && account.reason().equals(NumberRef.TAKEN_REASON);
     }
 
     /** Whether a command has skipped the numbers because a cluster may have issued them. */

@@ -3,6 +3,8 @@ package io.nextval.server.cli.documents.source;
 import io.nextval.numbering.inferred.SqlHistory;
 import io.nextval.numbering.inferred.TableHistory.Origin;
 import io.nextval.numbering.sql.SqlTable;
+import io.nextval.numbering.sql.catalog.TakeoverRecord;
+import io.nextval.numbering.sql.catalog.Triggers;
 import io.nextval.numbering.sql.columns.TableDescription;
 import io.nextval.numbering.sql.database.Connections;
 import io.nextval.numbering.sql.database.Connections.Work;
@@ -31,6 +33,8 @@ public final class DescribedTable implements DocumentSource {
     /** The sequence's TIME ZONE, from the first read on; null if it has none. */
     private @Nullable ZoneId zone;
 
+    private @Nullable TakeoverRecord takeover;
+
     public DescribedTable(InvoiceTable table) {
         this.table = table;
     }
@@ -48,6 +52,11 @@ public final class DescribedTable implements DocumentSource {
         return table.columns().key() != null;
     }
 
+    /** Returns what the last read has found; null if the user sees no recorded takeover. */
+    public @Nullable TakeoverRecord takeover() {
+        return takeover;
+    }
+
     /** Returns the one statement that has read the rows. */
     public String query() {
         return query;
@@ -62,6 +71,7 @@ public final class DescribedTable implements DocumentSource {
                 table.database(),
                 connection -> {
                     SqlTable rows = open(connection);
+                    takeover = new Triggers(rows.database(), rows.description()).read().takeover();
                     DescribedRows reader = new DescribedRows(rows, into, unnumbered);
                     query = reader.query();
                     return new Query.Reading(query, reader::read);

@@ -4,53 +4,23 @@ import static io.nextval.server.cli.attach.Site.YEARLY;
 import static io.nextval.server.cli.attach.Site.section;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.nextval.server.config.HostPort;
-import io.nextval.server.config.NodeConfig;
-import io.nextval.server.node.Node;
-import io.nextval.testkit.FreePorts;
 import io.nextval.testkit.Sql;
 
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** What {@code nextval attach} does in every database. A subclass provides the server. */
-@Timeout(120)
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@SuppressWarnings("NullAway.Init")
-abstract class AbstractAttachIT {
-    static final String WHEN = "--when=status <> 'draft'";
-    static final String INSERT =
-            "INSERT INTO invoice (id, tenant, status, issued_on, code) VALUES ";
-
-    private Path directory;
-    private Node node;
-    private AutoCloseable server;
-
-    /** Starts the server, and returns what stops it. */
-    abstract AutoCloseable startServer(Path in) throws Exception;
-
-    /** Creates a database, and returns its URL. */
-    abstract String createDatabase(String name) throws SQLException;
-
+/** What {@code nextval attach} does in every database. */
+abstract class AbstractAttachIT extends AttachFixture {
     /** The statements of a deliberate correction, around this one. */
     abstract String[] corrected(String update);
 
@@ -64,43 +34,13 @@ abstract class AbstractAttachIT {
         return '"' + name + '"';
     }
 
-    @BeforeAll
-    final void start(@TempDir Path temporary) throws Exception {
-        directory = temporary;
-        server = startServer(temporary);
-        node =
-                Node.start(
-                        new NodeConfig(
-                                "n1",
-                                temporary.resolve("n1"),
-                                free(),
-                                null,
-                                free(),
-                                free(),
-                                Map.of()));
-        assertThat(node.awaitReady(Duration.ofSeconds(90))).isTrue();
-    }
-
-    private static HostPort free() {
-        return new HostPort("127.0.0.1", FreePorts.next());
-    }
-
-    @AfterAll
-    final void stop() throws Exception {
-        for (AutoCloseable started : Arrays.asList(node, server)) {
-            if (started != null) {
-                started.close();
-            }
-        }
-    }
-
     /**
      * Runs a migration with the database's own client, whose arguments are followed by the site's
      * name.
      */
     final void assertClientRunsMigration(String... client) throws Exception {
         Site site = site("client");
-        Path file = directory.resolve("client.sql");
+        Path file = site.directory().resolve("client.sql");
         site.run(0, "attach", site.invoice(WHEN, YEARLY, "--migration-file=" + file));
         Process process =
                 new ProcessBuilder(with(List.of(client), site.name()))
@@ -110,39 +50,6 @@ abstract class AbstractAttachIT {
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(output).isZero();
         assertThat(site.apply(WHEN, YEARLY)).contains("The table lacks nothing");
-    }
-
-    final Site empty(String name) throws SQLException {
-        return new Site(
-                name,
-                createDatabase(name),
-                "jdbc:nextval://" + node.clientAddress() + "/public",
-                directory);
-    }
-
-    final Site site(String name) throws SQLException {
-        return site(name, "code varchar(40)");
-    }
-
-    final Site site(String name, String columns) throws SQLException {
-        Site site = empty(name);
-        site.execute(table("invoice", columns));
-        return site;
-    }
-
-    static String table(String name, String columns) {
-        return "CREATE TABLE %s (id bigint PRIMARY KEY, tenant varchar(20), status varchar(20), issued_on date, %s)"
-                .formatted(name, columns);
-    }
-
-    static void assertRefused(Site site, String sql, String message) {
-        assertThatThrownBy(() -> site.execute(sql)).as(sql).hasMessageContaining(message);
-    }
-
-    static void assertDuplicate(Site site, String sql) {
-        assertThatThrownBy(() -> site.execute(sql))
-                .as(sql)
-                .hasMessageMatching("(?is).*(unique|duplicate).*");
     }
 
     @Test
@@ -172,7 +79,7 @@ abstract class AbstractAttachIT {
                         + "(5, 'acme', 'draft', '2026-01-03', NULL), (6, 'acme', 'open', '2026-01-03', NULL)");
         assertThat(site.run(0, "attach", site.invoice(WHEN, YEARLY)))
                 .contains(
-                        "ADD COLUMN nextval_key",
+                        "ADD COLUMN",
                         "WITH SERIES WITH ACCOUNTS PROTECTED;",
                         "series => 'o''hara'",
                         "key-column = nextval_key",
@@ -274,8 +181,9 @@ abstract class AbstractAttachIT {
 
         site.runScript(section(applied, "The way back"));
         site.execute("UPDATE invoice SET code = 'INV-2026-2'");
-        assertThat(site.rows("SELECT * FROM invoice WHERE id = 1"))
-                .containsExactly("1|acme|paid|2026-01-02|INV-2026-2");
+        assertThat(site.rows("SELECT id, code FROM invoice WHERE nextval_key IS NOT NULL"))
+                .containsExactly("2|INV-2026-2");
+        assertThat(site.codes()).containsExactly("INV-2026-2", "INV-2026-2");
     }
 
     @Test
@@ -343,7 +251,7 @@ abstract class AbstractAttachIT {
                         .replace("invoices", "credits")
                         .replace("'invoice'", "'credit'"));
         String second = site.run(0, "attach", "--table-file=" + credits, fiscal, "--apply");
-        assertThat(second).doesNotContain("ADD COLUMN nextval_key", "DROP COLUMN nextval_key");
+        assertThat(second).doesNotContainPattern("(ADD|DROP) COLUMN (IF .*)?nextval_key");
         site.number();
         site.run(0, "number", "--table-file=" + credits, "--once");
         site.execute("UPDATE invoice SET code = 0");
@@ -395,8 +303,17 @@ abstract class AbstractAttachIT {
         Files.writeString(
                 archive,
                 Files.readString(site.file()).replace("table = invoice", "table = archive"));
-        assertThat(site.run(0, "attach", "--table-file=" + archive, "--apply"))
-                .contains("The table lacks nothing");
+        // Only the trigger that stands in for a unique index names its table.
+        assertThat(
+                        section(
+                                        site.run(0, "attach", "--table-file=" + archive, "--apply"),
+                                        "Migration")
+                                .lines()
+                                .filter(line -> line.startsWith("-- ")))
+                .isSubsetOf(
+                        "-- The table lacks nothing.",
+                        Migration.HEADER.strip(),
+                        "-- Two documents cannot have the same number.");
         site.apply();
         site.execute(
                 "UPDATE archive SET code = NULL",

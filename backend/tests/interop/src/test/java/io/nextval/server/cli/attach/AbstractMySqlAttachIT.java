@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import java.sql.SQLException;
 
 /** What MySQL and MariaDB have in common. */
-abstract class AbstractMySqlAttachIT extends AbstractAttachIT {
+abstract class AbstractMySqlAttachIT extends AbstractTakeoverIT {
     final int port = FreePorts.next();
 
     abstract String url(String database, String user);
@@ -64,5 +64,71 @@ abstract class AbstractMySqlAttachIT extends AbstractAttachIT {
         site.number();
         assertThat(site.codes()).containsExactly("INV-2026-1", "INV-2026-2");
         assertThat(site.apply("--key-column=uid")).contains("The table lacks nothing");
+    }
+
+    @Test
+    void statementsWithoutAColumnListStillWork() throws Exception {
+        Site site = site("lists");
+        site.execute("CREATE TABLE archive LIKE invoice");
+        site.apply(YEARLY);
+        site.execute(
+                "INSERT INTO invoice VALUES (1, 'acme', 'open', '2026-01-02', NULL)",
+                "INSERT INTO archive SELECT * FROM invoice");
+        site.number();
+        assertThat(site.codes()).containsExactly("INV-2026-1");
+    }
+
+    @Test
+    void redatesNoInvoice() throws Exception {
+        Site site = empty("dates");
+        String automatic = "timestamp NOT NULL DEFAULT '2025-12-20' ON UPDATE CURRENT_TIMESTAMP";
+        site.execute(
+                table("invoice", "code varchar(40), updated_at " + automatic)
+                        .replace("issued_on date", "issued_on " + automatic),
+                "INSERT INTO invoice (id, tenant) VALUES (1, 'acme')");
+        String options = YEARLY + " TIME ZONE 'UTC'";
+        String dates = "SELECT date(issued_on), date(updated_at) FROM invoice";
+        assertThat(site.run(1, "attach", site.invoice(options, "--apply")))
+                .contains("issued_on has ON UPDATE CURRENT_TIMESTAMP", "Remove that attribute");
+        assertUnchanged(site);
+
+        site.execute(
+                "ALTER TABLE invoice MODIFY issued_on timestamp NOT NULL DEFAULT '2025-12-20'");
+        site.apply(options);
+        assertThat(site.rows(dates)).containsExactly("2025-12-20|2025-12-20");
+        site.number();
+        assertThat(site.codes()).containsExactly("INV-2025-1");
+        site.audit(0);
+    }
+
+    @Test
+    void aSessionInAnotherZoneCorruptsNoIndex() throws Exception {
+        Site site = empty("zones");
+        site.execute(
+                table("invoice", "code integer")
+                        .replace("issued_on date", "issued_on timestamp NULL"),
+                "SET time_zone = '+00:00'",
+                INSERT
+                        + "(1, 'a', 'paid', '2026-01-02 02:00:00', 1), (2, 'a', 'paid', '2026-01-02 03:00:00', 2), (3, 'a', 'paid', '2026-03-01 12:00:00', 3)");
+        site.apply("--sequence-options=PER YEAR TIME ZONE 'America/New_York'");
+        site.execute("SET time_zone = '-05:00'", "DELETE FROM invoice WHERE code = 1");
+        assertThat(site.rows("CHECK TABLE invoice"))
+                .containsExactly("zones.invoice|check|status|OK");
+        assertDuplicate(site, INSERT + "(4, 'a', 'paid', '2026-03-02 12:00:00', 3)");
+    }
+
+    @Test
+    void refusesATableThatCannotBeChangedOnline() throws Exception {
+        Site site = site("engine");
+        site.execute("ALTER TABLE invoice ENGINE = MyISAM");
+        site.insertOld("acme", 1);
+        assertThat(site.run(1, "attach", site.invoice(YEARLY, "--apply")))
+                .contains("It must be an InnoDB table");
+        assertUnchanged(site);
+        assertThat(site.rows("SHOW TABLES")).containsExactly("invoice");
+
+        site.execute("ALTER TABLE invoice ENGINE = InnoDB");
+        site.apply(YEARLY);
+        site.audit(0);
     }
 }

@@ -32,7 +32,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** {@code nextval attach} on PostgreSQL. */
 @SuppressWarnings("NullAway.Init")
-final class PostgresAttachIT extends AbstractAttachIT {
+final class PostgresAttachIT extends AbstractTakeoverIT {
     private SharedPostgres postgres;
 
     @Override
@@ -114,7 +114,7 @@ final class PostgresAttachIT extends AbstractAttachIT {
                                 "SELECT indisvalid FROM pg_index WHERE indrelid = 'invoice'::regclass"))
                 .containsExactly("t", "t", "t", "t");
         assertThat(site.rows("SELECT count(*) FROM pg_proc WHERE proname LIKE 'nextval\\_%'"))
-                .containsExactly("1");
+                .containsExactly("2"); // the guard and the record
         site.execute(
                 "ALTER TABLE invoice ALTER code TYPE varchar(80), ALTER status TYPE text, ALTER tenant TYPE text",
                 INSERT + "(1, 'acme', 'open', '2026-01-02', NULL)");
@@ -150,10 +150,9 @@ final class PostgresAttachIT extends AbstractAttachIT {
 
     @Test
     void reusesTheIndexesOfATableAndNeverWritesAPassword() throws Exception {
-        Site site =
-                site(
-                        "reuse",
-                        "code text, uid uuid NOT NULL DEFAULT gen_random_uuid() UNIQUE, UNIQUE NULLS NOT DISTINCT (tenant, code)");
+        Site site = site("reuse", "code text, uid uuid NOT NULL DEFAULT gen_random_uuid() UNIQUE");
+        site.execute(
+                "CREATE UNIQUE INDEX ON invoice (tenant, code) NULLS NOT DISTINCT WHERE code IS NOT NULL");
         site.execute("CREATE INDEX ON invoice (issued_on, id) WHERE code IS NULL");
         Site secret =
                 new Site(

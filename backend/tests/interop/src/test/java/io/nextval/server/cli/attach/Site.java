@@ -17,6 +17,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** An empty database, and the cluster with a schema of the same name. */
 record Site(String name, String database, String cluster, Path directory) {
@@ -54,7 +55,52 @@ record Site(String name, String database, String cluster, Path directory) {
         run(0, "number", "--table-file=" + file(), "--once");
     }
 
+    /** Runs the audit of this table and of its siblings. */
+    String audit(int exitCode, Site... siblings) {
+        return run(
+                exitCode,
+                "audit",
+                Stream.concat(Stream.of(this), Stream.of(siblings))
+                        .map(Site::option)
+                        .toArray(String[]::new));
+    }
+
+    String option() {
+        return "--table-file=" + file();
+    }
+
+    /** Inserts the old invoices of a tenant with these numbers. Each id is the next one. */
+    void insertOld(String tenant, int... numbers) throws SQLException {
+        for (int number : numbers) {
+            insert(tenant, "'INV-2026-" + number + "'");
+        }
+    }
+
+    /** Inserts an invoice of acme without a number. */
+    void insertDue() throws SQLException {
+        insert("acme", "NULL");
+    }
+
+    private void insert(String tenant, String code) throws SQLException {
+        execute(
+                "INSERT INTO invoice (id, tenant, status, issued_on, code) VALUES (%s, '%s', 'open', '2026-01-02', %s)"
+                        .formatted(
+                                rows("SELECT coalesce(max(id), 0) + 1 FROM invoice").get(0),
+                                tenant,
+                                code));
+    }
+
+    record Result(int code, String text) {}
+
     String run(int exitCode, String command, String... options) {
+        Result result = attempt(command, options);
+        assertThat(result.code)
+                .as("%s", result.text.replaceAll("(?s)== Migration\n.*?\n== ", "== "))
+                .isEqualTo(exitCode);
+        return result.text;
+    }
+
+    Result attempt(String command, String... options) {
         List<String> arguments = new ArrayList<>(List.of(command, cluster));
         arguments.addAll(List.of(options));
         StringWriter text = new StringWriter();
@@ -62,10 +108,7 @@ record Site(String name, String database, String cluster, Path directory) {
         int code =
                 new Launcher(new Streams(new BufferedReader(Reader.nullReader()), out, out))
                         .run(arguments.toArray(String[]::new));
-        assertThat(code)
-                .as("%s", text.toString().replaceAll("(?s)== Migration\n.*?\n== ", "== "))
-                .isEqualTo(exitCode);
-        return text.toString();
+        return new Result(code, text.toString());
     }
 
     static String section(String output, String title) {

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** {@code nextval attach} on SQLite, and its answers to wrong input. */
-final class SqliteAttachIT extends AbstractAttachIT {
+final class SqliteAttachIT extends AbstractTakeoverIT {
     private Path files = Path.of("");
 
     @Override
@@ -199,5 +199,24 @@ final class SqliteAttachIT extends AbstractAttachIT {
         assertThat(site.run(1, "attach", site.invoice("--apply", "--switch")))
                 .contains("Check this row first: id 2");
         assertThat(site.takenOver()).containsExactly("a|1|1");
+    }
+
+    @Test
+    void aFullTextIndexStaysIntact() throws Exception {
+        Site site = site("words", "code text, note text");
+        site.execute(
+                "CREATE VIRTUAL TABLE words USING fts5(note, content = 'invoice', content_rowid = 'id')",
+                "CREATE TRIGGER added AFTER INSERT ON invoice BEGIN INSERT INTO words (rowid, note) VALUES (NEW.id, NEW.note); END",
+                "CREATE TRIGGER changed AFTER UPDATE ON invoice BEGIN INSERT INTO words (words, rowid, note) VALUES ('delete', OLD.id, OLD.note); INSERT INTO words (rowid, note) VALUES (NEW.id, NEW.note); END",
+                "INSERT INTO invoice VALUES (1, 'acme', 'paid', '2026-01-02', 'INV-2026-1', 'one apple')");
+        site.apply(YEARLY);
+        site.execute(
+                "INSERT INTO invoice (id, tenant, issued_on, note) VALUES (2, 'acme', '2026-01-02', 'three red and very ripe plums')");
+        site.number();
+        site.execute(
+                "UPDATE invoice SET code = NULL, note = note || ' sold'",
+                "INSERT INTO words (words, rank) VALUES ('integrity-check', 1)");
+        assertThat(site.rows("SELECT rowid FROM words('plums sold')")).containsExactly("2");
+        site.audit(0);
     }
 }

@@ -18,19 +18,24 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A real PgBouncer in front of the PostgreSQL server. A test without the program is skipped. */
-final class PgBouncer implements AutoCloseable {
+public final class PgBouncer implements AutoCloseable {
     private final int port = FreePorts.next();
     private final Process process;
 
     PgBouncer(Servers servers, String mode, int poolSize) throws IOException {
+        this(servers.directory(), servers.postgresPort(), mode, poolSize);
+    }
+
+    public PgBouncer(Path directory, int postgresPort, String mode, int poolSize)
+            throws IOException {
         Optional<Path> program =
                 Stream.of((System.getenv("PATH") + ":/usr/sbin").split(":", -1))
-                        .map(directory -> Path.of(directory, "pgbouncer"))
+                        .map(each -> Path.of(each, "pgbouncer"))
                         .filter(Files::isExecutable)
                         .findFirst();
         assumeThat(program).as("PgBouncer is installed").isPresent();
-        Path config = servers.directory().resolve("pgbouncer-" + port + ".ini");
-        Path log = servers.directory().resolve("pgbouncer-" + port + ".log");
+        Path config = directory.resolve("pgbouncer-" + port + ".ini");
+        Path log = directory.resolve("pgbouncer-" + port + ".log");
         Files.writeString(
                 config,
                 """
@@ -46,7 +51,7 @@ final class PgBouncer implements AutoCloseable {
                 server_round_robin = 1
                 ignore_startup_parameters = extra_float_digits
                 """
-                        .formatted(servers.postgresPort(), port, mode, poolSize));
+                        .formatted(postgresPort, port, mode, poolSize));
         List<String> command = new ArrayList<>(List.of(program.orElseThrow().toString()));
         if (System.getProperty("user.name").equals("root")) {
             command.addAll(List.of("-u", "nobody")); // it refuses to run as root
@@ -62,7 +67,7 @@ final class PgBouncer implements AutoCloseable {
                 .untilAsserted(() -> assertThat(log).content().contains("process up"));
     }
 
-    int port() {
+    public int port() {
         return port;
     }
 

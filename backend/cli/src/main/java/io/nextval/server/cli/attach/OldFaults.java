@@ -1,0 +1,100 @@
+package io.nextval.server.cli.attach;
+
+import io.nextval.numbering.Document;
+import io.nextval.server.config.StartupException;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/** Judges the numbers that the tables have, before anything changes. One thread. */
+record OldFaults(Request request, CounterComparison comparison, Findings findings) {
+    private static final int SPELLINGS_MAX = 10;
+
+    /**
+     * Adds the findings of all tables together.
+     *
+     * @throws StartupException if a description is evidently wrong
+     */
+    void check(List<TablePlan> tables) throws SQLException {
+        List<String> faults = new ArrayList<>(comparison.oldFaults());
+        if (tables.stream().anyMatch(table -> !table.isTakenOver())) {
+            faults.addAll(comparison.firstGaps());
+        }
+        for (TablePlan table : tables) {
+            refuseWrongDescription(table.subject(), table.counts());
+            States.leftOut(table.subject()).forEach(fault -> acceptable(table.findings(), fault));
+            table.reportIssuedElsewhere(table.counts());
+            if (!table.isTakenOver()) {
+                checkSpellings(table);
+            }
+        }
+        faults.forEach(fault -> acceptable(findings, fault));
+        findings.notes.addAll(comparison.ofOtherTables());
+    }
+
+    private void acceptable(Findings to, String fault) {
+        if (request.acceptsOldNumbers()) {
+            to.notes.add(fault);
+        } else {
+            to.doubts.add(fault + ". To accept this, add --accept-old-numbers");
+        }
+    }
+
+    private void refuseWrongDescription(Subject subject, RowCounts counts) {
+        Document blank = counts.blank;
+        if (blank != null) {
+            throw Subject.refusal(
+                    subject.described(),
+                    "the row with the id %s has '%s' for a number. If that stands for no number, name it with placeholder, or set such rows to NULL"
+                            .formatted(blank.id(), Objects.toString(blank.number(), "")));
+        } else if (request.acceptsOldNumbers()) {
+            return;
+        } else if (counts.misdated > counts.fitting / 2) {
+            throw Subject.refusal(
+                    subject.described(),
+                    "most old numbers are of another period than their rows' dates, or these cannot be read. Check date-column. If it is right, add --accept-old-numbers");
+        } else if (request.applies() && counts.fitting == 0 && counts.unfit > 0) {
+            throw Subject.refusal(
+                    subject.described(),
+                    comparison.unfit().get(0)
+                            + ". If the new numbers are meant to differ from all old ones, add --accept-old-numbers");
+        }
+    }
+
+    /** Each spelling has a counter of its own, so one would repeat the numbers of another. */
+    private void checkSpellings(TablePlan table) throws SQLException {
+        Subject subject = table.subject();
+        String series = subject.columns().series();
+        if (series == null) {
+            return;
+        }
+        String sql =
+                "SELECT min(%1$s), max(%1$s) FROM %2$s WHERE %3$s AND (%4$s) GROUP BY %5$s HAVING min(%1$s) <> max(%1$s) LIMIT %6$s"
+                        .formatted(
+                                subject.dialect().spelling(series),
+                                subject.table(),
+                                subject.description().hasNumber(),
+                                subject.columns().where(),
+                                series,
+                                SPELLINGS_MAX);
+        String pairs =
+                subject.session().rows(sql).stream()
+                        .map(row -> row.get(0) + " and " + row.get(1))
+                        .collect(Collectors.joining("; "));
+        if (!pairs.isEmpty()) {
+            String fault =
+                    "the database takes these spellings for one series, but each would get its own counter: %s. Give the numbered rows of each series one spelling"
+                            .formatted(pairs);
+            if (request.acceptsOldNumbers()) {
+                table.findings().notes.add(fault);
+            } else {
+                table.findings()
+                        .harms
+                        .add(fault + ", or add --accept-old-numbers if each has its own numbers");
+            }
+        }
+    }
+}

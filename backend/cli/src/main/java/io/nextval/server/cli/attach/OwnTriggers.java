@@ -1,0 +1,207 @@
+package io.nextval.server.cli.attach;
+
+import io.nextval.numbering.sql.catalog.Guard;
+import io.nextval.numbering.sql.catalog.Guard.Role;
+import io.nextval.numbering.sql.catalog.TakeoverRecord;
+import io.nextval.server.cli.attach.Dialect.Creation;
+import io.nextval.server.cli.attach.Dialect.Trigger;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+
+/**
+ * Plans the triggers of one description. Each method returns the steps that the table lacks, and
+ * adds to the way back. One thread.
+ */
+final class OwnTriggers {
+    /** Follows the mark of a guard with {@link GuardRules#fillsKeys}. */
+    private static final String FILLS_KEYS = ", fills keys";
+
+    private final Subject subject;
+    private final Dialect dialect;
+    private final Names names;
+    private final List<Trigger> all;
+    private final GuardRules rules;
+    private final List<String> wayBack = new ArrayList<>();
+
+    private interface Source {
+        Creation create(String name, String mark) throws SQLException;
+    }
+
+    /**
+     * Reads the table's triggers.
+     *
+     * @param hasInferredKeys whether a row without a key may have drawn its number already
+     */
+    OwnTriggers(Subject subject, Names names, boolean hasInferredKeys) throws SQLException {
+        this.subject = subject;
+        this.dialect = subject.dialect();
+        this.names = names;
+        this.all = dialect.triggers(subject);
+        // A guard for a condition keeps its rules. Release 0.6.0 gave keys to all rows instead.
+        List<Trigger> guards = own(Role.GUARD);
+        boolean isKept =
+                guards.stream().anyMatch(each -> each.source().contains("keeps its sequence"))
+                        && guards.stream().noneMatch(each -> each.source().contains(FILLS_KEYS));
+        this.rules = new GuardRules(subject, subject.hasScope() && !hasInferredKeys && !isKept);
+    }
+
+    /** Drops the triggers, as they will be after the steps. */
+    List<String> wayBack() {
+        return wayBack;
+    }
+
+    /** The guards of other descriptions of the table. */
+    List<Guard> others() {
+        return all.stream()
+                .filter(trigger -> !isOwn(trigger))
+                .map(trigger -> Guard.in(trigger.source()))
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    boolean has(Role role) {
+        return !own(role).isEmpty();
+    }
+
+    List<Step> guard() throws SQLException {
+        return plan(
+                Role.GUARD,
+                "The guard fills the key of a new row, and protects the key, number, series and date.",
+                (name, mark) -> dialect.guard(rules, name, mark));
+    }
+
+    List<Step> notifier(boolean isWanted) throws SQLException {
+        return isWanted && dialect instanceof PostgresDialect postgres
+                ? plan(
+                        Role.NOTIFIER,
+                        "This trigger tells nextval number of each row that becomes due.",
+                        (name, mark) -> postgres.notifier(rules, name, mark))
+                : drop(own(Role.NOTIFIER), "Without --notify, the notifications end.");
+    }
+
+    List<Step> strictGuard(boolean isWanted) throws SQLException {
+        return isWanted
+                ? plan(
+                        Role.STRICT,
+                        "The guard refuses every number that the numbering has not stored.",
+                        (name, mark) -> dialect.strictGuard(rules, name, mark))
+                : drop(own(Role.STRICT), "The guard accepts the application's own numbers again.");
+    }
+
+    /**
+     * Plans the stand-in for a unique index.
+     *
+     * @param index null if the table needs none
+     */
+    List<Step> uniqueCheck(@Nullable IndexDefinition index) throws SQLException {
+        return index != null && dialect instanceof MySqlDialect mySql
+                ? plan(
+                        Role.UNIQUE,
+                        "Two documents cannot have the same number.",
+                        (name, mark) -> mySql.uniqueCheck(rules, index, name, mark))
+                : drop(own(Role.UNIQUE), "An index keeps the numbers unique.");
+    }
+
+    /**
+     * Plans the record of the takeover. Its name is fixed, so an earlier way back drops it too.
+     *
+     * @param record null if the table gets none
+     */
+    List<Step> takeover(@Nullable TakeoverRecord record) {
+        List<Trigger> own = own(Role.TAKEOVER);
+        if (record == null || own.stream().anyMatch(each -> isRecordOf(record, each))) {
+            wayBack.addAll(drops(own));
+            return List.of();
+        }
+        own.forEach(each -> names.release(each.name()));
+        Guard guard = subject.newGuard();
+        Creation creation =
+                dialect.marker(
+                        subject,
+                        names.free(
+                                subject.catalog().relation(),
+                                "_takeover_" + Names.digest(guard.sequence())),
+                        record.mark(guard));
+        wayBack.addAll(creation.drop());
+        List<String> statements = new ArrayList<>(drops(own));
+        statements.addAll(creation.create());
+        return List.of(
+                new Step.Brief("This trigger records how many rows have old numbers.", statements));
+    }
+
+    private boolean isRecordOf(TakeoverRecord record, Trigger trigger) {
+        return trigger.isEnabled()
+                && trigger.source().contains(record.mark(subject.newGuard()) + '\'');
+    }
+
+    private List<Trigger> own(Role role) {
+        return all.stream().filter(each -> each.role() == role && isOwn(each)).toList();
+    }
+
+    /** A description without {@code where} claims all rows, even from another sequence's guard. */
+    private boolean isOwn(Trigger trigger) {
+        Guard found = Guard.in(trigger.source());
+        Guard wanted = subject.newGuard();
+        return found != null
+                && (found.sequence().equals(wanted.sequence())
+                        || (!subject.hasScope() && found.protects(wanted.number())));
+    }
+
+    /** New triggers are created before the old ones are dropped, so the table is never without. */
+    private List<Step> plan(Role role, String purpose, Source source) throws SQLException {
+        String mark =
+                subject.newGuard().mark(role)
+                        + (role == Role.GUARD && rules.fillsKeys() ? FILLS_KEYS : "");
+        Creation unnamed = source.create("", mark);
+        // A trigger stays current when its table is renamed, unless it reads that table.
+        String text = String.join("\n", unnamed.create());
+        String version =
+                Names.digest(
+                        text.replace(subject.alias(), "").replaceAll(" ON .* FOR EACH ROW", ""));
+        String versioned = mark + ", version " + version;
+        List<Trigger> own = own(role);
+        List<Trigger> current =
+                own.stream()
+                        .filter(each -> each.isEnabled() && each.source().contains(versioned))
+                        .toList();
+        if (current.size()
+                == unnamed.create().stream()
+                        .filter(sql -> sql.startsWith("CREATE TRIGGER"))
+                        .count()) {
+            wayBack.addAll(drops(current));
+            return drop(
+                    own.stream().filter(each -> !current.contains(each)).toList(),
+                    "These triggers are outdated.");
+        }
+        String ending = role == Role.NOTIFIER ? "notify" : role.name().toLowerCase(Locale.ROOT);
+        Creation creation =
+                source.create(
+                        names.free(subject.catalog().relation(), '_' + ending + '_' + version),
+                        versioned);
+        wayBack.addAll(creation.drop());
+        List<String> statements = new ArrayList<>(creation.create());
+        statements.addAll(drops(own));
+        if (role == Role.GUARD && dialect instanceof SqliteDialect sqlite) {
+            statements.addAll(sqlite.runFirst(subject));
+        }
+        return List.of(new Step.Brief(purpose, statements));
+    }
+
+    private static List<Step> drop(List<Trigger> triggers, String purpose) {
+        return triggers.isEmpty() ? List.of() : List.of(new Step.Brief(purpose, drops(triggers)));
+    }
+
+    private static List<String> drops(List<Trigger> triggers) {
+        return triggers.stream()
+                .sorted(Comparator.comparing(Trigger::name))
+                .flatMap(trigger -> trigger.drop().stream())
+                .toList();
+    }
+}
