@@ -230,7 +230,8 @@ public final class Attachment {
             TablePlan table = tables.get(advance.table());
             if (advance.counter() == moved) {
                 continue;
-            } else if (table.isTakenOver()) {
+            }
+            if (table.isTakenOver()) {
                 mistaken = table;
             } else if (table.isInferred()
                     && !request.takesOverAgain()
