@@ -185,7 +185,10 @@ public record JdbcColumns(
                 types.number == ValueType.INTEGER || types.number.isText(),
                 number,
                 "must be an integer or a text");
-        require(types.series != ValueType.OTHER, series, "must be an integer, a text or a UUID");
+        require(
+                types.series != ValueType.OTHER,
+                series,
+                "must be an integer, a text or a UUID; describe an expression that converts it");
         require(
                 key == null
                         || probes.lend(connection -> KeyType.of(connection, table, key) != null),

@@ -81,7 +81,7 @@ final class Indexes {
         for (Index index : catalog.relation().indexes()) {
             if (rules.isOnNumber(index) && unique.isTooStrict(index)) {
                 findings.doubts.add(
-                        "the unique index %s would refuse a number that another series or period also has. Drop it, or give the sequence a FORMAT that shows both"
+                        "the unique index %s would refuse a number that another series or period also has. Drop it or its constraint, or give the sequence a FORMAT that shows both"
                                 .formatted(index.name()));
             }
         }

@@ -219,7 +219,7 @@ final class Rehearsal {
                                             .formatted(kind.words, field.name(), ofTriggers()));
                         } else if (kind == Writes.Kind.KEYS) {
                             lines.add(
-                                    "A trigger will change the column %s of the rows that get keys."
+                                    "A trigger will change the column %s of the rows that get keys, and later of those that get numbers. Check that this does no harm."
                                             .formatted(field.name()));
                         }
                     }

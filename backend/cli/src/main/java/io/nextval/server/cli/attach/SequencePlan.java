@@ -49,7 +49,8 @@ record SequencePlan(SequenceDefinition definition, List<String> statements) {
                         table,
                         "the sequence "
                                 + name
-                                + " exists with other options. Leave out --sequence-options, or change it with ALTER SEQUENCE");
+                                + " exists with other options. Leave out --sequence-options, or change it with ALTER SEQUENCE. If it has issued no number, you can instead run ALTER SEQUENCE %1$s NO PROTECTED; DROP SEQUENCE %1$s, and add --take-over-again"
+                                        .formatted(table.sequence().toSql()));
             }
             plan = new SequencePlan(existing, List.of());
         } else if (options == null) {

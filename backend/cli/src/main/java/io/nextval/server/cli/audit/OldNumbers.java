@@ -70,6 +70,9 @@ final class OldNumbers implements DocumentJoin.Visitor {
         boolean hasAccounts;
         @Nullable Document lastOld;
 
+        /** The last number that has an account of its own. It is no gap between two takeovers. */
+        @Nullable Long lastAccounted;
+
         /** The latest account, if that is an old range. */
         @Nullable ReportedAccount range;
 
@@ -188,11 +191,17 @@ final class OldNumbers implements DocumentJoin.Visitor {
                     && account.number() != document.number()) {
                 gaps.add("before " + shown(document));
             } else if (before != null
-                    && isBefore(before.number() + definition.increment(), document.number())) {
+                    && isApart(before.number(), document)
+                    && (counter.lastAccounted == null
+                            || isApart(counter.lastAccounted, document))) {
                 gaps.add("between " + shown(before) + " and " + shown(document));
             }
             counter.lastOld = document;
         }
+    }
+
+    private boolean isApart(long earlier, Document document) {
+        return isBefore(earlier + definition.increment(), document.number());
     }
 
     @Override
@@ -243,6 +252,7 @@ final class OldNumbers implements DocumentJoin.Visitor {
                     checkSeam(counter, account, day);
                 }
                 counter.precedesDraws = false;
+                counter.lastAccounted = account.last();
             }
             counter.range = null;
         }
@@ -298,7 +308,7 @@ final class OldNumbers implements DocumentJoin.Visitor {
                                 + (last == null
                                         ? "no row has it"
                                         : "the old numbers end with " + shown(last))
-                                + ". If that row was archived, give the archive with "
+                                + ". If that row is in another database or an archive, give it with  "
                                 + (counter.range != null && Takeover.isRecordedIn(counter.range)
                                         ? "--documents or "
                                         : "")

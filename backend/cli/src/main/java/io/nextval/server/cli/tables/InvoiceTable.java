@@ -52,7 +52,7 @@ public record InvoiceTable(
                 throw e;
             }
             throw new SQLException(
-                    "check id-column (here %s), number-column (here %s) and the other columns in the description of table %s: %s"
+                    "check id-column (here %s), number-column (here %s) and the other columns and conditions in the description of table %s: %s"
                             .formatted(columns.id(), columns.number(), name(), e.getMessage()),
                     e.getSQLState(),
                     e);

@@ -114,6 +114,37 @@ abstract class AbstractTakeoverIT extends AbstractAttachIT {
     }
 
     @Test
+    void theNumbersBetweenTwoTakeoversAreNoGap() throws Exception {
+        Site site = site("inner_numbers");
+        site.insertOld("acme", 1);
+        String back = section(site.apply(YEARLY), "The way back");
+        site.insertDue();
+        site.number();
+        site.runScript(back);
+        site.insertOld("acme", 3);
+        site.apply();
+        assertThat(site.audit(0)).doesNotContain("Gaps among");
+    }
+
+    @Test
+    void replacesASequenceWhoseFormatFitsOnlySomeOldNumbers() throws Exception {
+        Site site = site("padded");
+        site.execute(
+                INSERT
+                        + "(1, 'acme', 'open', '2026-01-02', 'INV-2026-09'), (2, 'acme', 'open', '2026-01-02', 'INV-2026-10')");
+        String padded = YEARLY.replace("{N}", "{N:2}");
+        site.run(1, "attach", site.invoice(YEARLY, "--apply", "--strict-guard"));
+        String refusal = site.run(2, "attach", site.invoice(padded, "--apply"));
+        Sql.execute(
+                site.cluster(), printed(refusal, "instead run (.*), and add --take-over-again"));
+        site.apply(padded, "--take-over-again", "--accept-old-numbers");
+        site.insertDue();
+        site.number();
+        assertThat(site.codes()).endsWith("INV-2026-11");
+        site.audit(0);
+    }
+
+    @Test
     void refusesASecondDescriptionOfOneSequence() throws Exception {
         Site site = site("twice", "code varchar(40), kind varchar(10) DEFAULT 'sale'");
         site.insertDue();
