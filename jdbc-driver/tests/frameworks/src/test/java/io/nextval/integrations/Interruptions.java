@@ -8,7 +8,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Runs actions between the real JDBC calls of a data source. */
 public final class Interruptions {
-    /** Gets the text of each statement before it is prepared, and "committed" after each commit. */
+    /**
+     * Gets "begins" before each transaction, the text of each statement before it is prepared, and
+     * "committed" after each commit.
+     */
     public interface Action {
         void at(String step) throws Exception;
     }
@@ -34,6 +37,9 @@ public final class Interruptions {
                 (proxy, method, arguments) -> {
                     if (method.getName().equals("prepareStatement")) {
                         action.at((String) arguments[0]);
+                    } else if (method.getName().equals("setAutoCommit")
+                            && !(Boolean) arguments[0]) {
+                        action.at("begins");
                     }
                     Object result;
                     try {

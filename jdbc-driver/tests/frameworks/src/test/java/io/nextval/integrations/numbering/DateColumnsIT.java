@@ -164,7 +164,7 @@ final class DateColumnsIT {
 
         List<String> times = rows(url, "SELECT issued FROM invoice ORDER BY id");
         for (Document row : due) {
-            execute(url, table.updateStatement(row.numbered("N" + row.id(), row.date())));
+            paste(url, table.updateStatement(row.numbered("N" + row.id(), row.date())));
         }
         assertThat(rows(url, "SELECT issued FROM invoice WHERE code LIKE 'N%' ORDER BY id"))
                 .isEqualTo(times);
@@ -176,7 +176,7 @@ final class DateColumnsIT {
         assertThat(history.numberedLike(due.get(0), days, 2L, 2)).isEmpty();
 
         execute(url, "UPDATE invoice SET code = NULL WHERE id = 1");
-        execute(url, table.updateStatement(due.get(0).numbered("N1", newYear)));
+        paste(url, table.updateStatement(due.get(0).numbered("N1", newYear)));
         assertThat(history.numberedLike(due.get(0), days, 2L, 2))
                 .extracting(Document::date)
                 .containsExactly(newYear);
@@ -350,5 +350,11 @@ final class DateColumnsIT {
                         .orElseThrow()
                         .date();
         assertThat(rows(url, "SELECT issued FROM invoice")).containsExactly(String.valueOf(day));
+    }
+
+    private static void paste(String url, String line) throws SQLException {
+        try (Connection session = DriverManager.getConnection(url)) {
+            Lab.paste(session, line);
+        }
     }
 }

@@ -190,8 +190,12 @@ final class H2IT {
         DriverManager.registerDriver(driver);
         try (Connection wrapped =
                 DriverManager.getConnection(
-                        "jdbc:nextval:unlimited:x?nextval.cluster=mem:RoutingH2IT&nextval.sequences=orders")) {
-            assertThat(Numbers.of(wrapped, "select next value for orders")).containsExactly(100L);
+                        "jdbc:nextval:unlimited:x?nextval.cluster=mem:RoutingH2IT&nextval.sequences=unlimited")) {
+            // Other tests could not drop a sequence from which this database has drawn.
+            Numbers.run(wrapped, "CREATE SEQUENCE unlimited START WITH 100");
+            assertThat(Numbers.of(wrapped, "select next value for unlimited"))
+                    .containsExactly(100L);
+            Numbers.run(wrapped, "DROP SEQUENCE unlimited");
         } finally {
             DriverManager.deregisterDriver(driver);
         }
