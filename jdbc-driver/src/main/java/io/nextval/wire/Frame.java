@@ -19,6 +19,7 @@ public sealed interface Frame
                 SaslResponse,
                 Reserve,
                 NumberFor,
+                InOrder,
                 Welcome,
                 Plan,
                 Registered,

@@ -16,6 +16,7 @@ public final class FrameType {
     public static final int SASL_RESPONSE = 0x0C;
     public static final int RESERVE = 0x0D;
     public static final int NUMBER_FOR = 0x0E;
+    public static final int IN_ORDER = 0x0F;
     public static final int WELCOME = 0x81;
     public static final int PLAN = 0x82;
     public static final int REGISTERED = 0x83;

@@ -5,12 +5,12 @@ import io.nextval.client.Deadline;
 import io.nextval.client.calls.IdentityLookup.Names;
 import io.nextval.client.cluster.Cluster;
 import io.nextval.client.cluster.GroupRoute;
-import io.nextval.client.cluster.RetryingCall;
 import io.nextval.client.connection.Exchange;
 import io.nextval.client.connection.Link;
-import io.nextval.wire.Compile;
-import io.nextval.wire.Frame;
+import io.nextval.client.connection.Peer;
+import io.nextval.wire.InOrder;
 import io.nextval.wire.Result;
+import io.nextval.wire.Retry;
 import io.nextval.wire.SequenceRef;
 
 import org.jspecify.annotations.Nullable;
@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,12 +39,15 @@ import java.util.Set;
  * outcome. It does not matter which of the earlier attempts were committed, because the key
  * deduplicates them.
  *
- * <p><b>The numbers follow the order of the calls.</b> Each round sends the calls of a group in
- * order over one link, and sends none after one that it could not send. A node proposes them in
- * that order once it has parsed their statement. So a lost link or leader commits a prefix of a
- * round, and a key's first attempt in the log follows that of the key before it, even if the
- * attempts of two rounds interleave. Only a node that refuses a call and accepts a later one of the
- * same round, as under overload, changes the order.
+ * <p><b>The numbers follow the order of the calls.</b> Each round sends the calls of a group as one
+ * {@link InOrder} frame, of which a node puts a prefix into one log entry. So a key's first attempt
+ * in the log follows that of the key before it, even if the attempts of two rounds interleave. A
+ * call that fails for a passing reason, such as a timeout, ends the later calls of its sequence,
+ * because the application may repeat it.
+ *
+ * <p>A node before 0.7.0 gets a frame for each call. It proposes them in order once it is a ready
+ * leader and has parsed their statement, so it must answer one call before it gets a retried round.
+ * Under overload, it can still refuse a call and accept a later one.
  */
 final class KeyBatch {
     private final Cluster cluster;
@@ -51,13 +55,15 @@ final class KeyBatch {
     private final Deadline deadline;
     private final Map<KeyCall, KeyOutcome> outcomes = new HashMap<>();
 
+    private final List<KeyCall> begun = new ArrayList<>();
+
     /** The calls without an outcome, in order. */
     private final List<KeyCall> open = new ArrayList<>();
 
-    /** The last call that this round has queued for each group. */
-    private final Map<@Nullable GroupRoute, KeyCall> last = new HashMap<>();
-
     private boolean slotMoved;
+
+    /** The only call of the last round, if it had only one. */
+    private @Nullable KeyCall alone;
 
     /** Prepares the call with an index. */
     interface Calls {
@@ -79,7 +85,7 @@ final class KeyBatch {
         List<KeyOutcome> all = new ArrayList<>();
         try {
             ClientException unsent = begin(count, source);
-            List<KeyCall> begun = List.copyOf(open);
+
             finish();
             begun.forEach(call -> all.add(Objects.requireNonNull(outcomes.get(call))));
             if (unsent != null) {
@@ -91,12 +97,13 @@ final class KeyBatch {
         }
     }
 
-    /** Queues the first round. Returns the error of a call that cannot begin, which ends it. */
+    /** Sends the first round. Returns the error of a call that cannot begin, which ends it. */
     private @Nullable ClientException begin(int count, Calls source) {
-        try {
+        try (Round round = new Round()) {
             for (int i = 0; i < count && (i == 0 || !deadline.isOver()); i++) {
                 KeyCall call = source.get(i);
-                enqueue(call);
+                round.add(call);
+                begun.add(call);
                 open.add(call);
             }
             return null;
@@ -120,21 +127,56 @@ final class KeyBatch {
         if (deadline.isOver()) {
             return;
         }
+        endCallsAfterFailures();
+        if (open.isEmpty()) {
+            return;
+        }
         KeyCall first = open.get(0);
+        Peer ready = alone == null ? null : alone.request().answeredBy();
+        alone = first;
         if (slotMoved || !hasLeader(first)) {
             slotMoved = false;
             cluster.discovery().refresh(null, deadline);
         }
-        if (together && open.size() > 1 && hasLeader(first)) {
-            parseAtLeader(first);
-            last.clear();
-            if (!deadline.isOver()) {
-                forEachOpen(this::enqueue);
+        if (deadline.isOver()) {
+            return;
+        } else if (together && open.size() > 1 && hasLeader(first)) {
+            try (Round round = new Round()) {
+                for (KeyCall call : open) {
+                    run(round::add, call);
+                    if (outcomes.containsKey(call)
+                            || !keepsOrder(call.request().attempt(), ready)) {
+                        break;
+                    }
+                    alone = null;
+                }
             }
-        } else if (!deadline.isOver()) {
+        } else {
             run(KeyCall::retryAlone, first);
-            open.removeIf(outcomes::containsKey);
         }
+        open.removeIf(outcomes::containsKey);
+    }
+
+    private static boolean keepsOrder(@Nullable Exchange attempt, @Nullable Peer ready) {
+        return attempt == null
+                || attempt.link.welcome().version() >= InOrder.VERSION
+                || attempt.link.peer().equals(ready);
+    }
+
+    /** Ends the calls that would overtake one whose failure may pass. */
+    private void endCallsAfterFailures() {
+        Map<SequenceRef, ClientException> failures = new HashMap<>();
+        for (KeyCall call : begun) {
+            KeyOutcome outcome = outcomes.get(call);
+            ClientException earlier = failures.get(call.name());
+            if (outcome instanceof KeyOutcome.Failed failed
+                    && failed.error().retry() != Retry.NEVER) {
+                failures.putIfAbsent(call.name(), failed.error());
+            } else if (outcome == null && earlier != null) {
+                outcomes.put(call, new KeyOutcome.Failed(call.notRetried(earlier)));
+            }
+        }
+        open.removeIf(outcomes::containsKey);
     }
 
     private static boolean hasLeader(KeyCall call) {
@@ -142,23 +184,31 @@ final class KeyBatch {
         return owner != null && (owner.leader() != null || owner.members().size() == 1);
     }
 
-    /** A new leader would parse the pipelined texts on several threads, and so reorder them. */
-    private void parseAtLeader(KeyCall call) {
-        Compile parsing = call.parsing();
-        try {
-            if (parsing != null) {
-                Frame unused =
-                        Client.answer(new RetryingCall(cluster, call.owner(), parsing), deadline);
-            }
-        } catch (ClientException e) {
-            // Each call meets a lasting failure itself, and reports it with its own outcome.
-        }
-    }
+    /** Collects an attempt of each call, and sends them when it is closed. */
+    private final class Round implements AutoCloseable {
+        private final Map<@Nullable GroupRoute, KeyCall> last = new HashMap<>();
+        private final Map<KeyCall, List<Exchange>> frames = new LinkedHashMap<>();
 
-    private void enqueue(KeyCall call) throws ClientException {
-        GroupRoute owner = call.owner();
-        call.enqueue(last.get(owner));
-        last.put(owner, call);
+        void add(KeyCall call) throws ClientException {
+            GroupRoute owner = call.owner();
+            KeyCall previous = last.get(owner);
+            call.prepare(previous);
+            last.put(owner, call);
+            Exchange attempt = call.request().attempt();
+            if (attempt != null) {
+                List<Exchange> frame =
+                        previous == null
+                                ? new ArrayList<>()
+                                : Objects.requireNonNull(frames.remove(previous));
+                frame.add(attempt);
+                frames.put(call, frame);
+            }
+        }
+
+        @Override
+        public void close() {
+            frames.values().forEach(frame -> frame.get(0).link.enqueueInOrder(frame, deadline));
+        }
     }
 
     private void endRound() {

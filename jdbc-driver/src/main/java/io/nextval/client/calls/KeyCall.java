@@ -11,7 +11,6 @@ import io.nextval.client.connection.Exchange;
 import io.nextval.client.sequences.SequenceHandle;
 import io.nextval.client.sequences.SequenceIdentity;
 import io.nextval.client.writes.FirstAttempt;
-import io.nextval.wire.Compile;
 import io.nextval.wire.Execute;
 import io.nextval.wire.Failure;
 import io.nextval.wire.Frame;
@@ -37,7 +36,7 @@ import java.util.Set;
  * another group. Any other statement is sent as text, which the node routes.
  *
  * <p>A single call retries by itself, in {@link #await}. A {@link KeyBatch} takes its calls through
- * the same steps together: {@link #enqueue}, {@link #awaitAttempt} and {@link #conclude}.
+ * the same steps together: {@link #prepare}, {@link #awaitAttempt} and {@link #conclude}.
  *
  * <p><b>A call draws from at most one sequence, or reports an unknown outcome.</b> A key
  * deduplicates retries only within one sequence, but the request contains a name, which a rename or
@@ -110,12 +109,12 @@ public final class KeyCall {
     }
 
     /**
-     * Queues an attempt. If necessary, it first connects and looks up the sequence's id. A retry
-     * must follow {@link #conclude}.
+     * Prepares an attempt, which the caller must send. If necessary, it first connects and looks up
+     * the sequence's id. A retry must follow {@link #conclude}.
      *
      * @param previous the call whose link this one must use, or null to choose a node
      */
-    void enqueue(@Nullable KeyCall previous) throws ClientException {
+    void prepare(@Nullable KeyCall previous) throws ClientException {
         pin();
         if (routedTo != owner()) {
             movedInDoubt = isInDoubt();
@@ -123,9 +122,9 @@ public final class KeyCall {
         }
         try {
             if (previous == null) {
-                call.enqueue(deadline);
+                call.prepare(deadline);
             } else {
-                call.follow(previous.call, deadline);
+                call.follow(previous.call);
             }
         } catch (ClientException e) {
             throw withDoubt(e);
@@ -179,8 +178,11 @@ public final class KeyCall {
 
     /** Retries until there is a definite response, and keeps it for {@link #conclude}. */
     void retryAlone() throws ClientException {
-        enqueue(null);
-        call.flush();
+        prepare(null);
+        Exchange attempt = call.attempt();
+        if (attempt != null) {
+            attempt.link.start(attempt, deadline);
+        }
         response = retry();
         call.presumeLeader();
     }
@@ -232,9 +234,15 @@ public final class KeyCall {
         return cluster.groupOf(prepared.program().slot());
     }
 
-    /** Returns the request that makes a node parse the statement; null if no text is sent. */
-    @Nullable Compile parsing() {
-        return key != null ? null : new Compile(text.schema(), text.sql(), prepared.names());
+    /** Returns the error of a call that is not retried, because an earlier one has failed. */
+    ClientException notRetried(ClientException earlier) {
+        String outcome = isInDoubt() ? SAME_NUMBER : ClientException.NOTHING_DRAWN;
+        return new ClientException(
+                ClientException.NO_ANSWER,
+                isInDoubt() ? Retry.UNKNOWN : Retry.SAFE,
+                "the call was not retried, because an earlier one of its batch has failed; "
+                        + outcome,
+                earlier);
     }
 
     /** Stops waiting for the reply. The key may still get its number. */

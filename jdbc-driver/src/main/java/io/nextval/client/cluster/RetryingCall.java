@@ -204,23 +204,31 @@ public final class RetryingCall {
      */
     public void enqueue(Deadline deadline) throws ClientException {
         failIfDown();
-        Exchange unused = send(deadline, true);
+        Exchange attempt = send(deadline, true);
+        if (attempt != null) {
+            attempt.link.enqueue(attempt, deadline);
+        }
     }
 
     /**
-     * As {@link #enqueue}, on the link of another call, so that the node reads the two requests in
-     * order. Sends nothing if that call's request was not sent. Never connects.
+     * Prepares an {@link #attempt}, which the caller must pass to {@link Link#enqueueInOrder}.
+     * There is none if no node can be reached.
      */
-    public void follow(RetryingCall previous, Deadline deadline) {
+    public void prepare(Deadline deadline) throws ClientException {
+        failIfDown();
+        Exchange unused = send(deadline, true);
+    }
+
+    /** As {@link #prepare}, on the link of the attempt of another call. Never connects. */
+    public void follow(RetryingCall previous) {
         Exchange before = previous.exchange;
         node = previous.node;
         reason = previous.reason;
-        if (before != null && before.lost() == null) {
+        if (before != null) {
             attempts = Math.max(attempts, 1);
             Exchange attempt = attemptOn(before.link);
             attempt.away = true;
             exchange = attempt;
-            before.link.enqueue(attempt, deadline);
         }
     }
 
@@ -454,6 +462,7 @@ public final class RetryingCall {
         }
     }
 
+    /** Sends an attempt, or only prepares it if it is pipelined. */
     private @Nullable Exchange send(Deadline deadline, boolean pipelined) throws ClientException {
         if (attempts > 1 && (group == null || group.leader() == null) && !hasConnectedMember()) {
             cluster.discovery().refresh(null, deadline);
@@ -472,7 +481,6 @@ public final class RetryingCall {
             if (pipelined) {
                 // The thread may wait for other calls first, and cannot read this link until then.
                 attempt.away = true;
-                link.enqueue(attempt, deadline);
             } else {
                 link.start(attempt, deadline);
             }

@@ -23,7 +23,7 @@ public final class Exchange {
     public final Link link;
     final Frame request;
 
-    /** Set by the link before it publishes the exchange. */
+    /** Set by the link before it publishes the exchange; 0 unless it has done that. */
     int requestId;
 
     public final long sentNanos = System.nanoTime();

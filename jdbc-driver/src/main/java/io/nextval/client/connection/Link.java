@@ -7,6 +7,7 @@ import io.nextval.wire.Envelope;
 import io.nextval.wire.Execute;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Goodbye;
+import io.nextval.wire.InOrder;
 import io.nextval.wire.Ping;
 import io.nextval.wire.Welcome;
 import io.nextval.wire.codec.FrameCodec;
@@ -17,6 +18,8 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -177,6 +180,52 @@ public final class Link {
     /** As {@link #enqueue}, but sends nothing if the request cannot be queued. Never blocks. */
     public boolean offer(Exchange exchange) {
         return submit(exchange, frame -> output.offer(exchange, frame));
+    }
+
+    /**
+     * Sends draws with idempotency keys, so that a node of this release executes them in this order
+     * or not at all; see {@link InOrder}. An older node gets them one after another. Each exchange
+     * will end. If one is not sent, neither is any after it. The caller must call {@link #flush}.
+     */
+    public void enqueueInOrder(List<Exchange> exchanges, Deadline deadline) {
+        int sent = 0;
+        try {
+            if (welcome.version() >= InOrder.VERSION && exchanges.size() > 1) {
+                sent = writeInOrder(exchanges, deadline);
+            } else {
+                while (sent < exchanges.size() && enqueue(exchanges.get(sent), deadline)) {
+                    sent++;
+                }
+            }
+        } finally {
+            for (Exchange unsent : exchanges.subList(sent, exchanges.size())) {
+                if (!unsent.isDone() && (unsent.requestId == 0 || abandon(unsent))) {
+                    unsent.lose(new NotSent("not sent"));
+                }
+            }
+        }
+    }
+
+    /** Writes as many requests as fit into one frame, and returns their count. */
+    private int writeInOrder(List<Exchange> exchanges, Deadline deadline) {
+        List<Envelope> requests = new ArrayList<>();
+        for (Exchange each : exchanges) {
+            if (requests.size() == InOrder.REQUESTS_MAX || !claim(each)) {
+                break;
+            }
+            requests.add(new Envelope(each.requestId, each.request));
+        }
+        for (int count = requests.size(); count > 0; count /= 2) {
+            Envelope all =
+                    count == 1
+                            ? requests.get(0)
+                            : new Envelope(0, new InOrder(requests.subList(0, count)));
+            byte[] frame = FrameCodec.encode(all.requestId(), all.frame());
+            if (count == 1 || frame.length <= InOrder.BYTES_MAX) {
+                return output.write(frame, deadline) ? count : 0;
+            }
+        }
+        return 0;
     }
 
     /** Writes the queued requests. */
@@ -425,6 +474,7 @@ public final class Link {
                 return true;
             }
         }
+        exchange.requestId = 0;
         inFlight.decrementAndGet();
         closeIfUnused();
         return false;

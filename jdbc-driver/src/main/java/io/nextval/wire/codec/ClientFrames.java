@@ -1,11 +1,13 @@
 package io.nextval.wire.codec;
 
 import io.nextval.wire.Compile;
+import io.nextval.wire.Envelope;
 import io.nextval.wire.Execute;
 import io.nextval.wire.Frame;
 import io.nextval.wire.FrameType;
 import io.nextval.wire.GetTopology;
 import io.nextval.wire.Hello;
+import io.nextval.wire.InOrder;
 import io.nextval.wire.Next;
 import io.nextval.wire.NextByName;
 import io.nextval.wire.NumberFor;
@@ -21,7 +23,9 @@ import io.nextval.wire.WireException;
 import io.nextval.wire.WireLimits;
 import io.nextval.wire.program.NameArgument;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -39,6 +43,8 @@ final class ClientFrames {
             case FrameType.NEXT -> next((Next) frame, out);
             case FrameType.NEXT_BY_NAME -> nextByName((NextByName) frame, out);
             case FrameType.NUMBER_FOR -> numberFor((NumberFor) frame, out);
+            case FrameType.IN_ORDER ->
+                    out.list(((InOrder) frame).requests(), ClientFrames::enclosed);
             case FrameType.HELLO -> hello((Hello) frame, out);
             case FrameType.PREPARE -> {
                 Prepare prepare = (Prepare) frame;
@@ -89,6 +95,7 @@ final class ClientFrames {
                             in.bool());
             case FrameType.NUMBER_FOR ->
                     new NumberFor(in.unsignedInt(), in.string(), in.string(), in.string());
+            case FrameType.IN_ORDER -> inOrder(in);
             case FrameType.HELLO -> hello(in);
             case FrameType.PREPARE -> new Prepare(in.string(), in.string());
             case FrameType.REGISTER -> new Register(in.unsignedInt(), in.uuid());
@@ -135,6 +142,30 @@ final class ClientFrames {
         out.string(request.schema());
         out.string(request.name());
         out.string(request.key());
+    }
+
+    private static void enclosed(WireWriter out, Envelope request) {
+        out.u8(request.frame().type());
+        out.unsigned(request.requestId());
+        write(request.frame(), out);
+    }
+
+    private static InOrder inOrder(WireReader in) {
+        List<Envelope> requests = new ArrayList<>();
+        for (int left = in.listLength(InOrder.REQUESTS_MAX); left > 0; left--) {
+            int type = in.u8();
+            int requestId = in.unsignedInt();
+            Frame request =
+                    type == FrameType.NUMBER_FOR || type == FrameType.EXECUTE
+                            ? read(type, in)
+                            : null;
+            if (request == null || (request instanceof Execute text && text.ticket() != null)) {
+                throw new WireException(
+                        "InOrder carries only NumberFor, and Execute without a ticket");
+            }
+            requests.add(new Envelope(requestId, request));
+        }
+        return new InOrder(requests);
     }
 
     private static void setValue(SetValue set, WireWriter out) {

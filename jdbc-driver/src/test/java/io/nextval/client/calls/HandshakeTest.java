@@ -41,7 +41,7 @@ class HandshakeTest {
     @Test
     void refusesAServerOfAnotherProtocolVersion() {
         cluster.node(0).version(1);
-        assertRefused("08P01", "uses protocol version 1, but this driver supports versions 4 to 6");
+        assertRefused("08P01", "uses protocol version 1, but this driver supports versions 4 to 7");
     }
 
     @Test

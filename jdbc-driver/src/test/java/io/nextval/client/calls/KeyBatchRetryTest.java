@@ -10,12 +10,15 @@ import io.nextval.client.calls.ScriptedNode.Ignore;
 import io.nextval.client.calls.ScriptedNode.Obey;
 import io.nextval.client.calls.ScriptedNode.Say;
 import io.nextval.client.calls.ScriptedNode.Step;
-import io.nextval.wire.Compile;
 import io.nextval.wire.Execute;
 import io.nextval.wire.Failure;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Granted;
+import io.nextval.wire.InOrder;
 import io.nextval.wire.NumberFor;
+import io.nextval.wire.Pong;
+import io.nextval.wire.Redirect;
+import io.nextval.wire.RedirectReason;
 import io.nextval.wire.Result;
 import io.nextval.wire.Retry;
 import io.nextval.wire.program.ResultColumn;
@@ -148,11 +151,57 @@ class KeyBatchRetryTest {
 
         assertInOrder(start(true, "a").get());
         assertThat(lookups).hasValueLessThanOrEqualTo(10);
-        assertThat(
-                        cluster.node(1).requests().stream()
-                                .filter(r -> r instanceof Compile || isDraw(r)))
-                .first()
-                .isInstanceOf(Compile.class);
+    }
+
+    /**
+     * Such a node executes each frame by itself, so the driver must not send it a round too early.
+     */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void keepsTheOrderAtAnOlderLeaderThatIsNotReady(boolean asText) throws Exception {
+        cluster.node(0).version(InOrder.VERSION - 1);
+        cluster.node(1).version(InOrder.VERSION - 1);
+        script(
+                draw -> {
+                    if (draw == HALF + 1) {
+                        cluster.leader(1);
+                    }
+                    return draw > KEYS && draw <= KEYS + 3
+                            ? new Say(new Redirect(RedirectReason.NOT_READY, 1, ""))
+                            : new Obey();
+                });
+
+        assertInOrder(start(asText, "a").get());
+        assertThat(cluster.node(1).orderedFrames()).isZero();
+    }
+
+    @Test
+    void sendsARoundAsOneFrame() throws Exception {
+        script(draw -> new Obey());
+
+        assertInOrder(start(false, "a").get());
+        assertThat(cluster.node(0).orderedFrames()).isOne();
+    }
+
+    /** The call that retries alone gets a reply that leaves its outcome unknown. */
+    @Test
+    void doesNotRetryCallsAfterOneThatTheApplicationMayRepeat() throws Exception {
+        Say busy = new Say(new Failure("53000", Retry.SAFE, "too many wait", "", "", 0));
+        script(
+                draw ->
+                        draw <= 2 * KEYS
+                                ? busy
+                                : draw == 2 * KEYS + 1 ? new Say(new Pong()) : new Obey());
+
+        List<KeyOutcome> outcomes = start(false, "a").get();
+
+        assertThat(cluster.last("a")).isZero();
+        assertThat(outcomes.get(0)).matches(KeyBatchRetryTest::isUnknown);
+        assertThat(outcomes.subList(1, KEYS))
+                .allMatch(
+                        each ->
+                                each instanceof KeyOutcome.Failed failed
+                                        && failed.error().retry() == Retry.SAFE);
     }
 
     @ParameterizedTest
@@ -236,6 +285,7 @@ class KeyBatchRetryTest {
 
     /** Scripts the step for each draw that reaches a node, counted from 1. */
     private void script(IntFunction<Step> steps) {
+
         for (ScriptedNode node : List.of(cluster.node(0), cluster.node(1))) {
             node.script(
                     request -> {

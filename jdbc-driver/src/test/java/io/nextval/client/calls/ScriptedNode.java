@@ -4,6 +4,7 @@ import io.nextval.wire.Envelope;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Goodbye;
 import io.nextval.wire.Hello;
+import io.nextval.wire.InOrder;
 import io.nextval.wire.WireException;
 import io.nextval.wire.WireLimits;
 import io.nextval.wire.codec.FrameCodec;
@@ -69,6 +70,7 @@ public final class ScriptedNode implements Closeable {
     private final List<Socket> connections = new CopyOnWriteArrayList<>();
     private final List<Frame> requests = new CopyOnWriteArrayList<>();
     private final AtomicInteger accepted = new AtomicInteger();
+    private final AtomicInteger orderedFrames = new AtomicInteger();
     private final Object gate = new Object();
     private volatile Script script = request -> new Obey();
     private volatile InetAddress address = InetAddress.getLoopbackAddress();
@@ -160,6 +162,11 @@ public final class ScriptedNode implements Closeable {
 
     public <T extends Frame> List<T> requests(Class<T> kind) {
         return requests.stream().filter(kind::isInstance).map(kind::cast).toList();
+    }
+
+    /** How many InOrder frames have come. {@link #requests} has their parts. */
+    int orderedFrames() {
+        return orderedFrames.get();
     }
 
     public int acceptedConnections() {
@@ -269,7 +276,15 @@ public final class ScriptedNode implements Closeable {
             Envelope envelope, ScriptedLogin.@Nullable Session session, OutputStream out)
             throws IOException {
         Frame request = envelope.frame();
-        if (!(request instanceof Hello)) {
+        if (request instanceof InOrder batch) {
+            orderedFrames.incrementAndGet();
+            for (Envelope each : batch.requests()) {
+                if (!answer(each, session, out)) {
+                    return false;
+                }
+            }
+            return true;
+        } else if (!(request instanceof Hello)) {
             requests.add(request);
         }
         Step step = script.step(request);

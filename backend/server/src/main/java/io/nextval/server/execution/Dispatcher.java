@@ -16,7 +16,9 @@ import io.nextval.server.config.ServerLimits;
 import io.nextval.server.config.TimingProfile;
 import io.nextval.server.consensus.proposal.Proposal;
 import io.nextval.server.consensus.raft.GroupReplica;
+import io.nextval.server.endpoint.binary.ClientInfo;
 import io.nextval.server.endpoint.binary.Replies;
+import io.nextval.server.endpoint.binary.Request;
 import io.nextval.server.endpoint.binary.RequestHandler;
 import io.nextval.server.execution.context.Actors;
 import io.nextval.server.execution.errors.FailureFrames;
@@ -51,9 +53,12 @@ import io.nextval.wire.Reserve;
 import io.nextval.wire.SetValue;
 import io.nextval.wire.program.ProgramKind;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -72,6 +77,9 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
     private static final long SETTLED_MILLIS = 2_000;
 
     private static final long VALUES_MAX = ServerLimits.VALUES_PER_REQUEST.value();
+
+    private static final Failure TOO_MANY_TEXTS =
+            FailureFrames.overloaded("too many statements are waiting to be parsed");
 
     private final ClusterView view;
     private final PostCommitActions postCommitActions;
@@ -156,6 +164,48 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
         } else {
             throw new IllegalStateException("no handler for " + request.getClass().getSimpleName());
         }
+    }
+
+    /** One thread plans all requests: the event loop, unless a text must be parsed. */
+    @Override
+    public void handleInOrder(List<Request> requests) {
+        List<Outcome> outcomes = new ArrayList<>();
+        if (plan(requests, outcomes, false)) {
+            return;
+        }
+        try {
+            parsers.execute(() -> plan(requests, outcomes, true));
+        } catch (RejectedExecutionException e) {
+            requests.forEach(each -> each.replies().reply(each.id(), TOO_MANY_TEXTS));
+        }
+    }
+
+    /**
+     * Plans the requests that have no outcome yet, and proposes all. False if it may not parse one.
+     */
+    private boolean plan(List<Request> requests, List<Outcome> outcomes, boolean mayParse) {
+        for (Request request : requests.subList(outcomes.size(), requests.size())) {
+            Outcome outcome;
+            try {
+                outcome = plan(request.frame(), request.replies().client(), mayParse);
+            } catch (RuntimeException | Error e) {
+                outcome = new Outcome.Answered(FailureFrames.of(e));
+            }
+            if (outcome == null) {
+                return false;
+            }
+            outcomes.add(outcome);
+        }
+        new OrderedDraws(view, postCommitActions).run(requests, outcomes);
+        return true;
+    }
+
+    private @Nullable Outcome plan(Frame request, ClientInfo client, boolean mayParse) {
+        if (request instanceof Execute text) {
+            Outcome known = statements.numberFor(text, client);
+            return known == null && mayParse ? statements.execute(text, client) : known;
+        }
+        return statements.numberFor((NumberFor) request, client);
     }
 
     private void execute(Execute r, int requestId, Replies replies) {
@@ -311,15 +361,7 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
             int group, Command command, AnswerMessages messages, int requestId, Replies replies) {
         GroupReplica replica = view.replica(group);
         if (replica == null) {
-            // This node may be about to create the group. After MOVED, a client would take a new
-            // request id, although the group's leader may have executed an earlier attempt.
-            boolean possible = group > 0 && group <= StateLimits.GROUPS_MAX;
-            replies.reply(
-                    requestId,
-                    new Redirect(
-                            possible ? RedirectReason.NOT_LEADER : RedirectReason.MOVED,
-                            group,
-                            ""));
+            replies.reply(requestId, withoutReplica(group));
             return;
         }
         if (view.fullWithoutBudget()
@@ -336,16 +378,27 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
             replica.propose(proposal);
             return;
         }
-        // A node that has just been upgraded reports that with its next heartbeat.
+        afterAHeartbeat(
+                () ->
+                        answer(
+                                requestId,
+                                replies,
+                                () -> proposeOrRefuse(replica, proposal, requestId, replies)));
+    }
+
+    /**
+     * This node may be about to create the group. After MOVED, a client would take a new request
+     * id, although the group's leader may have executed an earlier attempt.
+     */
+    static Redirect withoutReplica(int group) {
+        boolean possible = group > 0 && group <= StateLimits.GROUPS_MAX;
+        return new Redirect(possible ? RedirectReason.NOT_LEADER : RedirectReason.MOVED, group, "");
+    }
+
+    /** Waits until a node that has just been upgraded has reported that. */
+    static void afterAHeartbeat(Runnable then) {
         Background.after(Timing.HEARTBEAT + 3 * Timing.TICK / 2, TimeUnit.NANOSECONDS)
-                .execute(
-                        () ->
-                                answer(
-                                        requestId,
-                                        replies,
-                                        () ->
-                                                proposeOrRefuse(
-                                                        replica, proposal, requestId, replies)));
+                .execute(then);
     }
 
     private void proposeOrRefuse(
@@ -376,9 +429,7 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
             parsers.execute(
                     () -> answer(requestId, replies, () -> settle(work.get(), requestId, replies)));
         } catch (RejectedExecutionException e) {
-            replies.reply(
-                    requestId,
-                    FailureFrames.overloaded("too many statements are waiting to be parsed"));
+            replies.reply(requestId, TOO_MANY_TEXTS);
         }
     }
 

@@ -48,6 +48,11 @@ final class WireProposal implements Proposal {
     private final int requestId;
     private boolean waited;
 
+    /**
+     * Whether the node may propose the command a second time, which lets later ones overtake it.
+     */
+    private boolean repeats = true;
+
     /** The command as it goes into the log, which may have got today's date. */
     private Command proposed;
 
@@ -65,6 +70,12 @@ final class WireProposal implements Proposal {
         this.postCommitActions = postCommitActions;
         this.replies = replies;
         this.requestId = requestId;
+    }
+
+    /** Leaves every retry to the client. */
+    WireProposal once() {
+        repeats = false;
+        return this;
     }
 
     @Override
@@ -120,6 +131,8 @@ final class WireProposal implements Proposal {
         Command dated = postCommitActions.today().add(command, needed);
         if (dated == null) {
             replies.reply(requestId, FailureFrames.dateInDoubt(postCommitActions.today().doubt()));
+        } else if (!repeats) {
+            replies.reply(requestId, notReady());
         } else {
             proposed = dated;
             replica.propose(this);
@@ -282,7 +295,7 @@ final class WireProposal implements Proposal {
      */
     @Override
     public void notLeader() {
-        if (!waited && proposed.feature() == Feature.BASE) {
+        if (repeats && !waited && proposed.feature() == Feature.BASE) {
             waited = true;
             if (replica.awaitLeader(() -> replica.propose(this))) {
                 return;

@@ -1,6 +1,7 @@
 package io.nextval.server.node;
 
 import io.nextval.server.endpoint.binary.Replies;
+import io.nextval.server.endpoint.binary.Request;
 import io.nextval.server.endpoint.binary.RequestHandler;
 import io.nextval.wire.Compile;
 import io.nextval.wire.Execute;
@@ -11,6 +12,8 @@ import io.nextval.wire.Redirect;
 import io.nextval.wire.RedirectReason;
 
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
 
 /** Redirects clients until the node has joined its groups, and again once it closes. */
 final class GatedHandler implements RequestHandler {
@@ -31,6 +34,19 @@ final class GatedHandler implements RequestHandler {
             replies.reply(requestId, new Redirect(reason(request), 0, ""));
         } else {
             handler.handle(request, requestId, replies);
+        }
+    }
+
+    @Override
+    public void handleInOrder(List<Request> requests) {
+        RequestHandler handler = open;
+        if (handler == null) {
+            requests.forEach(
+                    each ->
+                            each.replies()
+                                    .reply(each.id(), new Redirect(reason(each.frame()), 0, "")));
+        } else {
+            handler.handleInOrder(requests);
         }
     }
 

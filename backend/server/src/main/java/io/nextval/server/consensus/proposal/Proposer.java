@@ -128,15 +128,24 @@ public final class Proposer implements AutoCloseable {
 
     /** Queues a request, or refuses it at once. Never blocks. */
     public void offer(Proposal proposal) {
+        int count = AdjacentProposals.count(proposal);
         if (!leading || closed) {
             proposal.notLeader();
-        } else if (waitingCount.incrementAndGet() > WAITING_MAX) {
-            waitingCount.decrementAndGet();
+        } else if (waitingCount.addAndGet(count) > WAITING_MAX) {
+            waitingCount.addAndGet(-count);
             proposal.overloaded();
         } else {
             waiting.add(proposal);
             DeferredWakeUps.run(wakeUp);
         }
+    }
+
+    /**
+     * As {@link #offer}, for requests that must be applied one directly after the other, or not at
+     * all. Their commands must be small, so that they fit into one entry.
+     */
+    public void offerAdjacent(List<? extends Proposal> proposals) {
+        offer(new AdjacentProposals(proposals));
     }
 
     /** Called when a batch has its outcome, so that the next entry can be sent. */
@@ -180,13 +189,25 @@ public final class Proposer implements AutoCloseable {
         List<Command> commands = new ArrayList<>();
         int bytes = 0;
         while (bytes < BATCH_BYTES_MAX) {
-            Proposal next = waiting.poll();
+            Proposal next = waiting.peek();
+            AdjacentProposals several = next instanceof AdjacentProposals all ? all : null;
             if (next == null) {
                 break;
             }
-            proposals.add(next);
-            commands.add(next.command());
-            bytes += LargeProposals.bytes(next.command());
+            int more = several == null ? LargeProposals.bytes(next.command()) : several.bytes();
+            if (several != null && bytes > 0 && bytes + more > BATCH_BYTES_MAX) {
+                break;
+            } else if (!waiting.remove(next)) {
+                continue; // refused by close()
+            } else if (several == null) {
+                proposals.add(next);
+            } else {
+                proposals.addAll(several.parts());
+            }
+            bytes += more;
+        }
+        for (Proposal proposal : proposals) {
+            commands.add(proposal.command());
         }
         waitingCount.addAndGet(-proposals.size());
         inFlight.incrementAndGet();
@@ -200,7 +221,7 @@ public final class Proposer implements AutoCloseable {
 
     private void refuseWaiting() {
         for (Proposal p = waiting.poll(); p != null; p = waiting.poll()) {
-            waitingCount.decrementAndGet();
+            waitingCount.addAndGet(-AdjacentProposals.count(p));
             p.notLeader();
         }
     }

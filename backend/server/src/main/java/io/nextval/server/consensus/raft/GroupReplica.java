@@ -194,6 +194,11 @@ public final class GroupReplica implements GroupLog, AutoCloseable {
         }
     }
 
+    /** See {@link Proposer#offerAdjacent}. */
+    public void proposeAdjacent(List<? extends Proposal> proposals) {
+        proposer.offerAdjacent(proposals);
+    }
+
     /**
      * Queues a request that was refused because the group has no leader.
      *

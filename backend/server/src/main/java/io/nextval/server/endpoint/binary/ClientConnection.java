@@ -18,6 +18,7 @@ import io.nextval.wire.Frame;
 import io.nextval.wire.FrameType;
 import io.nextval.wire.Goodbye;
 import io.nextval.wire.Hello;
+import io.nextval.wire.InOrder;
 import io.nextval.wire.Ping;
 import io.nextval.wire.Pong;
 import io.nextval.wire.Retry;
@@ -33,6 +34,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.Future;
@@ -185,23 +188,64 @@ final class ClientConnection extends SimpleChannelInboundHandler<Envelope>
                     SqlState.PROTOCOL_VIOLATION,
                     "protocol version " + version + " has no frame of type " + frame.type());
             return false;
+        } else if (frame instanceof InOrder batch) {
+            requestInOrder(open, batch.requests());
+            return false;
         }
         ClientCall call = new ClientCall(open, frame, decoder.readNanos(), held);
-        if (!open.begin()) {
-            call.reply(envelope.requestId(), TOO_MANY_REQUESTS);
-        } else if (!call.takeMemory(shared.statements(), decoder.frameBytes())) {
-            call.reply(envelope.requestId(), NO_MEMORY);
+        Failure refusal = admit(open, call, decoder.frameBytes());
+        if (refusal != null) {
+            call.reply(envelope.requestId(), refusal);
         } else if (frame instanceof Ping) {
             call.reply(envelope.requestId(), new Pong());
         } else {
-            Objects.requireNonNull(activity).call();
-            if (DeferredWakeUps.begin()) {
-                // An event loop runs its tasks after it has read all sockets that are ready.
-                context().executor().execute(DeferredWakeUps::end);
-            }
+            beginCall();
             handler.handle(frame, envelope.requestId(), call);
         }
         return true;
+    }
+
+    /** Admits a prefix of the requests, so that none overtakes one that is refused. */
+    private void requestInOrder(Outbox open, List<Envelope> requests) {
+        if (decoder.frameBytes() > InOrder.BYTES_MAX) {
+            goodbye(
+                    SqlState.PROTOCOL_VIOLATION,
+                    "InOrder has more than " + InOrder.BYTES_MAX + " bytes");
+            return;
+        }
+        List<Request> admitted = new ArrayList<>();
+        Failure refusal = null;
+        for (Envelope request : requests) {
+            ClientCall call = new ClientCall(open, request.frame(), decoder.readNanos(), 0);
+            if (refusal == null) {
+                refusal = admit(open, call, decoder.frameBytes() / requests.size());
+            } else {
+                boolean unused = open.begin();
+            }
+            if (refusal == null) {
+                beginCall();
+                admitted.add(new Request(request.frame(), request.requestId(), call));
+            } else {
+                call.reply(request.requestId(), refusal);
+            }
+        }
+        handler.handleInOrder(admitted);
+    }
+
+    /** Counts a call until its reply. Returns its refusal, or null. */
+    private @Nullable Failure admit(Outbox open, ClientCall call, int frameBytes) {
+        if (!open.begin()) {
+            return TOO_MANY_REQUESTS;
+        }
+        return call.takeMemory(shared.statements(), frameBytes) ? null : NO_MEMORY;
+    }
+
+    private void beginCall() {
+        Objects.requireNonNull(activity).call();
+        if (DeferredWakeUps.begin()) {
+            // An event loop runs its tasks after it has read all sockets that are ready.
+            context().executor().execute(DeferredWakeUps::end);
+        }
     }
 
     @Override

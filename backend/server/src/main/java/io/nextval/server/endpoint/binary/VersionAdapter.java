@@ -4,6 +4,7 @@ import io.nextval.wire.Execute;
 import io.nextval.wire.Frame;
 import io.nextval.wire.FrameType;
 import io.nextval.wire.Granted;
+import io.nextval.wire.InOrder;
 import io.nextval.wire.NumberFor;
 import io.nextval.wire.Program;
 import io.nextval.wire.Reserved;
@@ -41,6 +42,9 @@ final class VersionAdapter {
     static boolean supports(int version, Frame request) {
         if (request instanceof Execute execute && execute.hasTimeZone()) {
             return version >= Execute.TIME_ZONE_VERSION;
+        }
+        if (request instanceof InOrder) {
+            return version >= InOrder.VERSION;
         }
         if (request instanceof NumberFor) {
             return version >= NumberFor.VERSION;

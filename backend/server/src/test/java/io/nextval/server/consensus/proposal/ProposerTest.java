@@ -22,6 +22,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 @Timeout(30)
 class ProposerTest {
@@ -221,5 +222,31 @@ class ProposerTest {
 
         assertThat(proposer.isBusy(start)).isTrue();
         assertThat(proposer.isBusy(System.nanoTime() + Proposer.BUSY_NANOS)).isFalse();
+    }
+
+    @Test
+    void putsAdjacentRequestsIntoOneEntryOrRefusesThemAll() throws InterruptedException {
+        proposer.lead(0);
+        List<Entry> inFlight = new ArrayList<>();
+        for (int i = 0; i < Proposer.IN_FLIGHT_MAX; i++) {
+            offer();
+            inFlight.add(entry());
+        }
+        List<Request> adjacent = Stream.generate(Request::new).limit(256).toList();
+        List<Request> refused = Stream.generate(Request::new).limit(256).toList();
+        // The entry has room for some of the adjacent requests, and the queue for some of the
+        // others.
+        Stream.generate(Request::new).limit(1_000).forEach(proposer::offer);
+        proposer.offerAdjacent(adjacent);
+        while (proposer.waiting() < Proposer.WAITING_MAX - 10) {
+            offer();
+        }
+        proposer.offerAdjacent(refused);
+        inFlight.forEach(entry -> entry.batch().applied(answers(0, 1)));
+
+        assertThat(refused).allMatch(request -> request.outcomes.equals(List.of("overloaded")));
+        assertThat(entry().commands()).hasSize(1_000);
+        assertThat(entry().commands().subList(0, 256))
+                .isEqualTo(adjacent.stream().map(Request::command).toList());
     }
 }

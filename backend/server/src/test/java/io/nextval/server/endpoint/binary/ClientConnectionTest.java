@@ -18,6 +18,7 @@ import io.nextval.wire.Failure;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Goodbye;
 import io.nextval.wire.Hello;
+import io.nextval.wire.InOrder;
 import io.nextval.wire.Result;
 import io.nextval.wire.Retry;
 import io.nextval.wire.SetValue;
@@ -44,6 +45,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The replies of one connection for each negotiated version, on an embedded channel. */
@@ -205,5 +207,39 @@ class ClientConnectionTest {
                             assertThat(failure.retry()).isEqualTo(Retry.NEVER);
                             assertThat(failure.message()).startsWith("the result cannot be sent");
                         });
+    }
+
+    /** The memory for statements has room for one request. */
+    @Test
+    void refusesAllOrderedRequestsAfterOneThatItRefuses() {
+        ListenerContext shared = TestConnections.trusting();
+        List<Integer> admitted = new ArrayList<>();
+        EmbeddedChannel full =
+                TestConnections.channel(shared, (request, id, replies) -> admitted.add(id));
+        full.writeInbound(
+                Unpooled.wrappedBuffer(
+                        FrameCodec.encode(1, new Hello(1, InOrder.VERSION, "test", Map.of()))));
+        full.runPendingTasks();
+        for (int bytes = 1 << 30; bytes > 0; bytes /= 2) {
+            while (shared.statements().take(bytes)) {
+                // until the pool is empty
+            }
+        }
+        shared.statements().give(2_000);
+        List<Envelope> requests =
+                IntStream.range(2, 6).mapToObj(id -> new Envelope(id, QUERY)).toList();
+
+        full.writeInbound(Unpooled.wrappedBuffer(FrameCodec.encode(0, new InOrder(requests))));
+        full.runPendingTasks();
+
+        assertThat(admitted).containsExactly(2);
+        assertThat(full.finishAndReleaseAll()).isTrue();
+    }
+
+    @Test
+    void closesAnOlderConnectionThatSendsOrderedRequests() {
+        hello(1, InOrder.VERSION - 1);
+        assertThat(ask(new InOrder(List.of(new Envelope(6, QUERY))))).isInstanceOf(Goodbye.class);
+        assertThat(handled).isEmpty();
     }
 }

@@ -40,7 +40,8 @@ public enum FaultKind {
     CORRUPTED_REPLICA(NONE),
     GROUP_OUTAGE(NONE),
     CALLER_SURGE(NONE),
-    DEATH_DURING_REPLAY(NONE);
+    DEATH_DURING_REPLAY(NONE),
+    LEADER_TRANSFER(NONE);
 
     private final Equipment needs;
 
@@ -70,6 +71,7 @@ public enum FaultKind {
             case REMOVE -> MembershipFaults.remove(bed, random);
             case REPLACE -> MembershipFaults.replace(bed, random);
             case MOVE_SLOTS -> TransferFaults.moveSlots(bed, random);
+            case LEADER_TRANSFER -> LeaderTransfers.inject(bed, random);
             case RENAME -> TransferFaults.rename(bed, random);
             case AT_A_MESSAGE -> TriggeredFaults.duringSuccession(bed, random);
             case COPIED_CLIENT -> CopiedClient.inject(bed, random);
@@ -139,7 +141,8 @@ public enum FaultKind {
                     REPLACE,
                     AT_A_MESSAGE,
                     CORRUPTED_REPLICA,
-                    DEATH_DURING_REPLAY ->
+                    DEATH_DURING_REPLAY,
+                    LEADER_TRANSFER ->
                     3;
             case SYMMETRIC_PARTITION, ONE_WAY_PARTITION, SLOW_LINKS, POWER_LOSS_ON_SOME, REMOVE ->
                     2;
@@ -156,7 +159,8 @@ public enum FaultKind {
             return false;
         }
         return switch (this) {
-            case AT_A_MESSAGE, DEATH_DURING_REPLAY -> first.leavesAllNodesHealthy();
+            case AT_A_MESSAGE, DEATH_DURING_REPLAY, LEADER_TRANSFER ->
+                    first.leavesAllNodesHealthy();
             case SNAPSHOT_INSTALLATION, POWER_LOSS_ON_ALL ->
                     first.leavesAllNodesHealthy() || first.isPartition();
             default -> true;
@@ -183,7 +187,7 @@ public enum FaultKind {
         };
     }
 
-    /** A rolling restart is over when its injection returns. */
+    /** A rolling restart and a transfer are over when their injection returns. */
     private boolean leavesAllNodesHealthy() {
         return switch (this) {
             case SLOW_LINKS,
@@ -192,7 +196,8 @@ public enum FaultKind {
                     MOVE_SLOTS,
                     RENAME,
                     COPIED_CLIENT,
-                    CALLER_SURGE ->
+                    CALLER_SURGE,
+                    LEADER_TRANSFER ->
                     true;
             default -> false;
         };

@@ -127,7 +127,8 @@ public final class Testbed implements AutoCloseable {
         int port =
                 postgresPorts.get(
                         addresses.stream().map(NodeAddress::id).toList().indexOf(node.id()));
-        node.startBy(List.of("env", "NEXTVAL_POSTGRES=127.0.0.1:" + port));
+        node.startBy(
+                List.of("env", "NEXTVAL_POSTGRES=127.0.0.1:" + port, "NEXTVAL_ZONE=" + node.id()));
         if (equipment.includes(Equipment.LOOP_DEVICES)) {
             disks.computeIfAbsent(node.id(), id -> new LoopDisk(directory.resolve(id)));
         }

@@ -14,11 +14,12 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * JDBC batches of plain and of keyed draws. A keyed batch mixes new keys with old ones, and may
- * have a key twice, or one that the other client has in flight.
+ * have a key twice, or one that the other client has in flight. If all its keys are new, their
+ * numbers must follow its order.
  */
-final class BatchLoad implements Load {
+public final class BatchLoad implements Load {
     private static final String PLAIN = "batch_plain";
-    private static final String KEYED = "batch_keyed";
+    public static final String KEYED = "batch_keyed";
     private static final int SMALL_MAX = 20;
     private static final int LARGE = 300;
     private static final int LARGE_ONE_IN = 40;
@@ -44,6 +45,9 @@ final class BatchLoad implements Load {
         if (random.nextBoolean()) {
             Batches.plain(session.connection(), session.history(), PLAIN, size);
             return;
+        } else if (random.nextBoolean()) {
+            sendInOrder(session, size);
+            return;
         }
         List<String> batch = new ArrayList<>();
         while (batch.size() < size) {
@@ -56,5 +60,15 @@ final class BatchLoad implements Load {
             batch.add(KEYED + " " + key);
         }
         Batches.keyed(session.connection(), session.history(), KEYED, batch);
+    }
+
+    /** Sends a batch of new keys, and checks the order of its numbers. */
+    public static void sendInOrder(Session session, int size) throws SQLException {
+        Batches.inOrder(
+                session.connection(),
+                session.history(),
+                KEYED,
+                size,
+                session.random().nextBoolean());
     }
 }

@@ -14,6 +14,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Sends a JDBC batch, and records each of its statements as an operation that lasts as long as the
@@ -21,6 +22,8 @@ import java.util.List;
  * all others is unknown, because the driver may have sent them.
  */
 final class Batches {
+    private static final AtomicLong ORDERED = new AtomicLong();
+
     private Batches() {}
 
     static void plain(Connection connection, HistoryRecorder history, String sequence, int size)
@@ -51,11 +54,35 @@ final class Batches {
         }
     }
 
-    private static void execute(Statement batch, List<Call> calls) throws SQLException {
+    /** Draws for keys that no other call uses, and checks that their numbers follow the batch. */
+    static void inOrder(
+            Connection connection,
+            HistoryRecorder history,
+            String sequence,
+            int size,
+            boolean asText)
+            throws SQLException {
+        String sql = asText ? "SELECT nextval('%s', key => ?)" : "SELECT number_for('%s', ?)";
+        try (PreparedStatement batch = connection.prepareStatement(sql.formatted(sequence))) {
+            List<Call> calls = new ArrayList<>();
+            long id = ORDERED.incrementAndGet();
+            for (int i = 0; i < size; i++) {
+                String key = "batch " + id + " " + i;
+                batch.setString(1, key);
+                batch.addBatch();
+                calls.add(history.invoke(sequence, 1, key));
+            }
+            assertThat(execute(batch, calls)).as("the numbers of a batch of new keys").isSorted();
+        }
+    }
+
+    /** Returns the numbers, in the order of the statements. */
+    private static List<Long> execute(Statement batch, List<Call> calls) throws SQLException {
         List<Call> open = new ArrayList<>(calls);
         try {
-            grant(batch, batch.executeBatch(), calls, open);
+            List<Long> numbers = grant(batch, batch.executeBatch(), calls, open);
             assertThat(open).as("statements without a number in a batch that succeeded").isEmpty();
+            return numbers;
         } catch (BatchUpdateException e) {
             grant(batch, e.getUpdateCounts(), calls, open);
             throw e;
@@ -65,17 +92,20 @@ final class Batches {
     }
 
     /** Gives each statement that succeeded its number, and removes it from {@code open}. */
-    private static void grant(Statement batch, int[] counts, List<Call> calls, List<Call> open)
-            throws SQLException {
+    private static List<Long> grant(
+            Statement batch, int[] counts, List<Call> calls, List<Call> open) throws SQLException {
+        List<Long> granted = new ArrayList<>();
         try (ResultSet numbers = batch.getGeneratedKeys()) {
             for (int i = 0; i < counts.length; i++) {
                 if (counts[i] != Statement.EXECUTE_FAILED) {
                     assertThat(numbers.next()).as("statement %d has a number", i + 1).isTrue();
                     calls.get(i).granted(Range.of(numbers.getLong(1)));
                     open.remove(calls.get(i));
+                    granted.add(numbers.getLong(1));
                 }
             }
             assertThat(numbers.next()).as("more numbers than statements that succeeded").isFalse();
         }
+        return granted;
     }
 }
