@@ -58,7 +58,8 @@ final class KeyedPathTest {
                             files.filter(
                                     file ->
                                             Files.isRegularFile(file)
-                                                    && !file.getParent().endsWith("inferred")))
+                                                    && !file.resolveSibling("")
+                                                            .endsWith("inferred")))
                     .isNotEmpty()
                     .allSatisfy(
                             file ->

@@ -275,6 +275,7 @@ final class KeyedWorld implements FaultyProcess.Surroundings {
     }
 
     /** Fails the run, because every row of this model has a key. */
+    @SuppressWarnings("DoNotCallSuggester")
     static KeySource noInference(Numberer.Parts parts) {
         throw new AssertionError(parts.table().name() + " has keys, but uses the inference");
     }

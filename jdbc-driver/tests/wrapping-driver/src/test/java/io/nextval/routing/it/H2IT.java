@@ -3,6 +3,7 @@ package io.nextval.routing.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -179,7 +180,8 @@ final class H2IT {
                     }
 
                     @Override
-                    public Connection connect(String url, Properties info) throws SQLException {
+                    public @Nullable Connection connect(String url, Properties info)
+                            throws SQLException {
                         return acceptsURL(url)
                                 ? withNegativeLimit(
                                         Connection.class,
