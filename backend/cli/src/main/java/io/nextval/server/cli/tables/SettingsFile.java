@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
 
 /**
  * The syntax of table files and id files: lines of {@code key = value}, empty lines, and comments
- * that begin with {@code #}. A value reaches to the end of its line, and has no quotes or escapes,
- * because it is SQL. No message quotes a value, which might be a misplaced password.
+ * that begin with {@code #}. {@link SettingValues} reads the values, which have no escapes. No
+ * message quotes a value, which might be a misplaced password.
  *
  * @param kind what the user calls such a file, such as {@code table file}
  * @param purpose says what the file's option takes, for a file that is far too long
@@ -86,31 +86,81 @@ public record SettingsFile(String kind, String purpose, String example, List<Str
                     file + " has more than " + CHARS_MAX + " characters; " + purpose);
         }
         List<Line> settings = new ArrayList<>();
-        List<String> lines = text.lines().map(SettingsFile::strip).toList();
+        List<String> lines = text.lines().toList();
         for (int number = 1; number <= lines.size(); number++) {
-            String line = lines.get(number - 1);
+            String line = strip(lines.get(number - 1));
             if (!line.isEmpty() && !line.startsWith("#")) {
-                settings.add(setting(line, file + ", line " + number));
+                add(
+                        line,
+                        !lines.get(number - 1).startsWith(line),
+                        file + ", line " + number,
+                        settings);
             }
         }
-        return settings;
+        return settings.stream().map(SettingsFile::completed).toList();
     }
 
-    private Line setting(String line, String place) {
+    /** Adds a setting, or continues the last one. */
+    private void add(String line, boolean isIndented, String place, List<Line> settings) {
         int equals = line.indexOf('=');
         String name = equals < 0 ? "" : strip(line.substring(0, equals));
-        if (!KEY.matcher(name).matches()) {
-            throw refusal(place, "write KEY = VALUE on one line, as in " + example);
-        } else if (!keys.contains(name)) {
-            throw refusal(place, unknown(name));
+        boolean isSetting = KEY.matcher(name).matches();
+        Line last = settings.isEmpty() ? null : settings.get(settings.size() - 1);
+        boolean hasBackslash = last != null && SettingValues.hasBackslash(last.key(), last.value());
+        if (keys.contains(name) && !hasBackslash) {
+            settings.add(
+                    new Line(
+                            place,
+                            name,
+                            SettingValues.withoutComment(name, strip(line.substring(equals + 1)))));
+        } else if (keys.contains(name)) {
+            throw refusal(
+                    place,
+                    "the line before ends with a backslash, but this one begins with the key "
+                            + name
+                            + "; remove the backslash, or join the lines");
+        } else if (last != null
+                && (hasBackslash
+                        || SettingValues.continues(
+                                last.key(), last.value(), line, isIndented, isSetting))) {
+            String begun =
+                    hasBackslash
+                            ? last.value().substring(0, last.value().length() - 1)
+                            : last.value() + " ";
+            // Only a URL goes on without a space.
+            String space =
+                    begun.endsWith(" ") || last.key().equals(TableKey.DATABASE.key()) ? "" : " ";
+            settings.set(
+                    settings.size() - 1,
+                    new Line(
+                            last.place(),
+                            last.key(),
+                            strip(begun + space + SettingValues.withoutComment(last.key(), line))));
+        } else if (!isSetting) {
+            throw refusal(
+                    place,
+                    "write KEY = VALUE on one line, as in "
+                            + example
+                            + ", or end the line before with a backslash");
+        } else {
+            throw refusal(
+                    place,
+                    unknown(name)
+                            + (isIndented && last != null
+                                    ? " (to continue the line before, end it with a backslash)"
+                                    : ""));
         }
-        String value = strip(line.substring(equals + 1));
+    }
+
+    private static Line completed(Line line) {
+        String value = SettingValues.unquoted(line.key(), line.value(), line.place());
         if (value.isEmpty()) {
-            throw refusal(place, name + " has no value; add one, or remove the line");
-        } else if (name.equals(TableKey.DATABASE.key()) && PASSWORD_IN_URL.matcher(value).find()) {
-            throw refusal(place, NO_PASSWORD);
+            throw line.refusal(line.key() + " has no value; add one, or remove the line");
+        } else if (line.key().equals(TableKey.DATABASE.key())
+                && PASSWORD_IN_URL.matcher(value).find()) {
+            throw line.refusal(NO_PASSWORD);
         }
-        return new Line(place, name, value);
+        return new Line(line.place(), line.key(), value);
     }
 
     /** Text that was copied from a web page may have no-break spaces. */

@@ -174,4 +174,46 @@ final class TableFileTest {
         assertThat(TableFile.parse("table\u00a0=\u00a0invoice\u00a0", Path.of("a.table")).values())
                 .containsEntry(TableKey.TABLE, "invoice");
     }
+
+    /** A slash ends a line. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    database = "jdbc:h2:a"                    | jdbc:h2:a
+                    database = jdbc:h2:a;\\/  MODE=x           | jdbc:h2:a;MODE=x
+                    database-user = 'anna'  # may only read   | anna
+                    database-password-file = key #1.txt       | key #1.txt
+                    sequence = 'public.invoices'              | public.invoices
+                    sequence = "Invoices" # as Prisma has it  | "Invoices"
+                    table = invoice -- the live one           | invoice
+                    series-column = 'acme'                    | 'acme'
+                    placeholder = '#' # none yet              | '#'
+                    placeholder = \\                           | \\
+                    when = "status = 'final'"                 | status = 'final'
+                    when = "is final"                         | "is final"
+                    when = 'a' = kind AND state = 'b'         | 'a' = kind AND state = 'b'
+                    when = paid IS NOT NULL # final rows only | paid IS NOT NULL
+                    when = flags # 4 = 0                      | flags # 4 = 0
+                    when = note = ' # no comment'             | note = ' # no comment'
+                    when = a = 1 -- first/  AND b = 2         | a = 1 AND b = 2
+                    when = a = 1 AND/b = 2                    | a = 1 AND b = 2
+                    when = a = 1 \\/ AND b = 2                 | a = 1 AND b = 2
+                    when =/  a IS NULL                        | a IS NULL
+                    order-by = created_at,/  id               | created_at, id
+                    """)
+    void readsCommentsQuotesAndContinuedLinesWhereTheyAreUnambiguous(String lines, String value) {
+        assertThat(TableFile.parse(lines.replace('/', '\n'), Path.of("t")).values().values())
+                .containsExactly(value);
+    }
+
+    @Test
+    void namesTheCauseIfALineMayContinueTheOneBefore() {
+        assertThatThrownBy(() -> table(SHORTEST + "when = a IS NULL\n  kind = 1"))
+                .hasMessageContainingAll("line 6: unknown key kind", "end it with a backslash");
+        assertThatThrownBy(() -> table("when = a \\\n" + SHORTEST))
+                .hasMessageContainingAll("line 2", "remove the backslash");
+    }
 }

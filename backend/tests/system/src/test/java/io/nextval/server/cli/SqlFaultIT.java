@@ -11,6 +11,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -64,6 +66,32 @@ final class SqlFaultIT {
                     .doesNotContain(" io.netty.")
                     .doesNotContain(" org.apache.");
         }
+    }
+
+    /** The shell makes the bytes, so that this JVM's own locale plays no part. */
+    @ParameterizedTest
+    @CsvSource({
+        "C, \\302\\272, 0, Nº 1",
+        "xx_XX.UTF-8, \\302\\272, 0, Nº 1",
+        "C.UTF-8, \\272, 2, argument 5 is not valid text"
+    })
+    void readsAnArgumentRightlyOrRefusesIt(
+            String locale, String bytes, int exitCode, String expected) throws Exception {
+        String sql =
+                "CREATE SEQUENCE s FORMAT 'N$(printf '" + bytes + "') {N}'; SELECT nextcode('s')";
+        ProcessBuilder builder =
+                new ProcessBuilder(
+                        "sh",
+                        "-c",
+                        "exec \"$0\" sql jdbc:nextval:mem:locale -q -c \"" + sql + '"',
+                        System.getProperty("nextval.distribution", "") + "/bin/nextval");
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        builder.environment().put("LC_ALL", locale);
+        Process process = builder.redirectErrorStream(true).start();
+
+        assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                .contains(expected);
+        assertThat(process.waitFor()).isEqualTo(exitCode);
     }
 
     /** The terminal also sends Ctrl-C to the servers, because they are children of the prompt. */

@@ -1,0 +1,107 @@
+package io.nextval.server.cli.tables;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Reads the habits of other configuration files in a {@link SettingsFile}: comments after a value,
+ * quotes around it, and continued lines. Most values are SQL, where these marks have meanings of
+ * their own, so a value that is valid as it stands is never changed. Stateless.
+ */
+final class SettingValues {
+    private static final Logger LOG = LoggerFactory.getLogger(SettingValues.class);
+
+    private static final Set<String> CONDITIONS = Set.of("where", "when");
+    private static final Set<String> LISTS = Set.of("order-by", "columns");
+    private static final Set<String> EXPRESSIONS = Set.of("series-column", "date-column");
+    private static final Set<String> NAMES =
+            Set.of("sequence", "table", "id-column", "key-column", "number-column", "touch-column");
+    private static final String PLACEHOLDER = TableKey.PLACEHOLDER.key();
+
+    private static final Pattern QUOTE_OR_COMMENT =
+            Pattern.compile("'[^']*+'|\"[^\"]*+\"|`[^`]*+`|\\s(#|--(?=\\s|$))");
+    private static final Pattern WRAPPED = Pattern.compile("'((?:[^']|'')++)'|\"([^\"]++)\"");
+    private static final Pattern OPERATOR =
+            Pattern.compile("(?i)[=<>()]|\\s(and|or|is|in|not|like|between)\\s");
+    private static final Pattern TWO_WORDS =
+            Pattern.compile(
+                    "\\s*+\\p{L}++\\s++(?!(?i:and|or|is|in|not|like|between|asc|desc)\\b)\\p{L}.*");
+    private static final Pattern UNFINISHED = Pattern.compile("(?i).*(,|\\(|\\s(and|or))");
+    private static final Pattern CONJUNCTION = Pattern.compile("(?i)(and|or)\\s.*");
+
+    private SettingValues() {}
+
+    /** Returns one line of a value without the comment at its end. */
+    static String withoutComment(String key, String text) {
+        Matcher found = QUOTE_OR_COMMENT.matcher(text);
+        while (found.find()) {
+            if (found.group(1) != null
+                    && isComment(
+                            key,
+                            found.group(1),
+                            text.substring(0, found.start()).strip(),
+                            text.substring(found.end()))) {
+                return text.substring(0, found.start()).strip();
+            }
+        }
+        return text;
+    }
+
+    /** In PostgreSQL, # is an operator. A path and a bare placeholder can have any character. */
+    private static boolean isComment(String key, String mark, String before, String after) {
+        boolean isFormula =
+                CONDITIONS.contains(key) || EXPRESSIONS.contains(key) || key.equals("order-by");
+        if (key.equals(PLACEHOLDER) || key.equals(TableKey.DATABASE_PASSWORD_FILE.key())) {
+            return before.matches("'.*'|\".*\"")
+                    || (mark.equals("#") && after.startsWith(" ") && !before.contains(" "));
+        }
+        return mark.equals("--") || !isFormula || TWO_WORDS.matcher(after).matches();
+    }
+
+    /** Whether a value ends with the mark that it goes on in the next line. */
+    static boolean hasBackslash(String key, String value) {
+        return value.endsWith("\\") && !key.equals(PLACEHOLDER);
+    }
+
+    /**
+     * Whether a line that is no setting continues the value before it.
+     *
+     * @param looksLikeSetting whether it has the form {@code word = text}
+     */
+    static boolean continues(
+            String key, String value, String line, boolean isIndented, boolean looksLikeSetting) {
+        return (CONDITIONS.contains(key) || LISTS.contains(key))
+                && (UNFINISHED.matcher(value).matches()
+                        || CONJUNCTION.matcher(line).matches()
+                        || (isIndented && !looksLikeSetting));
+    }
+
+    /** Returns a whole value without the quotes around it, unless they can be those of SQL. */
+    static String unquoted(String key, String value, String place) {
+        Matcher wrapped = WRAPPED.matcher(value);
+        if (!wrapped.matches() || key.equals(PLACEHOLDER)) {
+            return value;
+        }
+        boolean isDouble = wrapped.group(2) != null;
+        String inner = isDouble ? wrapped.group(2) : wrapped.group(1).replace("''", "'");
+        if (EXPRESSIONS.contains(key)) {
+            return value;
+        } else if (CONDITIONS.contains(key)) {
+            return OPERATOR.matcher(inner).find() ? inner : value;
+        } else if (key.equals("order-by")) {
+            return !isDouble || inner.contains(",") ? inner : value;
+        } else if (!isDouble || !NAMES.contains(key)) {
+            return inner;
+        } else if (inner.contains(".")) {
+            LOG.warn(
+                    "{}: in double quotes, the value of {} is one name with a dot; remove the quotes if it begins with a schema",
+                    place,
+                    key);
+        }
+        return value;
+    }
+}
