@@ -242,8 +242,7 @@ final class OldNumbers implements DocumentJoin.Visitor {
     public void account(ReportedAccount account, boolean hasDocument) {
         Counter counter = counter(account.series(), account.period());
         if (Takeover.isRecordedIn(account)
-                || (mayBeOld(counter, account)
-                        && (hasDocument || Takeover.isUnexplained(account.reason())))) {
+                || (mayBeOld(counter, account) && (hasDocument || account.lacksReason()))) {
             counter.range = account;
         } else {
             if (!explainsOldNumber(account)) {
@@ -336,13 +335,14 @@ final class OldNumbers implements DocumentJoin.Visitor {
         return counter;
     }
 
-    /**
-     * Ends the current counter, as is needed after the last account. One that has drawn nothing
-     * since its takeover may have been archived as a whole.
-     */
+    /** Ends the current counter, as is needed after the last account. */
     void endCounter() {
         Counter counter = current;
-        if (counter != null && counter.range != null && counter.lastOld != null) {
+        if (counter != null
+                && counter.range != null
+                && (counter.lastOld != null
+                        || (Takeover.isRecordedIn(counter.range)
+                                && scope.includesCounter(counter.series, counter.period)))) {
             requireRow(counter, counter.range.last(), Days.NONE);
         }
         current = null;

@@ -4,17 +4,12 @@ import io.nextval.numbering.NumberRef;
 import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.server.state.view.Account;
 
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Tells from its reason what a skipped range of numbers stands for. */
 public final class Takeover {
     /** The reason with which {@code nextval attach} skips the numbers that a table already has. */
     public static final String REASON = "taken over by nextval attach";
-
-    /** What the cluster records if the user gives no reason. */
-    private static final Set<String> DEFAULT_REASONS =
-            Set.of("advance", "ADVANCE COUNTERS", "setval", "RESTART");
 
     private Takeover() {}
 
@@ -32,11 +27,6 @@ public final class Takeover {
     /** Whether a command has skipped the numbers because a cluster may have issued them. */
     public static boolean isMargin(String reason) {
         return coversLostNumbers(reason) || reason.startsWith("margin of an import");
-    }
-
-    /** Whether a user has moved the counter without saying why. */
-    public static boolean isUnexplained(String reason) {
-        return DEFAULT_REASONS.contains(reason);
     }
 
     /**

@@ -52,6 +52,9 @@ public final class AuditReport {
     private @Nullable ReportedAccount previous;
     private long unrecorded;
 
+    /** The numbers that were skipped without a reason, after the first account of their counter. */
+    private BigInteger unexplained = BigInteger.ZERO;
+
     /**
      * Something that is wrong with a document or an account.
      *
@@ -138,6 +141,9 @@ public final class AuditReport {
             totals = sums;
         }
         restored.add(account);
+        if (account.lacksReason() && before != null && before.isOfCounter(account)) {
+            unexplained = unexplained.add(BigInteger.valueOf(account.count()));
+        }
         sums.last = account;
         sums.between = sums.between.add(sums.after);
         sums.after = BigInteger.ZERO;
@@ -290,7 +296,10 @@ public final class AuditReport {
     }
 
     private boolean isPending() {
-        return overall.isEmpty() || unrecorded > 0 || overall.containsKey(Account.State.OPEN);
+        return overall.isEmpty()
+                || unrecorded > 0
+                || unexplained.signum() > 0
+                || overall.containsKey(Account.State.OPEN);
     }
 
     private String verdict() {
@@ -328,6 +337,10 @@ public final class AuditReport {
                 + ": "
                 + counts
                 + (unrecorded == 0 ? "" : "; unrecorded jumps: " + unrecorded)
+                + (unexplained.signum() == 0
+                        ? ""
+                        : String.format(
+                                Locale.ROOT, "; skipped without a reason: %,d", unexplained))
                 + "."
                 + summaries.cut()
                 + agreement(allCompared);

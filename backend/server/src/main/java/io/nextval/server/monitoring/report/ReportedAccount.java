@@ -9,6 +9,7 @@ import io.nextval.sql.model.Numbering;
 import org.jspecify.annotations.Nullable;
 
 import java.time.YearMonth;
+import java.util.Set;
 import java.util.function.LongFunction;
 
 /**
@@ -35,6 +36,10 @@ public record ReportedAccount(
         long endedMillis,
         String reason,
         @Nullable Summary summary) {
+    /** What the cluster records if the user gives no reason. */
+    private static final Set<String> DEFAULT_REASONS =
+            Set.of("advance", "ADVANCE COUNTERS", "setval", "RESTART");
+
     /** An account that is not a summarized range. */
     public ReportedAccount(
             String series,
@@ -157,5 +162,10 @@ public record ReportedAccount(
 
     private static String text(@Nullable String text) {
         return text == null ? "" : text;
+    }
+
+    /** Whether a user has skipped these numbers without saying why. */
+    public boolean lacksReason() {
+        return state == Account.State.SKIPPED && DEFAULT_REASONS.contains(reason);
     }
 }

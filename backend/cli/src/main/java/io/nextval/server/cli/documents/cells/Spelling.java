@@ -49,6 +49,11 @@ public final class Spelling {
         return canonical(cell).equals(cell);
     }
 
+    /** Whether a cell has no character that Unicode can write in several ways. */
+    public static boolean isAscii(String cell) {
+        return cell.chars().allMatch(each -> each < 128);
+    }
+
     /** Learns from a cell. Call it for all cells first. */
     public void observe(String cell, Predicate<String> known) {
         if (!isCanonical(cell)) {

@@ -18,9 +18,11 @@ import io.nextval.sql.model.Numbering;
 import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
+import java.text.Normalizer;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Turns the rows of a {@link DocumentTable} into documents of one sequence. One thread. */
@@ -114,7 +116,9 @@ final class DocumentCells {
         if (!Spelling.isCanonical(row.get(KEY))) {
             String given = series(row, true);
             CodeReading reading =
-                    numbering.series() && given.isEmpty() ? reading(row, given, Days.NONE) : null;
+                    numbering.series() && given.isEmpty()
+                            ? respelledReading(row, given, Days.NONE)
+                            : null;
             String series = reading == null ? given : reading.series();
             keySpelling.observe(row.get(KEY), key -> known.hasKey(series, key));
         }
@@ -126,7 +130,9 @@ final class DocumentCells {
             return "";
         }
         String series =
-                respells ? seriesSpelling.read(row.get(SERIES), known::hasSeries) : row.get(SERIES);
+                respells
+                        ? withKnownAccents(seriesSpelling.read(row.get(SERIES), known::hasSeries))
+                        : row.get(SERIES);
         String problem =
                 header.isCode && series.isEmpty() && numbering.printsSeries()
                         ? null
@@ -137,9 +143,37 @@ final class DocumentCells {
         return series;
     }
 
+    /**
+     * An export may compose or decompose accents. Only a series that the sequence has shows that.
+     */
+    private String withKnownAccents(String series) {
+        return known.hasSeries(series)
+                ? series
+                : accentForms(series).filter(known::hasSeries).findFirst().orElse(series);
+    }
+
+    private static Stream<String> accentForms(String text) {
+        return Stream.of(Normalizer.Form.NFC, Normalizer.Form.NFD)
+                .map(form -> Normalizer.normalize(text, form))
+                .filter(other -> !other.equals(text));
+    }
+
+    /** As {@link #reading}, but the text may have its accents in another form. */
+    private @Nullable CodeReading respelledReading(List<String> row, String series, int day) {
+        CodeReading asWritten = reading(row.get(NUMBER), series, day);
+        Predicate<CodeReading> isKnown =
+                each -> each != null && (!numbering.series() || known.hasSeries(each.series()));
+        return asWritten != null && isKnown.test(asWritten)
+                ? asWritten
+                : accentForms(row.get(NUMBER))
+                        .map(code -> reading(code, series, day))
+                        .filter(isKnown)
+                        .findFirst()
+                        .orElse(asWritten);
+    }
+
     /** Null if the sequence gives no number the row's text. */
-    private @Nullable CodeReading reading(List<String> row, String series, int day) {
-        String code = row.get(NUMBER);
+    private @Nullable CodeReading reading(String code, String series, int day) {
         if (!header.isCode) {
             return new CodeReading(series, day, Long.parseLong(code), "");
         }
@@ -152,7 +186,10 @@ final class DocumentCells {
             throws BadCell {
         String series = series(row, respells);
         int stated = statedDay(row);
-        CodeReading reading = reading(row, series, stated);
+        CodeReading reading =
+                respells
+                        ? respelledReading(row, series, stated)
+                        : reading(row.get(NUMBER), series, stated);
         if (reading == null) {
             if (passForeign(row, series, stated, to)) {
                 return;

@@ -127,6 +127,19 @@ abstract class AbstractTakeoverIT extends AbstractAttachIT {
     }
 
     @Test
+    void theAuditMissesACounterWhoseOldRowsAreAllDeleted() throws Exception {
+        Site site = site("purged");
+        site.execute(INSERT + "(1, 'acme', 'open', '2025-01-02', 'INV-2025-1')");
+        site.apply(YEARLY);
+        site.insertDue();
+        site.number();
+        site.execute("DELETE FROM invoice WHERE id = 1");
+
+        assertThat(site.audit(1)).contains("gap at the takeover", "INV-2025-1");
+        site.run(0, "audit", site.option(), "--from=2026-01-01");
+    }
+
+    @Test
     void replacesASequenceWhoseFormatFitsOnlySomeOldNumbers() throws Exception {
         Site site = site("padded");
         site.execute(
