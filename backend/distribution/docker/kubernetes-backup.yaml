@@ -51,9 +51,6 @@ spec:
                   value: jdbc:nextval://nextval/public?user=nextval&tlsRootCert=/etc/nextval/ca.crt
                 - name: NEXTVAL_BACKUP_PASSWORD_FILE
                   value: /etc/nextval/password
-                # More than any sequence issues between the dump and the loss of the cluster.
-                - name: NEXTVAL_BACKUP_MARGIN
-                  value: "1000"
                 # The latest dumps, and the last one of each day and month. If the volume is
                 # full, the job deletes some of them early.
                 - name: NEXTVAL_BACKUP_KEEP

@@ -67,8 +67,7 @@ final class DumpCommand implements Callable<Integer> {
             names = "--margin",
             paramLabel = "N",
             description =
-                    "Number of values that each sequence skips when the dump is loaded with"
-                            + " import or sql, and at least with restore. Default: 1000, which import raises as restore does.")
+                    "Least number of values that each sequence without documents skips when the dump is loaded. Default: 1000.")
     private long margin = MarginRule.VALUES_MIN;
 
     DumpCommand(Streams streams, Map<String, String> environment) {

@@ -360,10 +360,8 @@ final class ImportCommand implements Callable<Integer> {
                             ? Set.of()
                             : KeptSequences.find(cluster, file, clusterId, positions);
         }
-        // A dump with another margin than the default has that of dump --margin.
-        boolean byRule =
-                margin == null && positions != null && positions.margin() == MarginRule.VALUES_MIN;
-        if (byRule && positions != null) {
+        boolean byRule = margin == null && positions != null;
+        if (byRule && positions != null && positions.margin() == MarginRule.VALUES_MIN) {
             MarginRule.requireKnownAge(Duration.between(positions.taken(), Instant.now()));
         }
         ImportOptions options = writing(0, byRule, byRule ? positions : null);
@@ -371,7 +369,7 @@ final class ImportCommand implements Callable<Integer> {
                 DumpLoader.load(
                         file, clusterId, kept, schemas, reading(), () -> open(target), options);
         int code = print(name, outcomes);
-        if (!byRule && positions != null) {
+        if (positions != null && (!byRule || positions.margin() < MarginRule.VALUES_MIN)) {
             warnOfSmallMargin(
                     positions, kept, PositionRule.sum(positions.margin(), options.margin()));
         }
@@ -466,7 +464,8 @@ final class ImportCommand implements Callable<Integer> {
                 withPrivileges,
                 byRule,
                 dump,
-                caps.lifts());
+                caps.lifts(),
+                ImportOptions.REASON);
     }
 
     private int print(String source, List<Outcome> outcomes) {

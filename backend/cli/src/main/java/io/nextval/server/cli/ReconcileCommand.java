@@ -108,10 +108,10 @@ final class ReconcileCommand implements Callable<Integer> {
             throw DatabaseOptions.usage(
                     "--id-file names its own sequences and columns; reconcile a table or keys in a separate command");
         }
-        try (IdColumns ids = idFiles.read(documents.login(streams, environment));
-                Connection cluster = connection.connect(password, environment)) {
-            boolean proven = new IdRepair(cluster, ids).run(dryRun, streams::report);
-            return proven ? 0 : StartupException.EXIT_FAILURE;
+        IdColumns ids = idFiles.read(documents.login(streams, environment), false);
+        try (Connection cluster = connection.connect(password, environment)) {
+            new IdRepair(cluster, ids).run(dryRun, streams::report);
+            return 0;
         } catch (SQLException e) {
             throw new StartupException(
                     StartupException.EXIT_FAILURE,

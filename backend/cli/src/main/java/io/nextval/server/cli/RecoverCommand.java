@@ -106,8 +106,8 @@ final class RecoverCommand implements Callable<Integer> {
         DocumentSources sources =
                 documents.sources(null, "public", accept.values(), streams, environment);
         List<StoppedNode> retired = new ArrayList<>();
-        try (IdColumns ids = idFiles.read(documents.login(streams, environment));
-                StoppedNode node = StoppedNode.open(data)) {
+        IdColumns ids = idFiles.read(documents.login(streams, environment), rule.lostRows());
+        try (StoppedNode node = StoppedNode.open(data)) {
             if (node.resumed()) {
                 streams.out().println("Completed an earlier recovery that was interrupted.");
                 printNext(node);

@@ -61,8 +61,8 @@ import java.util.concurrent.Callable;
         modelTransformer = CommonOptionsFirst.class,
         description = {
             "Restore a dump into a new cluster, or lost sequences into a running one.",
-            "A sequence continues directly after the documents or ids that you name. Any other"
-                    + " sequence skips a margin. Stop the applications and the"
+            "A sequence continues directly after the documents that you name. Any other"
+                    + " sequence skips a margin beyond the dump and its stored ids. Stop the applications and the"
                     + " old cluster first. A sequence that this cluster has kept since the dump stays as it is. Requires a superuser."
         },
         exitCodeListHeading = "%nExit codes:%n",
@@ -153,13 +153,12 @@ final class RestoreCommand implements Callable<Integer> {
                             + " is not a file that nextval dump has written; nextval import reads the dumps of other databases");
         }
         SequenceChanges newer = changes.read();
-        try (IdColumns ids = idFiles.read(documents.login(streams, environment))) {
-            return restore(
-                    dump,
-                    positions.renamed(newer::newName),
-                    new PositionSources(sources, ids, rule),
-                    newer);
-        }
+        IdColumns ids = idFiles.read(documents.login(streams, environment), rule.lostRows());
+        return restore(
+                dump,
+                positions.renamed(newer::newName),
+                new PositionSources(sources, ids, rule),
+                newer);
     }
 
     private int restore(
@@ -179,7 +178,7 @@ final class RestoreCommand implements Callable<Integer> {
                                             && (schemas.isEmpty()
                                                     || schemas.contains(name.schema())),
                             KeptSequences.find(first, dump, clusterId, positions),
-                            sources.documents());
+                            sources);
             try (RecordSpool statements = new RecordSpool();
                     RestorePlan plan = new RestorePlan(positions, sources, scope, Instant.now())) {
                 plan.write(dump, newer, statements);
@@ -203,7 +202,7 @@ final class RestoreCommand implements Callable<Integer> {
                                 schemas,
                                 new ReadOptions(names, ReadOptions.COLUMN_NAMES, true),
                                 () -> connection.connect(password, environment),
-                                new ImportOptions(0, 0, dryRun));
+                                new ImportOptions(0, 0, dryRun).withReason(plan.reason()));
                 new Report(streams.out()).print(outcomes, Report.Format.TEXT);
                 int exitCode = conclude(outcomes, plan, first, clusterId);
                 if (dryRun) {

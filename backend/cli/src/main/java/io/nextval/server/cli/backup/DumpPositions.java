@@ -204,6 +204,28 @@ public final class DumpPositions {
                 margin);
     }
 
+    /**
+     * Returns how many values a sequence must skip beyond its statement, to have the default
+     * margin. Ids always get it. Other numbers keep a margin below 1,000, with which the user has
+     * avoided a gap.
+     *
+     * @param dumped with the position in the statement as its START
+     */
+    public long missingMargin(
+            QualifiedName name, SequenceDefinition dumped, boolean isExhausted, boolean hasKeys) {
+        long position =
+                exact(
+                                name,
+                                dumped,
+                                new AdvanceCounters.Position(
+                                        "", Days.NONE, dumped.start(), isExhausted))
+                        .value();
+        MarginRule.Known known = known(name, dumped, position, hasKeys, Instant.now());
+        return known.isOfIds() || margin >= MarginRule.VALUES_MIN
+                ? MarginRule.byDefault(known).values() - margin
+                : 0;
+    }
+
     public Instant taken() {
         return taken;
     }

@@ -12,8 +12,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** Runs the statements and console commands of a text, and counts them for progress reports. */
@@ -109,7 +112,7 @@ public final class ScriptRun {
         }
         long failedBefore = failed;
         try (BufferedReader text = Files.newBufferedReader(dump)) {
-            run(text, name);
+            run(text, name, new DumpMargins(dump)::raised);
         }
         if (failed > failedBefore || session.isCancelled()) {
             output.printError(
@@ -152,19 +155,26 @@ public final class ScriptRun {
      * @return false if no further input should run, because of {@code \q} or a failed statement
      */
     public boolean run(BufferedReader text, @Nullable String name) throws IOException {
+        return run(text, name, List::of);
+    }
+
+    private boolean run(
+            BufferedReader text, @Nullable String name, Function<String, List<String>> rewritten)
+            throws IOException {
         StatementReader statements = new StatementReader(text);
-        String sql = statements.next();
+        Deque<String> pending = new ArrayDeque<>();
+        String sql = next(statements, rewritten, pending);
         while (sql != null && !ended && !session.isCancelled()) {
             if (name != null && isCreation(sql)) {
                 List<Placed> row = new ArrayList<>();
                 while (sql != null && isCreation(sql) && row.size() < CREATIONS_MAX) {
                     row.add(new Placed(sql, name + ":" + statements.lines() + ": "));
-                    sql = statements.next();
+                    sql = next(statements, rewritten, pending);
                 }
                 create(row);
             } else {
                 runOne(sql, name == null ? "" : name + ":" + statements.lines() + ": ");
-                sql = ended ? null : statements.next();
+                sql = ended ? null : next(statements, rewritten, pending);
             }
             if (failed > 0 && !advised) {
                 advised = true;
@@ -172,6 +182,18 @@ public final class ScriptRun {
             }
         }
         return !ended;
+    }
+
+    private static @Nullable String next(
+            StatementReader statements,
+            Function<String, List<String>> rewritten,
+            Deque<String> pending)
+            throws IOException {
+        String read = pending.isEmpty() ? statements.next() : null;
+        if (read != null) {
+            pending.addAll(rewritten.apply(read));
+        }
+        return pending.poll();
     }
 
     /** After the first failure, suggests an import if the text seems to be for another database. */

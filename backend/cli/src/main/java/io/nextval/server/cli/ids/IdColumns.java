@@ -16,18 +16,16 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
 /**
- * The columns that hold the ids of sequences, in any number of databases. It keeps its connections
- * until it is closed. Each refusal is a {@link StartupException} that names the line of the id
- * file. One thread.
+ * The columns that hold the ids of sequences, in any number of databases. Each refusal is a {@link
+ * StartupException} that names the line of the id file. One thread.
  */
-public final class IdColumns implements AutoCloseable {
+public final class IdColumns {
     private final Map<QualifiedName, List<IdFile.Entry>> entries = new LinkedHashMap<>();
 
     private IdColumns() {}
@@ -36,11 +34,13 @@ public final class IdColumns implements AutoCloseable {
      * Reads id files, without connecting to a database.
      *
      * @param schema of the sequences' names that have none
+     * @param mayLag whether the user has said that the databases may lack rows
      */
-    public static IdColumns read(List<Path> files, String schema, TableSettings.Login login) {
+    public static IdColumns read(
+            List<Path> files, String schema, TableSettings.Login login, boolean mayLag) {
         IdColumns all = new IdColumns();
         for (Path file : files) {
-            for (IdFile.Entry entry : IdFile.read(file, schema, login)) {
+            for (IdFile.Entry entry : IdFile.read(file, schema, login, mayLag)) {
                 all.entries.computeIfAbsent(entry.sequence(), name -> new ArrayList<>()).add(entry);
             }
         }
@@ -92,30 +92,20 @@ public final class IdColumns implements AutoCloseable {
                 new IdRule(definition, OptimizerList.of(comment).optimizers(), lastValue, called);
         requirePlain(name, definition);
         Reading found = read(name, rule);
-        String doubt = found.doubt() != null ? found.doubt() : rule.doubtOfAge(found.stored());
-        return rule.after(found.stored(), doubt, found.report());
+        return rule.after(found.stored(), found.report());
     }
 
-    /**
-     * What the columns of one sequence hold.
-     *
-     * @param doubt as in {@link IdEvidence}, but whatever the sequence's position is
-     */
-    record Reading(List<StoredIds> stored, @Nullable String doubt, List<String> report) {}
+    /** What the columns of one sequence hold. */
+    record Reading(List<StoredIds> stored, List<String> report) {}
 
     Reading read(QualifiedName name, IdRule rule) throws IOException {
         List<StoredIds> stored = new ArrayList<>();
         List<String> report = new ArrayList<>();
-        Set<IdDatabase> empty = new LinkedHashSet<>();
-        entriesOf(name).forEach(entry -> empty.add(entry.database()));
         for (IdFile.Entry entry : entriesOf(name)) {
             for (IdFile.Column column : entry.columns()) {
                 StoredIds ids = entry.database().read(column, rule);
                 report.add(column.name() + " in " + entry.database() + ": " + describe(ids, rule));
-                if (ids != null) {
-                    stored.add(ids);
-                    empty.remove(entry.database());
-                }
+                stored.add(ids);
             }
         }
         if (rule.exhausts(stored) && stored.stream().anyMatch(StoredIds::passesBound)) {
@@ -127,11 +117,7 @@ public final class IdColumns implements AutoCloseable {
                                             rule.boundInSql(),
                                             String.join("; ", report)));
         }
-        String doubt =
-                empty.isEmpty()
-                        ? rule.doubtOfRange(stored)
-                        : "its id columns in " + empty.iterator().next() + " are empty";
-        return new Reading(stored, doubt, List.copyOf(report));
+        return new Reading(stored, List.copyOf(report));
     }
 
     /** Refuses a sequence whose position does not follow from its ids. */
@@ -149,8 +135,8 @@ public final class IdColumns implements AutoCloseable {
         }
     }
 
-    private static String describe(@Nullable StoredIds ids, IdRule rule) {
-        if (ids == null) {
+    private static String describe(StoredIds ids, IdRule rule) {
+        if (ids.last() == null) {
             return "empty";
         }
         String last =
@@ -169,10 +155,5 @@ public final class IdColumns implements AutoCloseable {
 
     private List<IdFile.Entry> entriesOf(QualifiedName name) {
         return Objects.requireNonNull(entries.get(name));
-    }
-
-    @Override
-    public void close() {
-        entries.values().forEach(each -> each.forEach(entry -> entry.database().close()));
     }
 }

@@ -1,6 +1,8 @@
 package io.nextval.server.cli.ids;
 
 import io.nextval.server.cli.connect.SourceDatabase;
+import io.nextval.server.cli.importing.source.ColumnRange;
+import io.nextval.server.cli.tables.PrimaryCheck;
 import io.nextval.server.cli.tables.SettingsFile;
 import io.nextval.server.config.StartupException;
 
@@ -17,112 +19,160 @@ import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.sql.Types;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
-/** Reads ids from one database of an id file. It connects at the first read. One thread. */
-final class IdDatabase implements AutoCloseable {
+/**
+ * Reads ids from one database of an id file. The first read takes the extremes of all its columns,
+ * and no read keeps a connection, because a server may have a database for each tenant. One thread.
+ */
+final class IdDatabase {
     private static final Set<Integer> INTEGERS =
             Set.of(Types.TINYINT, Types.SMALLINT, Types.INTEGER, Types.BIGINT);
     private static final Set<Integer> DECIMALS = Set.of(Types.NUMERIC, Types.DECIMAL);
-    private static final int MYSQL_ACCESS_DENIED = 1227;
-    private static final int MYSQL_SYNTAX_ERROR = 1064;
 
     private final SourceDatabase source;
     private final SettingsFile.Line line;
-    private @Nullable Connection open;
+    private final boolean mayLag;
+    private final List<IdFile.Column> columns = new ArrayList<>();
+    private final Map<IdFile.Column, Extremes> extremes = new HashMap<>();
 
-    IdDatabase(SourceDatabase source, SettingsFile.Line line) {
-        this.source = source;
-        this.line = line;
+    /**
+     * They count only once the column is needed, because the user may have left out its sequence.
+     */
+    private final Map<IdFile.Column, StartupException> refusals = new HashMap<>();
+
+    private record Extremes(
+            ColumnRange range, @Nullable BigInteger least, @Nullable BigInteger greatest) {}
+
+    private interface Query<T> {
+        /**
+         * @param id the column, and {@code from} its table, as SQL
+         */
+        T run(Statement statement, String id, String from) throws SQLException;
     }
 
-    /** Returns the extreme ids of a column; null if it has none. */
-    @Nullable StoredIds read(IdFile.Column column, IdRule rule) throws IOException {
-        Connection connection = connection();
-        try (Statement statement = connection.createStatement()) {
-            // One transaction, so that a proxy sends the check and the queries to the same server.
-            connection.setAutoCommit(false);
-            DatabaseMetaData database = connection.getMetaData();
-            requireAllRows(statement, database.getDatabaseProductName());
-            // Without the alias, SQLite reads an unknown name in quotes as a text.
-            String id = "t." + column.name().column(database);
-            String from = " FROM " + column.name().table(database) + " t";
-            requireIntegers(statement, "SELECT " + id + from + " WHERE 1 = 0", column);
-            String least = "SELECT MIN(" + id + ")" + from;
-            String greatest = "SELECT MAX(" + id + ")" + from;
-            String leading = rule.ascends() ? greatest : least;
-            BigInteger first = id(statement, rule.ascends() ? least : greatest, column);
-            BigInteger last = id(statement, leading, column);
-            BigInteger inRange = last;
-            if (last != null && rule.isOutOfReach(last)) {
-                String within = " WHERE " + id + (rule.ascends() ? " <= " : " >= ") + rule.reach();
-                inRange = id(statement, leading + within, column);
+    /**
+     * @param mayLag whether the user has said that the database may lack rows
+     */
+    IdDatabase(SourceDatabase source, SettingsFile.Line line, boolean mayLag) {
+        this.source = source;
+        this.line = line;
+        this.mayLag = mayLag;
+    }
+
+    void add(IdFile.Column column) {
+        columns.add(column);
+    }
+
+    /** Returns the ids of a column that was added. */
+    StoredIds read(IdFile.Column column, IdRule rule) throws IOException {
+        try {
+            if (extremes.isEmpty() && refusals.isEmpty()) {
+                readAll();
             }
-            connection.rollback();
-            return first == null || last == null ? null : new StoredIds(first, last, inRange);
+            Extremes found = extremes.get(column);
+            if (found == null) {
+                throw Objects.requireNonNull(refusals.get(column));
+            }
+            BigInteger last = rule.ascends() ? found.greatest() : found.least();
+            if (last == null || !rule.isOutOfReach(last)) {
+                return new StoredIds(found.range(), last, last);
+            }
+            String query =
+                    rule.ascends()
+                            ? "SELECT MAX(%1$s)%2$s WHERE %1$s <= %3$s"
+                            : "SELECT MIN(%1$s)%2$s WHERE %1$s >= %3$s";
+            try (Connection connection = connect()) {
+                return new StoredIds(
+                        found.range(),
+                        last,
+                        run(
+                                connection,
+                                column,
+                                (statement, id, from) ->
+                                        id(
+                                                statement,
+                                                query.formatted(id, from, rule.reach()),
+                                                column)));
+            }
+        } catch (SQLException e) {
+            throw line.refusal("cannot read " + this + ": " + source.words(e));
+        }
+    }
+
+    private void readAll() throws IOException, SQLException {
+        try (Connection connection = connect()) {
+            for (IdFile.Column column : columns) {
+                try {
+                    extremes.put(
+                            column,
+                            run(
+                                    connection,
+                                    column,
+                                    (statement, id, from) ->
+                                            new Extremes(
+                                                    range(
+                                                            statement,
+                                                            "SELECT " + id + from + " WHERE 1 = 0",
+                                                            column),
+                                                    id(
+                                                            statement,
+                                                            "SELECT MIN(" + id + ")" + from,
+                                                            column),
+                                                    id(
+                                                            statement,
+                                                            "SELECT MAX(" + id + ")" + from,
+                                                            column))));
+                } catch (StartupException e) {
+                    refusals.put(column, e);
+                }
+            }
+        }
+    }
+
+    private <T> T run(Connection connection, IdFile.Column column, Query<T> query)
+            throws SQLException {
+        connection.setAutoCommit(false);
+        try (Statement statement = connection.createStatement()) {
+            if (!mayLag) {
+                PrimaryCheck.requireAllRows(connection);
+            }
+            DatabaseMetaData database = connection.getMetaData();
+            // Without the alias, SQLite reads an unknown name in quotes as a text.
+            return query.run(
+                    statement,
+                    "t." + column.name().column(database),
+                    " FROM " + column.name().table(database) + " t");
         } catch (SQLException e) {
             throw column.line()
                     .refusal(
-                            "cannot read %s in %s: %s (%s); check the name, and that the user may read all its rows"
+                            "cannot read %s in %s: %s (%s)%s"
                                     .formatted(
-                                            column.name(), this, source.words(e), e.getSQLState()));
+                                            column.name(),
+                                            this,
+                                            source.words(e),
+                                            e.getSQLState(),
+                                            PrimaryCheck.remedy(e)));
+        } finally {
+            connection.rollback();
         }
     }
 
-    private Connection connection() throws IOException {
-        if (open == null) {
-            try {
-                open = source.connect();
-            } catch (StartupException e) {
-                throw new StartupException(e.exitCode(), line.place() + ": " + e.getMessage(), e);
-            }
-        }
-        return open;
-    }
-
-    /** A replica may lack the newest rows, and a policy may hide them. */
-    private void requireAllRows(Statement statement, String product) throws SQLException {
-        if (product.equals("PostgreSQL")) {
-            if (hasRow(statement, "SELECT 1 WHERE pg_catalog.pg_is_in_recovery()")) {
-                throw replica("a standby");
-            }
-            // A query that row-level security would filter now fails instead.
-            statement.execute("SET LOCAL row_security = off");
-        } else if (product.equals("MySQL") || product.equals("MariaDB")) {
-            if (hasRow(
-                    statement, "SELECT 1 FROM DUAL WHERE @@global.read_only NOT IN ('0', 'OFF')")) {
-                throw replica("read-only, as a replica is");
-            } else if (replicates(statement)) {
-                throw replica("a replica");
-            }
-        }
-    }
-
-    /** Most users may not ask this, and old servers lack the statement. */
-    private static boolean replicates(Statement statement) throws SQLException {
+    private Connection connect() throws IOException {
         try {
-            return hasRow(statement, "SHOW REPLICA STATUS");
-        } catch (SQLException e) {
-            if (e.getErrorCode() != MYSQL_ACCESS_DENIED && e.getErrorCode() != MYSQL_SYNTAX_ERROR) {
-                throw e;
-            }
-            return false;
+            return source.connect();
+        } catch (StartupException e) {
+            throw new StartupException(e.exitCode(), line.place() + ": " + e.getMessage(), e);
         }
     }
 
-    private StartupException replica(String what) {
-        return line.refusal(
-                "%s is %s, so it may lack the newest ids; name the primary, or finish promoting this server"
-                        .formatted(this, what));
-    }
-
-    private static boolean hasRow(Statement statement, String query) throws SQLException {
-        try (ResultSet rows = statement.executeQuery(query)) {
-            return rows.next();
-        }
-    }
-
-    private void requireIntegers(Statement statement, String query, IdFile.Column column)
+    private ColumnRange range(Statement statement, String query, IdFile.Column column)
             throws SQLException {
         try (ResultSet rows = statement.executeQuery(query)) {
             ResultSetMetaData result = rows.getMetaData();
@@ -130,6 +180,18 @@ final class IdDatabase implements AutoCloseable {
             if (!INTEGERS.contains(type) && !(DECIMALS.contains(type) && result.getScale(1) <= 0)) {
                 throw notIntegers(column, "has the type " + result.getColumnTypeName(1));
             }
+            String name = result.getColumnTypeName(1).toLowerCase(Locale.ROOT);
+            if (statement.getConnection().getMetaData().getDatabaseProductName().equals("SQLite")) {
+                name = "bigint"; // whatever its declared type is
+            } else if (DECIMALS.contains(type)) {
+                name =
+                        result.getPrecision(1) > 0
+                                ? "numeric(" + result.getPrecision(1) + ",0)"
+                                : "bigint";
+            } else if (!result.isSigned(1)) {
+                name += " unsigned";
+            }
+            return ColumnRange.of(column.name() + " in " + this, name);
         }
     }
 
@@ -152,17 +214,6 @@ final class IdDatabase implements AutoCloseable {
                 .refusal(
                         "%s in %s %s; name an integer column, or a view that converts this one"
                                 .formatted(column.name(), this, what));
-    }
-
-    @Override
-    public void close() {
-        try {
-            if (open != null) {
-                open.close();
-            }
-        } catch (SQLException ignored) {
-            // Nothing was written.
-        }
     }
 
     @Override

@@ -48,7 +48,7 @@ final class IdFile {
      *
      * @param schema of a sequence's name that has none
      */
-    static List<Entry> read(Path file, String schema, TableSettings.Login login) {
+    static List<Entry> read(Path file, String schema, TableSettings.Login login, boolean mayLag) {
         List<Line> lines = SYNTAX.read(file);
         if (lines.isEmpty()) {
             throw new StartupException(
@@ -57,7 +57,7 @@ final class IdFile {
         }
         List<Entry> entries = new ArrayList<>();
         for (List<Line> section : split(lines, DATABASE)) {
-            IdDatabase database = database(section, file, login);
+            IdDatabase database = database(section, file, login, mayLag);
             List<Line> rest = section.stream().filter(line -> !isLogin(line)).toList();
             if (rest.isEmpty()) {
                 throw section.get(0)
@@ -91,7 +91,8 @@ final class IdFile {
         return LOGIN.stream().anyMatch(key -> key.key().equals(line.key()));
     }
 
-    private static IdDatabase database(List<Line> section, Path file, TableSettings.Login login) {
+    private static IdDatabase database(
+            List<Line> section, Path file, TableSettings.Login login, boolean mayLag) {
         Map<TableKey, String> values = new EnumMap<>(TableKey.class);
         for (Line line : section) {
             for (TableKey key : LOGIN) {
@@ -105,7 +106,7 @@ final class IdFile {
         Line first = section.get(0);
         TableSettings.requireUrl(
                 first.value(), remedy -> first.refusal("bad value for database: " + remedy));
-        return new IdDatabase(new TableSettings(values, file).database(login), first);
+        return new IdDatabase(new TableSettings(values, file).database(login), first, mayLag);
     }
 
     private static Entry entry(List<Line> part, IdDatabase database, String schema) {
@@ -123,6 +124,7 @@ final class IdFile {
             throw first.refusal(
                     "this sequence has no columns; add a line such as columns = orders.id below it");
         }
+        columns.forEach(database::add);
         return new Entry(sequence, first, database, List.copyOf(columns));
     }
 }

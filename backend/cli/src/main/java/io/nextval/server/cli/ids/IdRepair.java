@@ -27,20 +27,15 @@ public final class IdRepair {
     private final Connection cluster;
     private final IdColumns ids;
 
-    private record Move(
-            QualifiedName name, boolean isBehind, IdEvidence to, @Nullable String age) {}
+    private record Move(QualifiedName name, boolean isBehind, IdEvidence to) {}
 
     public IdRepair(Connection cluster, IdColumns ids) {
         this.cluster = cluster;
         this.ids = ids;
     }
 
-    /**
-     * Reads all columns, and then moves the sequences that are behind.
-     *
-     * @return whether every sequence is free of doubt
-     */
-    public boolean run(boolean dryRun, Consumer<String> report) throws SQLException, IOException {
+    /** Reads all columns, and then moves the sequences that are behind. */
+    public void run(boolean dryRun, Consumer<String> report) throws SQLException, IOException {
         List<Move> moves = new ArrayList<>();
         for (QualifiedName name : ids.sequences()) {
             moves.add(plan(name));
@@ -59,22 +54,16 @@ public final class IdRepair {
                                             move.to().lastValue())
                             : name + " is already past its stored ids.");
             move.to().columns().forEach(column -> report.accept("  " + column));
-            if (!move.to().isProven()) {
-                report.accept(
-                        "  This proves nothing, because %s. See docs/reference/id-file.md#when-the-ids-prove-nothing"
-                                .formatted(move.to().doubt()));
-            } else if (move.age() != null) {
-                report.accept(
-                        "  Check that these are all its columns, because "
-                                + move.age()
-                                + ". A margin, a rollback or CACHE has the same effect.");
-            }
         }
         if (!dryRun && moves.stream().anyMatch(Move::isBehind)) {
             report.accept(
                     "Restart the applications that hold blocks of ids, as Hibernate's optimizers do.");
         }
-        return moves.stream().allMatch(move -> move.to().isProven());
+    }
+
+    /** Whether a sequence of the cluster could repeat a stored id. */
+    public boolean isBehind(QualifiedName name) throws SQLException, IOException {
+        return plan(name).isBehind();
     }
 
     private Move plan(QualifiedName name) throws SQLException, IOException {
@@ -103,8 +92,8 @@ public final class IdRepair {
                                             rule.boundInSql(),
                                             String.join("; ", found.report())));
         }
-        IdEvidence to = rule.after(found.stored(), found.doubt(), found.report());
-        return new Move(name, rule.isBehind(found.stored()), to, rule.doubtOfAge(found.stored()));
+        IdEvidence to = rule.after(found.stored(), found.report());
+        return new Move(name, rule.isBehind(found.stored()), to);
     }
 
     private @Nullable String comment(QualifiedName name) throws SQLException {

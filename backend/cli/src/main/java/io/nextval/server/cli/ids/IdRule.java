@@ -21,10 +21,6 @@ final class IdRule {
      * so the same rule holds, although it multiplies the ids once more. If the sequence records
      * such an optimizer, its own blocks decide instead. That is safe because the cluster then
      * refuses any other optimizer, or first moves the sequence past the ids of the recorded one.
-     *
-     * Without a record, a multiplied id can mislead in two ways: it may pass the sequence's bound,
-     * and it lags behind its value while the sequence counts toward zero. Both leave ids outside
-     * the sequence's range, which are therefore a doubt.
      */
 
     private final SequenceDefinition definition;
@@ -76,37 +72,32 @@ final class IdRule {
     }
 
     /** Returns the position after the ids, or the last value if they leave none. */
-    IdEvidence after(List<StoredIds> stored, @Nullable String doubt, List<String> report) {
+    IdEvidence after(List<StoredIds> stored, List<String> report) {
         BigInteger steps = steps(next, stored).min(valuesLeft());
-        if (steps.signum() == 0) {
-            return new IdEvidence(knownValue, knownCalled, doubt, report);
+        BigInteger following = next.add(step.multiply(steps));
+        IdEvidence.Room room = room(stored, following);
+        return steps.signum() == 0
+                ? new IdEvidence(knownValue, knownCalled, room, report)
+                : new IdEvidence(following.subtract(step).longValueExact(), true, room, report);
+    }
+
+    /** A column that the sequence has already left behind, such as an archive's, is no limit. */
+    private IdEvidence.@Nullable Room room(List<StoredIds> stored, BigInteger following) {
+        BigInteger block =
+                recorded.stream().map(IdRule::scale).reduce(BigInteger.ONE, BigInteger::max);
+        IdEvidence.Room least = null;
+        for (StoredIds ids : stored) {
+            BigInteger limit =
+                    (ascends() ? ids.range().greatest() : ids.range().least()).divide(block);
+            BigInteger values = ahead(limit, following).divide(step.abs());
+            if (ahead(limit, following.subtract(step)).signum() >= 0
+                    && ahead(bound(), limit).signum() > 0
+                    && values.bitLength() < Long.SIZE
+                    && (least == null || values.longValue() < least.values())) {
+                least = new IdEvidence.Room(ids.range().words(), Math.max(0, values.longValue()));
+            }
         }
-        BigInteger last = next.add(step.multiply(steps)).subtract(step);
-        return new IdEvidence(last.longValueExact(), true, doubt, report);
-    }
-
-    /** Why an optimizer that is not recorded could repeat these ids; null if none could. */
-    @Nullable String doubtOfRange(List<StoredIds> stored) {
-        if (recorded.isEmpty() && stored.stream().anyMatch(StoredIds::passesBound)) {
-            return "its columns have ids beyond its " + boundInSql();
-        } else if (recorded.isEmpty() && stored.stream().anyMatch(this::mayLag)) {
-            return "it counts toward zero, and its columns have ids before its START "
-                    + definition.start();
-        }
-        return null;
-    }
-
-    /** Why newer ids may be missing; null if the ids reach the block of the last known value. */
-    @Nullable String doubtOfAge(List<StoredIds> stored) {
-        return steps(next.subtract(step), stored).signum() > 0
-                ? null
-                : "its stored ids end before its known position " + knownValue;
-    }
-
-    private boolean mayLag(StoredIds ids) {
-        BigInteger start = BigInteger.valueOf(definition.start());
-        return start.signum() == -step.signum()
-                && ahead(start, ids.first()).compareTo(step.abs()) >= 0;
+        return least;
     }
 
     /**

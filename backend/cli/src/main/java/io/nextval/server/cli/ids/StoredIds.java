@@ -1,16 +1,20 @@
 package io.nextval.server.cli.ids;
 
+import io.nextval.server.cli.importing.source.ColumnRange;
+
 import org.jspecify.annotations.Nullable;
 
 import java.math.BigInteger;
+import java.util.Objects;
 
 /**
- * The extreme ids of a column that is not empty, in the direction of its sequence.
+ * The ids of one column.
  *
- * @param lastInReach the last id that the sequence's bound allows; null if there is none
+ * @param last the furthest in the direction of the sequence; null if the column is empty
+ * @param lastInReach the furthest that the sequence's bound allows; null if there is none
  */
-record StoredIds(BigInteger first, BigInteger last, @Nullable BigInteger lastInReach) {
+record StoredIds(ColumnRange range, @Nullable BigInteger last, @Nullable BigInteger lastInReach) {
     boolean passesBound() {
-        return !last.equals(lastInReach);
+        return !Objects.equals(last, lastInReach);
     }
 }

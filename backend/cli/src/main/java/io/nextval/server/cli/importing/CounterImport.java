@@ -1,5 +1,6 @@
 package io.nextval.server.cli.importing;
 
+import io.nextval.rules.SqlQuotes;
 import io.nextval.server.cli.backup.live.CounterPages;
 import io.nextval.server.cli.backup.position.CounterPositions;
 import io.nextval.server.cli.backup.position.CounterSettings;
@@ -10,6 +11,7 @@ import io.nextval.server.command.AdvanceCountersCommand;
 import io.nextval.server.command.value.AccountBatch;
 import io.nextval.server.command.value.CounterChoice;
 import io.nextval.sql.error.SqlState;
+import io.nextval.sql.model.Days;
 import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.sql.statement.AddAccounts;
@@ -186,18 +188,55 @@ final class CounterImport {
                                 ? rule.continued(dumped.positions().get(index))
                                 : ownBounds.continuedUnlisted(now.series(), now.day());
                 boolean behind = CounterPositions.isBehind(now, target, here.increment());
+                boolean moves =
+                        behind
+                                && !isClosed(before, now)
+                                && (index >= 0
+                                        || (rule.newCountersSkip() > 0
+                                                && !rule.isClosed(now.day())));
+                if (moves && here.accounts() && now.called()) {
+                    skip(cluster, now, target);
+                }
                 if (index >= 0) {
                     done.set(index, !behind);
-                } else if (behind
-                        && rule.newCountersSkip() > 0
-                        && !isClosed(before, now)
-                        && !rule.isClosed(now.day())) {
+                } else if (moves) {
                     targets.add(target);
                 }
             }
             advance(cluster, targets);
         }
         return done;
+    }
+
+    /** Moves a counter that is in use with a reason, which ADVANCE COUNTERS cannot record. */
+    private void skip(
+            Connection cluster, AdvanceCounters.Position now, AdvanceCounters.Position target)
+            throws SQLException {
+        if (options.dryRun()) {
+            return;
+        }
+        long last = target.value() - (target.called() ? 0 : definition.increment());
+        String series =
+                now.series().isEmpty() ? "" : ", series => " + SqlQuotes.literal(now.series());
+        String date =
+                now.day() == Days.NONE
+                        ? ""
+                        : ", on_date => "
+                                + SqlQuotes.literal(Days.text(Math.max(now.day(), target.day())));
+        try {
+            TargetCluster.execute(
+                    cluster,
+                    "SELECT advance(%s, %s, %s%s%s)"
+                            .formatted(
+                                    SqlQuotes.literal(name.toSql()),
+                                    last,
+                                    SqlQuotes.literal(options.reason()),
+                                    series,
+                                    date));
+        } catch (SQLException e) {
+            // ADVANCE COUNTERS follows, and reports a cause that lasts.
+            String unused = TargetCluster.refusal(e);
+        }
     }
 
     private void advanceDumped(Connection cluster, BitSet done) throws SQLException {

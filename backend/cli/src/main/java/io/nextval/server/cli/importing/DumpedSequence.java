@@ -2,22 +2,17 @@ package io.nextval.server.cli.importing;
 
 import io.nextval.server.cli.backup.DumpPositions;
 import io.nextval.server.cli.backup.DumpedAccess;
-import io.nextval.server.cli.backup.position.Margin;
-import io.nextval.server.cli.backup.position.MarginRule;
 import io.nextval.server.cli.backup.position.PositionRule;
 import io.nextval.sql.error.SqlException;
-import io.nextval.sql.model.Days;
 import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.sql.model.SequenceOptions;
 import io.nextval.sql.statement.AccountCall;
-import io.nextval.sql.statement.AdvanceCounters;
 import io.nextval.sql.statement.AlterSequence;
 import io.nextval.sql.statement.CreateSequence;
 import io.nextval.sql.statement.Select;
 import io.nextval.sql.statement.Statement;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -28,7 +23,7 @@ final class DumpedSequence {
     private final CreateSequence create;
     private final List<Statement> more = new ArrayList<>();
     private SequenceOptions original;
-    private boolean exhausted;
+    private boolean startIsDrawn;
     private boolean loading;
 
     DumpedSequence(CreateSequence create) {
@@ -42,10 +37,10 @@ final class DumpedSequence {
                 Objects.requireNonNullElse(create.name().schema(), "public"), create.name().name());
     }
 
-    /** Adds a statement about this sequence. A draw or an advance marks it as exhausted. */
+    /** Adds a statement about this sequence. A draw or an advance marks its START as drawn. */
     void add(Statement statement) {
         if (statement instanceof Select || statement instanceof AccountCall) {
-            exhausted = true;
+            startIsDrawn = true;
         } else if (statement instanceof AlterSequence alter) {
             Long start = alter.options().start();
             original = start == null ? original : original.withStart(start);
@@ -60,27 +55,16 @@ final class DumpedSequence {
             throws SqlException {
         QualifiedName name = name();
         SequenceDefinition dumped = create.options().resolve();
-        ImportOptions options = given;
         DumpPositions dump = given.dump();
-        if (dump != null) {
-            long position =
-                    dump.exact(
-                                    name,
-                                    dumped,
-                                    new AdvanceCounters.Position(
-                                            "", Days.NONE, dumped.start(), exhausted))
-                            .value();
-            Margin margin =
-                    MarginRule.byDefault(
-                            dump.known(
-                                    name,
-                                    dumped,
-                                    position,
-                                    survey.withRecords().contains(name),
-                                    Instant.now()));
-            // The statements already include the dump's own margin.
-            options = given.withMargin(margin.values() - dump.margin());
-        }
+        ImportOptions options =
+                dump == null
+                        ? given
+                        : given.withMargin(
+                                dump.missingMargin(
+                                        name,
+                                        dumped,
+                                        startIsDrawn,
+                                        survey.withRecords().contains(name)));
         SequenceLoad load =
                 new SequenceLoad(
                         "sequence " + name.schema() + "." + name.name(),
@@ -88,9 +72,12 @@ final class DumpedSequence {
                         name,
                         original.resolve(),
                         new PositionRule(dumped, options.margin())
-                                .continued(dumped.start(), exhausted),
+                                .continued(dumped.start(), startIsDrawn),
                         survey.counters().get(name),
                         options);
+        if (startIsDrawn) {
+            load.markUsed();
+        }
         for (Statement statement : more) {
             Statement possible = access.withoutMissingUsers(statement);
             if (possible != null) {

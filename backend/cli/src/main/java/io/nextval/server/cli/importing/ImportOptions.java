@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *     the margin
  * @param dump the positions and rates of the dump that is loaded by that rule; otherwise null
  * @param liftCaps whether sequences move past their {@link CounterRanges}
+ * @param reason what the accounts of an existing sequence record for the numbers that it skips
  */
 public record ImportOptions(
         long margin,
@@ -26,15 +27,24 @@ public record ImportOptions(
         boolean privileges,
         boolean byRule,
         @Nullable DumpPositions dump,
-        boolean liftCaps) {
+        boolean liftCaps,
+        String reason) {
+    /** What the accounts record for the numbers that an import skips. */
+    public static final String REASON = "margin of an import";
+
     /** Options with one margin for all sequences. */
     public ImportOptions(long margin, int cache, boolean dryRun, boolean privileges) {
-        this(margin, cache, dryRun, privileges, false, null, false);
+        this(margin, cache, dryRun, privileges, false, null, false, REASON);
     }
 
     /** The options for one sequence whose margin is decided. */
     ImportOptions withMargin(long values) {
         return new ImportOptions(values, cache, dryRun, privileges);
+    }
+
+    /** The same options for a restore, which has its own reason. */
+    public ImportOptions withReason(String other) {
+        return new ImportOptions(margin, cache, dryRun, privileges, byRule, dump, liftCaps, other);
     }
 
     /** Options that leave the users and privileges of a cluster in use alone. */

@@ -280,7 +280,7 @@ public final class Importer {
         }
         Place after = before;
         while (after.isBehind(target)) {
-            cluster.skip(sequence.name(), after, target);
+            cluster.skip(sequence.name(), after, target, options.reason());
             if (after.cached()) {
                 endBlocks(sequence.name(), after.cache());
             }

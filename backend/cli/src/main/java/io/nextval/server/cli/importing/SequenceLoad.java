@@ -43,6 +43,7 @@ final class SequenceLoad {
     private final List<Statement> privileges = new ArrayList<>();
     private boolean ends = true;
     private boolean unfinished;
+    private boolean isUsed;
     private Outcome.Kind kind = Outcome.Kind.NOT_TRIED;
 
     /**
@@ -91,6 +92,11 @@ final class SequenceLoad {
     /** Leaves the sequence LOADING, as it is in the source. */
     void leaveUnfinished() {
         ends = false;
+    }
+
+    /** Makes the value before the position count as drawn, unless the sequence is exhausted. */
+    void markUsed() {
+        isUsed = !position.ended();
     }
 
     QualifiedName name() {
@@ -162,7 +168,8 @@ final class SequenceLoad {
 
     private Outcome bringPlain(Connection cluster) throws SQLException {
         TargetCluster target = new TargetCluster(cluster, Objects.requireNonNull(name.schema()));
-        if (!options.dryRun() && create(cluster, position.value())) {
+        if (!options.dryRun()
+                && create(cluster, position.value() - (isUsed ? definition.increment() : 0))) {
             unfinished = true;
             skipLast(target);
             return outcome(created(), "");
@@ -181,7 +188,10 @@ final class SequenceLoad {
             return Outcome.failed(source, place, conflict);
         }
         Outcome outcome =
-                new Importer(target, new ImportOptions(0, 1, options.dryRun()))
+                new Importer(
+                                target,
+                                new ImportOptions(0, 1, options.dryRun())
+                                        .withReason(options.reason()))
                         .moveOn(source, source.next(), place);
         if (outcome.kind() == Outcome.Kind.FAILED) {
             return outcome;
@@ -213,12 +223,12 @@ final class SequenceLoad {
         }
     }
 
-    /** Skips up to and including the last value, if the sequence is exhausted in the source. */
+    /** Skips up to and including the value that counts as drawn, if there is one. */
     private void skipLast(TargetCluster target) throws SQLException {
-        Place place = position.ended() ? target.place(name.name()) : null;
-        BigInteger past = source.next().add(source.increment());
+        Place place = position.ended() || isUsed ? target.place(name.name()) : null;
+        BigInteger past = isUsed ? source.next() : source.next().add(source.increment());
         if (place != null && place.isBehind(past)) {
-            target.skip(name.name(), place, past);
+            target.skip(name.name(), place, past, options.reason());
         }
     }
 

@@ -144,7 +144,7 @@ final class TargetCluster {
      * {@code advance}, which records one skipped range in the accounts. Otherwise this draws the
      * values, which works in every version and needs only USAGE.
      */
-    void skip(String name, Place from, BigInteger target) throws SQLException {
+    void skip(String name, Place from, BigInteger target, String reason) throws SQLException {
         SequenceDefinition definition = definition(name);
         BigInteger count = from.drawsTo(target);
         if (definition == null || !(definition.accounts() || definition.loading())) {
@@ -156,10 +156,10 @@ final class TargetCluster {
                         .add(
                                 count.subtract(BigInteger.ONE)
                                         .multiply(BigInteger.valueOf(from.increment())));
-        try (PreparedStatement statement =
-                connection.prepareStatement("SELECT advance(?, ?, 'margin of an import')")) {
+        try (PreparedStatement statement = connection.prepareStatement("SELECT advance(?, ?, ?)")) {
             statement.setString(1, quoted(name));
             statement.setLong(2, last.longValueExact());
+            statement.setString(3, reason);
             statement.executeQuery().close();
         }
     }

@@ -15,7 +15,7 @@ public final class IdFileOption {
             names = "--id-file",
             paramLabel = "FILE",
             description =
-                    "File that names the columns with the ids of sequences, which then continue just past"
+                    "File that names the columns with the ids of sequences, which then continue beyond"
                             + " those ids; see docs/reference/id-file.md. Can be repeated.")
     private List<Path> files = new ArrayList<>();
 
@@ -24,7 +24,7 @@ public final class IdFileOption {
     }
 
     /** Reads the files. A sequence's name without a schema is in {@code public}. */
-    public IdColumns read(TableSettings.Login login) {
-        return IdColumns.read(files, "public", login);
+    public IdColumns read(TableSettings.Login login, boolean mayLag) {
+        return IdColumns.read(files, "public", login, mayLag);
     }
 }

@@ -17,15 +17,14 @@ public final class MarginOptions {
             names = "--lost-rows",
             description =
                     "The application's database was restored too, or is a replica that lagged."
-                            + " Sequences then skip their margin beyond their documents and ids.")
+                            + " Sequences then skip their margin beyond their documents.")
     private boolean lostRows;
 
     @Option(
             names = "--margin",
             paramLabel = "[SEQUENCE=]N",
             description =
-                    "Number of values that every sequence, or SEQUENCE, skips beyond its last known"
-                            + " number, document or id. Can be repeated. Default: none after documents or ids; otherwise see docs/reference/disasters.md#the-margin.")
+                    "Number of values that SEQUENCE, or every sequence without documents, skips beyond its last known number or id. Can be repeated. Default: see docs/reference/disasters.md#the-margin.")
     private List<String> margins = new ArrayList<>();
 
     public MarginRule rule() {

@@ -53,7 +53,9 @@ record OfflineWriter(
 
     void move(AdvanceCounters.Position to) {
         if (sequence.counters() == null) {
-            move(new PositionRule(sequence.definition(), 0).continued(to.value(), to.called()));
+            Position next =
+                    new PositionRule(sequence.definition(), 0).continued(to.value(), to.called());
+            move(next.value(), next.ended());
         } else {
             CounterChoice counter = AdvanceCountersCommand.choice(to);
             SequenceName name = sequence.fullName();
@@ -62,9 +64,9 @@ record OfflineWriter(
     }
 
     /** Moves a sequence without counters. Unlike setval, this keeps its keys. */
-    void move(Position to) {
+    void move(long value, boolean called) {
         group.stampNow();
-        check.accept(group.state().moveOn(sequence.fullName(), to.value(), to.ended(), reason));
+        check.accept(group.state().moveOn(sequence.fullName(), value, called, reason));
     }
 
     /** Adds to NEW COUNTERS SKIP. Unlike a command, this cannot be refused. */

@@ -70,8 +70,9 @@ final class RecoveredDocuments {
                 writer.take(new AlterCounters(name, AlterCounters.Setting.NEW_COUNTERS_SKIP, 0));
             }
             merge.writeTo(writer);
-            if (sequence.counters() != null && beyond > 0) {
-                writer.skipInNewCounters(rule.newCountersSkip());
+            if (sequence.counters() != null) {
+                writer.skipInNewCounters(
+                        beyond > 0 ? rule.newCountersSkip() : rule.settings().skip());
             }
             return summary;
         } catch (IOException | SQLException e) {

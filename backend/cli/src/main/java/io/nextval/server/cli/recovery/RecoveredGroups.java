@@ -193,7 +193,9 @@ final class RecoveredGroups {
                 margins.decide(group.state().group(), current, furthest);
         decided.put(now.fullName(), decision);
         Position to = decision.to();
-        writer(group, now).move(to);
+        IdEvidence ids = decision.ids();
+        Long last = ids == null ? null : ids.lastBefore(to, current.definition());
+        writer(group, now).move(last == null ? to.value() : last, last != null || to.ended());
         moves.add(new RecoveryMargin(furthest, !furthest.equals(current), to));
     }
 
@@ -235,7 +237,7 @@ final class RecoveredGroups {
                     reportPosition(group, sequence);
                     continue;
                 } else if (ids != null) {
-                    verdict.add(name, ids, decision.margin(), decision.to());
+                    verdict.add(name, sequence.definition(), ids, decision.margin(), decision.to());
                 } else {
                     verdict.add(name, sequence.definition(), decision.margin());
                 }

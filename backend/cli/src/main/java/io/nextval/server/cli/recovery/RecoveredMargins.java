@@ -57,21 +57,15 @@ record RecoveredMargins(PositionSources sources, Map<Integer, Instant> ends, Ins
                         0);
         MarginRule rule = sources.margins();
         boolean hasDocuments = sources.documents().has(name);
-        boolean hasIds = ids != null && ids.isProven();
-        Margin margin = rule.of(name, known, hasDocuments || hasIds);
+        Margin margin =
+                hasDocuments
+                        ? rule.afterDocuments(name, known)
+                        : rule.of(name, known, ids == null ? null : ids.valuesLeft());
         // The merge of the documents adds their margin later.
         PositionRule move =
                 new PositionRule(sequence.definition(), hasDocuments ? 0 : margin.values());
-        boolean isProven =
-                hasIds
-                        && !rule.lostRows()
-                        && last >= sequence.definition().minValue()
-                        && last <= sequence.definition().maxValue();
         return new Decision(
-                margin,
-                rule.withoutEvidence(name, known),
-                ids,
-                isProven ? move.continued(last, called) : move.recovered(last, called));
+                margin, rule.withoutEvidence(name, known), ids, move.recovered(last, called));
     }
 
     private @Nullable IdEvidence ids(

@@ -152,12 +152,6 @@ public final class RestorePlan implements Closeable {
                     }
                 } else if (scope.selected().test(name)) {
                     verdict.addKept(name);
-                    if (sources.idsOf(name) != null) {
-                        verdict.note(
-                                "The ids of "
-                                        + name.toSql()
-                                        + " were not read, because it is kept; nextval reconcile --id-file compares them.");
-                    }
                 }
             } else if (sequence != null) {
                 sequence.survey(statement);
@@ -235,6 +229,11 @@ public final class RestorePlan implements Closeable {
         }
         sequences.values().forEach(sequence -> lines.addAll(sequence.report()));
         return lines;
+    }
+
+    /** What the accounts record for a margin. */
+    public String reason() {
+        return RestoredSequence.reason(sources, positions);
     }
 
     /** Whether neither the dump nor the changes have a sequence; after {@link #write}. */

@@ -10,6 +10,9 @@ import io.nextval.server.cli.documents.Purpose;
 import io.nextval.server.cli.documents.source.DocumentSource;
 import io.nextval.server.cli.documents.source.DocumentSources;
 import io.nextval.server.cli.documents.source.Documents;
+import io.nextval.server.cli.documents.source.PositionSources;
+import io.nextval.server.cli.ids.IdColumns;
+import io.nextval.server.cli.ids.IdRepair;
 import io.nextval.server.config.StartupException;
 import io.nextval.sql.model.Days;
 import io.nextval.sql.model.Numbering;
@@ -34,7 +37,7 @@ public record RestoreScope(Predicate<QualifiedName> selected, Set<QualifiedName>
 
     /**
      * Decides the scope. A sequence does not count as kept if it would issue the number of one of
-     * its documents: its data directories must then be old copies.
+     * its documents, or a stored id: its data directories must then be old copies.
      *
      * @param candidates see {@code KeptSequences}
      * @throws StartupException if a sequence has documents, but is not selected
@@ -43,8 +46,9 @@ public record RestoreScope(Predicate<QualifiedName> selected, Set<QualifiedName>
             Connection cluster,
             Predicate<QualifiedName> selected,
             Set<QualifiedName> candidates,
-            DocumentSources documents)
+            PositionSources sources)
             throws SQLException, IOException {
+        DocumentSources documents = sources.documents();
         Set<QualifiedName> kept = new HashSet<>(candidates);
         for (QualifiedName name : documents.bySequence().keySet()) {
             if (!selected.test(name)) {
@@ -53,8 +57,15 @@ public record RestoreScope(Predicate<QualifiedName> selected, Set<QualifiedName>
                         "sequence "
                                 + name.toSql()
                                 + " has documents, but --include, --exclude or --schema leaves it out; correct these options");
-            } else if (kept.contains(name) && isBehind(cluster, name, documents.of(name))) {
+            } else if (kept.contains(name)
+                    && isBehind(cluster, name, documents.of(name), sources.margins().lostRows())) {
                 requireRereadable(name, documents.of(name));
+                kept.remove(name);
+            }
+        }
+        for (QualifiedName name : candidates) {
+            IdColumns ids = sources.idsOf(name);
+            if (ids != null && selected.test(name) && new IdRepair(cluster, ids).isBehind(name)) {
                 kept.remove(name);
             }
         }
@@ -66,13 +77,13 @@ public record RestoreScope(Predicate<QualifiedName> selected, Set<QualifiedName>
     }
 
     private static boolean isBehind(
-            Connection cluster, QualifiedName name, DocumentSources.Given given)
+            Connection cluster, QualifiedName name, DocumentSources.Given given, boolean lostRows)
             throws SQLException, IOException {
         SequenceDefinition definition = Definitions.of(cluster, name);
         if (definition == null) {
             return true;
         }
-        try (Documents documents = new Documents()) {
+        try (Documents documents = new Documents(lostRows)) {
             documents.read(given, definition, Purpose.RESTORE, () -> {});
             // The positions are read last, because the applications may be running.
             DumpPages.Sequence sequence = new DumpPages(cluster).sequences(name::equals).get(name);

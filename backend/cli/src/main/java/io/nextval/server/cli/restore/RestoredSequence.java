@@ -178,10 +178,19 @@ final class RestoredSequence implements Closeable {
             ids = columns.evidence(name, original, comment, own.value(), own.called());
         }
         MarginRule.Known known = known(now);
-        margin =
-                sources.margins()
-                        .of(name, known, documents.has(name) || (ids != null && ids.isProven()));
-        marginWithoutEvidence = sources.margins().withoutEvidence(name, known);
+        MarginRule margins = sources.margins();
+        if (documents.has(name)) {
+            margin = margins.afterDocuments(name, known);
+            marginWithoutEvidence = margins.withoutEvidence(name, known);
+        } else {
+            margin = margins.of(name, known, ids == null ? null : ids.valuesLeft());
+            marginWithoutEvidence = margin.values();
+        }
+    }
+
+    static String reason(PositionSources sources, DumpPositions positions) {
+        return sources.margins()
+                .reason("margin of a restore from the dump of " + positions.taken());
     }
 
     private MarginRule.Known known(Instant now) {
@@ -208,10 +217,7 @@ final class RestoredSequence implements Closeable {
                             margin.values() == 0
                                     ? "on no document at the restore from the dump of "
                                             + positions.taken()
-                                    : sources.margins()
-                                            .reason(
-                                                    "margin of a restore from the dump of "
-                                                            + positions.taken()));
+                                    : reason(sources, positions));
         }
         if (statement instanceof CreateSequence && !hasCounters()) {
             merge.position(ownPosition());
@@ -232,7 +238,7 @@ final class RestoredSequence implements Closeable {
                             margin.values(),
                             sources.margins().lostRows());
         } else if (ids != null) {
-            verdict.add(name, ids, margin, continued());
+            verdict.add(name, definition, ids, margin, continued());
         } else {
             verdict.add(name, definition, margin);
         }
@@ -274,10 +280,13 @@ final class RestoredSequence implements Closeable {
         } else if (statement instanceof AlterCounters alter
                 && alter.setting() != Setting.CLOSE_BEFORE) {
             // Each sequence with counters has the statement about its quota, but not always a skip.
-            // Complete documents show every counter that was used, so a new one then starts at
-            // START.
+            // Complete documents show every counter that was used since the dump, so they add no
+            // skip.
             if (alter.setting() == Setting.QUOTA) {
-                long skip = merge == null || margin.values() > 0 ? rule().newCountersSkip() : 0;
+                long skip =
+                        merge == null || margin.values() > 0
+                                ? rule().newCountersSkip()
+                                : rule().settings().skip();
                 out.take(alter);
                 out.take(new AlterCounters(name, Setting.NEW_COUNTERS_SKIP, skip));
             }
@@ -303,11 +312,18 @@ final class RestoredSequence implements Closeable {
         Position to = continued();
         planned.add(new AdvanceCounters.Position("", Days.NONE, to.value(), to.ended()));
         exhaustedByMargin = margin.values() > 0 && (merge == null ? to.cut() : to.ended());
-        out.take(new CreateSequence(create.name(), false, create.options().withStart(to.value())));
-        if (to.ended()) {
-            // As in a dump, this says that the last value is used too.
-            out.takeSql(
-                    "SELECT advance(" + SqlQuotes.literal(name.toSql()) + ", " + to.value() + ")");
+        Long last =
+                to.ended()
+                        ? (Long) to.value()
+                        : ids == null ? null : ids.lastBefore(to, definition);
+        out.take(
+                new CreateSequence(
+                        create.name(),
+                        false,
+                        create.options().withStart(last == null ? to.value() : last)));
+        if (last != null) {
+            // As in a dump, this says that START is used too.
+            out.takeSql("SELECT advance(" + SqlQuotes.literal(name.toSql()) + ", " + last + ")");
         }
     }
 
@@ -353,7 +369,7 @@ final class RestoredSequence implements Closeable {
         } else if (hasCounters()) {
             CounterPages pages = new CounterPages(cluster, name, false);
             pages.next();
-            return pages.settings().skip() > 0;
+            return pages.settings().skip() > rule().settings().skip();
         }
         Long wanted = CounterPositions.next(definition, merge.ownPosition());
         return wanted != null

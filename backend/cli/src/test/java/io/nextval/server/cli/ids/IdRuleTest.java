@@ -2,6 +2,7 @@ package io.nextval.server.cli.ids;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.server.cli.importing.source.ColumnRange;
 import io.nextval.sql.Parser;
 import io.nextval.sql.error.SqlException;
 import io.nextval.sql.model.SequenceDefinition;
@@ -26,9 +27,9 @@ final class IdRuleTest {
         return new IdRule(definition, IdOptimizer.parseAll(recorded), value, called);
     }
 
-    private static List<StoredIds> ids(long first, long last) {
+    private static List<StoredIds> ids(long last, String type) {
         BigInteger end = BigInteger.valueOf(last);
-        return List.of(new StoredIds(BigInteger.valueOf(first), end, end));
+        return List.of(new StoredIds(ColumnRange.of("t.id", type), end, end));
     }
 
     @ParameterizedTest
@@ -51,7 +52,7 @@ final class IdRuleTest {
     void movesByWholeIncrementsAndNeverBack(
             String options, String recorded, long known, long id, long expected)
             throws SqlException {
-        IdEvidence to = rule(options, recorded, known, true).after(ids(id, id), null, List.of());
+        IdEvidence to = rule(options, recorded, known, true).after(ids(id, "bigint"), List.of());
 
         assertThat(to.lastValue()).isEqualTo(expected);
         assertThat(to.called()).isTrue();
@@ -65,7 +66,7 @@ final class IdRuleTest {
             IdRule rule = rule("INCREMENT " + increment, "", 3L * sign, false);
             for (long distance = 3; distance < 40; distance++) {
                 long id = distance * sign;
-                long last = rule.after(ids(id, id), null, List.of()).lastValue();
+                long last = rule.after(ids(id, "bigint"), List.of()).lastValue();
                 BigInteger next = BigInteger.valueOf(last + increment);
 
                 for (IdOptimizer each :
@@ -80,28 +81,28 @@ final class IdRuleTest {
     }
 
     @Test
-    void doubtsIdsThatEndBeforeTheBlockOfTheLastKnownValue() throws SqlException {
-        IdRule rule = rule("INCREMENT 50", "", 501, true);
-
-        assertThat(rule.doubtOfAge(ids(1, 452))).isNull();
-        assertThat(rule.doubtOfAge(ids(1, 451)))
-                .isEqualTo("its stored ids end before its known position 501");
-        assertThat(rule("INCREMENT 50", "", 551, false).doubtOfAge(ids(1, 452))).isNull();
+    void theReachFollowsTheRecordedOptimizers() throws SqlException {
+        assertThat(rule("MAXVALUE 999", "hilo 50", 1, true).reach()).isEqualTo(49_950);
     }
 
-    @Test
-    void doubtsIdsOutsideTheRangeUnlessTheOptimizersAreRecorded() throws SqlException {
-        List<StoredIds> beyond =
-                List.of(new StoredIds(BigInteger.ONE, BigInteger.valueOf(5000), BigInteger.TEN));
-        String towardZero = "INCREMENT -1 MINVALUE 1 MAXVALUE 100000 START 1000";
-
-        assertThat(rule("MAXVALUE 999", "", 1, true).doubtOfRange(beyond))
-                .contains("beyond its MAXVALUE 999");
-        assertThat(rule("MAXVALUE 999", "none", 1, true).doubtOfRange(beyond)).isNull();
-        assertThat(rule("MAXVALUE 999", "hilo 50", 1, true).reach()).isEqualTo(49_950);
-        assertThat(rule(towardZero, "", 1000, true).doubtOfRange(ids(50_000, 900)))
-                .contains("toward zero");
-        assertThat(rule(towardZero, "", 1000, true).doubtOfRange(ids(1000, 900))).isNull();
-        assertThat(rule("START 1000", "", 1000, true).doubtOfRange(ids(1, 1200))).isNull();
+    @ParameterizedTest
+    @CsvSource({
+        "'', '', 1, 12, smallint, 32754",
+        "INCREMENT 50, '', 1, 51, smallint, 653",
+        "INCREMENT -1, '', -1, -12, smallint, 32755",
+        "'', hilo 100, 1, 100, smallint, 325",
+        "'', '', 1, 32767, smallint, 0",
+        "'', '', 40000, 12, smallint, ",
+        "AS integer, '', 1, 12, integer, ",
+        "'', '', 1, 12, bigint, "
+    })
+    void countsTheValuesThatANarrowColumnHasLeft(
+            String options, String recorded, long known, long id, String type, Long left)
+            throws SqlException {
+        assertThat(
+                        rule(options, recorded, known, true)
+                                .after(ids(id, type), List.of())
+                                .valuesLeft())
+                .isEqualTo(left);
     }
 }

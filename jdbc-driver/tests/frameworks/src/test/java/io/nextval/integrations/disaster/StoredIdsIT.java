@@ -118,7 +118,7 @@ final class StoredIdsIT {
         return all;
     }
 
-    /** For the reconciliation, the restore has no margin, as if that had been too small. */
+    /** The restore has no margin, which would hide a wrong position. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void noOptimizerRepeatsAStoredId(boolean reconciles, @TempDir Path directory) throws Exception {
@@ -148,8 +148,7 @@ final class StoredIdsIT {
             operator.run("nextval restore --dump nextval.sql --margin 0");
             operator.run(Operator.commands("reference/disasters.md", "Reconcile ids").get(0));
         } else {
-            assertThat(operator.run("nextval restore --dump nextval.sql --id-file shop.ids"))
-                    .doesNotContain("estimated:");
+            operator.run("nextval restore --dump nextval.sql --id-file shop.ids --margin 0");
         }
 
         stored.forEach(

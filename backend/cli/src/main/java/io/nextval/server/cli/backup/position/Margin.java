@@ -8,7 +8,7 @@ package io.nextval.server.cli.backup.position;
  */
 public record Margin(long values, Basis basis, String calculation, boolean isNarrow) {
 
-    /** For a sequence whose documents or ids prove its position. */
+    /** For a sequence whose documents prove its position. */
     public static final Margin NONE = new Margin(0, Basis.EVIDENCE, "", false);
 
     /** What has decided a margin. */
@@ -16,6 +16,7 @@ public record Margin(long values, Basis basis, String calculation, boolean isNar
         EVIDENCE,
         CHOICE,
         DISTANCE,
-        RATE
+        RATE,
+        COLUMN
     }
 }

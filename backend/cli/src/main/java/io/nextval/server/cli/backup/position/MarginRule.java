@@ -14,12 +14,16 @@ import java.util.function.Predicate;
 
 /**
  * Decides how many values a sequence skips, to cover those that it issued after its last known
- * position. Restores, recoveries and imports from Nextval all follow it. Pure.
+ * position. Every command that loads a dump or a stopped node follows it. Pure.
+ *
+ * <p>Stored ids only raise that position, because nothing shows that they are complete, and a gap
+ * in ids is harmless. Documents replace the margin, because people would notice a gap in their
+ * numbers.
  *
  * @param chosen the user's margin for all sequences; null for the default
  * @param chosenFor the user's margins for single sequences
- * @param lostRows whether the application's database has lost rows, so that its documents and ids
- *     are only lower bounds
+ * @param lostRows whether the application's database has lost rows, so that its documents are only
+ *     lower bounds
  */
 public record MarginRule(
         @Nullable Long chosen, Map<QualifiedName, Long> chosenFor, boolean lostRows) {
@@ -27,7 +31,9 @@ public record MarginRule(
     public static final MarginRule DEFAULT = new MarginRule(null, Map.of(), false);
     public static final long VALUES_MIN = 1_000;
 
-    private static final long DISTANCE = 10_000_000;
+    /** It covers the reserves of 100 JVMs. */
+    public static final long DISTANCE = 10_000_000;
+
     private static final int SHARES_OF_RANGE = 100;
 
     /** Allows for a load that has grown since the position was recorded. */
@@ -48,7 +54,17 @@ public record MarginRule(
             boolean hasKeys,
             Rate rate,
             Duration age,
-            long least) {}
+            long least) {
+
+        /** People read the numbers of any other sequence, and would notice a large gap. */
+        public boolean isOfIds() {
+            return !definition.accounts() && !hasKeys && definition.numbering().isNone();
+        }
+
+        private Known withoutLeast() {
+            return new Known(definition, position, hasKeys, rate, age, 0);
+        }
+    }
 
     /** The rule under which every sequence skips this many values. */
     public static MarginRule exactly(long values) {
@@ -56,47 +72,61 @@ public record MarginRule(
     }
 
     /**
-     * Returns the margin of a sequence.
+     * Returns the margin of a sequence without documents.
      *
-     * @param hasEvidence whether documents or stored ids show its position
+     * @param room how many values still fit into the columns that store it; null if none is known
      * @throws StartupException if the margin depends on an age that is negative
      */
-    public Margin of(QualifiedName name, Known known, boolean hasEvidence) {
-        boolean isProven = hasEvidence && !lostRows;
+    public Margin of(QualifiedName name, Known known, @Nullable Long room) {
         Long given = given(name);
         if (given != null) {
-            Margin estimate = byRate(known);
-            boolean isInUse = hasEvidence || !known.rate().equals(Rate.NONE);
-            return new Margin(
-                    given,
-                    Margin.Basis.CHOICE,
-                    estimate.calculation(),
-                    !isProven && isInUse && given < estimate.values());
-        } else if (isProven) {
+            return chosen(given, known, room != null || !known.rate().equals(Rate.NONE));
+        }
+        requireKnownAge(known.age());
+        Margin margin = byDefault(known);
+        return room == null || margin.values() <= room / 2
+                ? margin
+                : new Margin(
+                        room / 2, Margin.Basis.COLUMN, "half of what its column has left", true);
+    }
+
+    /** Returns the margin of a sequence whose documents are given. */
+    public Margin afterDocuments(QualifiedName name, Known known) {
+        Long given = lostRows ? given(name) : chosenFor.get(name);
+        if (given != null) {
+            return chosen(given, known, lostRows);
+        } else if (!lostRows) {
             return Margin.NONE;
         }
         requireKnownAge(known.age());
-        return byDefault(known);
+        return byDefault(known.withoutLeast());
+    }
+
+    private static Margin chosen(long values, Known known, boolean mayHaveIssuedMore) {
+        Margin estimate = byRate(known);
+        return new Margin(
+                values,
+                Margin.Basis.CHOICE,
+                estimate.calculation(),
+                mayHaveIssuedMore && values < estimate.values());
     }
 
     /** The margin of the counters for which the documents of a sequence are no evidence. */
     public long withoutEvidence(QualifiedName name, Known known) {
         Long given = given(name);
-        return given != null ? given : byDefault(known).values();
+        return given != null ? given : byDefault(known.withoutLeast()).values();
     }
 
     private @Nullable Long given(QualifiedName name) {
         return chosenFor.containsKey(name) ? chosenFor.get(name) : chosen;
     }
 
-    /** The margin of a sequence without evidence, if the user has chosen none. */
+    /** The margin of a sequence without documents, if the user has chosen none. */
     public static Margin byDefault(Known known) {
         SequenceDefinition definition = known.definition();
         Margin estimate = byRate(known);
-        // People read the numbers of any other sequence, and would notice a large gap.
-        boolean isPlain =
-                !definition.accounts() && !known.hasKeys() && definition.numbering().isNone();
-        long distance = isPlain ? Math.min(fullDistance(definition), shareOfRange(known)) : 0;
+        long distance =
+                known.isOfIds() ? Math.min(fullDistance(definition), shareOfRange(known)) : 0;
         if (distance <= estimate.values()) {
             return estimate;
         }

@@ -170,7 +170,7 @@ public final class DocumentMerge implements RecordSink, Closeable {
             DocumentSources.Given given, PositionRule rule, long beyond, boolean lostRows)
             throws IOException {
         summary.lostRows = lostRows;
-        try (Documents documents = new Documents()) {
+        try (Documents documents = new Documents(lostRows)) {
             documents.read(given, definition, purpose, () -> {});
             OldRows old = new OldRows(firstAccounts, definition, moves, join::add);
             documents.resolve(known, old);

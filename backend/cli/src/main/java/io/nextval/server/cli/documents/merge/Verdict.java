@@ -2,6 +2,7 @@ package io.nextval.server.cli.documents.merge;
 
 import io.nextval.server.cli.backup.DumpMarks;
 import io.nextval.server.cli.backup.position.Margin;
+import io.nextval.server.cli.backup.position.MarginRule;
 import io.nextval.server.cli.backup.position.Position;
 import io.nextval.server.cli.ids.IdEvidence;
 import io.nextval.sql.model.QualifiedName;
@@ -78,15 +79,30 @@ public final class Verdict {
     }
 
     /** Adds a sequence that follows its stored ids, and skips a margin beyond them. */
-    public void add(QualifiedName name, IdEvidence ids, Margin margin, Position next) {
+    public void add(
+            QualifiedName name,
+            SequenceDefinition definition,
+            IdEvidence ids,
+            Margin margin,
+            Position next) {
         withEvidence.add(
-                status(name, margin, ids.isProven())
-                        + (margin.values() == 0 ? " continues" : skips(margin))
-                        + " after its stored ids"
-                        + (ids.isProven() ? "" : ", because " + ids.doubt())
-                        + "; next value: "
+                status(name, margin, false)
+                        + skips(margin)
+                        + " after its stored ids; next value: "
                         + (next.ended() ? "none (exhausted)" : next.value())
                         + ".");
+        IdEvidence.Room room = ids.room();
+        if (room != null
+                && room.values() - margin.values()
+                        < MarginRule.DISTANCE / Math.abs((double) definition.increment())) {
+            require(
+                    String.format(
+                            Locale.ROOT,
+                            "Widen %s, or check that the values that it has left for %s are enough: %,d.",
+                            room.column(),
+                            name.toSql(),
+                            Math.max(0, room.values() - margin.values())));
+        }
         ids.columns().forEach(column -> withEvidence.add("  " + column));
     }
 
@@ -225,11 +241,7 @@ public final class Verdict {
         }
         if (hasEstimated) {
             lines.add(
-                    "An estimated position is safe unless the sequence has issued more values than it skips"
-                            + (lostRows
-                                    ? ""
-                                    : ". An --id-file that names all columns with its ids can prove a position instead")
-                            + "; see docs/reference/disasters.md#the-margin");
+                    "An estimated position is safe unless the sequence has issued more values than it skips. If its numbers must stay short, as in a text of six digits, choose a --margin SEQUENCE=N; see docs/reference/disasters.md#the-margin");
         }
         lines.addAll(notes);
         lines.replaceAll(line -> "  " + line);
@@ -249,7 +261,7 @@ public final class Verdict {
                             + ". If one does not, run this command again with a larger --margin SEQUENCE=N."
                             + (lostRows
                                     ? ""
-                                    : " An --id-file, a --table-file or --documents can prove a position instead."));
+                                    : " A --table-file or --documents can prove a position instead."));
         }
         if (hasLostDocuments) {
             lines.add(

@@ -69,6 +69,7 @@ public final class DescribedTable implements DocumentSource {
         UnnumberedRows unnumbered = into.describeAs(this);
         Query.run(
                 table.database(),
+                into.needsAllRows(),
                 connection -> {
                     SqlTable rows = open(connection);
                     takeover = new Triggers(rows.database(), rows.description()).read().takeover();
@@ -82,6 +83,7 @@ public final class DescribedTable implements DocumentSource {
     public void readWaitingIds(Consumer<String> to) throws IOException {
         Query.run(
                 table.database(),
+                false,
                 connection -> {
                     TableDescription columns = open(connection).description();
                     return new Query.Reading(

@@ -3,6 +3,7 @@ package io.nextval.server.cli.documents.source;
 import io.nextval.server.cli.connect.ShownUrl;
 import io.nextval.server.cli.connect.SourceDatabase;
 import io.nextval.server.cli.documents.cells.BadCell;
+import io.nextval.server.cli.tables.PrimaryCheck;
 import io.nextval.server.cli.workbook.Container;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.text.TextFile;
@@ -101,15 +102,25 @@ public interface DocumentSource {
 
         @Override
         public void readInto(DocumentTable table) throws IOException {
-            run(database, connection -> new Reading(sql, rows -> read(rows, table)));
+            run(
+                    database,
+                    table.needsAllRows(),
+                    connection -> new Reading(sql, rows -> read(rows, table)));
         }
 
-        static void run(SourceDatabase database, Preparation preparation) throws IOException {
+        /**
+         * @param needsAllRows see {@link PrimaryCheck}
+         */
+        static void run(SourceDatabase database, boolean needsAllRows, Preparation preparation)
+                throws IOException {
             try (Connection connection = database.connect()) {
                 connection.setReadOnly(true);
                 Reading reading = preparation.with(connection);
                 connection.setAutoCommit(false); // pgjdbc streams only within a transaction
                 try (Statement query = connection.createStatement()) {
+                    if (needsAllRows) {
+                        PrimaryCheck.requireAllRows(connection);
+                    }
                     // MySQL's driver streams only with this value.
                     query.setFetchSize(
                             connection.getMetaData().getDriverName().startsWith("MySQL")
@@ -131,7 +142,8 @@ public interface DocumentSource {
                                 + database.words(e)
                                 + " ("
                                 + e.getSQLState()
-                                + ")",
+                                + ")"
+                                + PrimaryCheck.remedy(e),
                         e);
             }
         }

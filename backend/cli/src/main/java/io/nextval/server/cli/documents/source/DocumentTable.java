@@ -46,6 +46,7 @@ public final class DocumentTable implements Closeable {
     private final DocumentColumns columns;
     private final SequenceDefinition definition;
     private final Purpose purpose;
+    private boolean mayLag;
     private final Runnable progress;
     private final SpillFile<List<String>> rows = new SpillFile<>(Codec.ROW);
     private final Dates dates;
@@ -197,7 +198,11 @@ public final class DocumentTable implements Closeable {
         String series = Header.cell(cells, at.series);
         String date = Header.cell(cells, at.date);
         dates.observe(date, day -> at.isCode && isCodeOn(day, series, cells.get(at.number)));
-        hasOddSpelling |= !Spelling.isCanonical(key) || !Spelling.isCanonical(series);
+        hasOddSpelling |=
+                !Spelling.isCanonical(key)
+                        || !Spelling.isCanonical(series)
+                        || (unnumbered == null
+                                && !(Spelling.isAscii(series) && Spelling.isAscii(number)));
         List<String> row =
                 new ArrayList<>(
                         List.of(
@@ -452,5 +457,15 @@ public final class DocumentTable implements Closeable {
         if (unnumbered != null) {
             unnumbered.close();
         }
+    }
+
+    /** Notes that the user has said that the database may lack rows. */
+    void allowLag() {
+        mayLag = true;
+    }
+
+    /** Whether a replica must be refused, because counters continue directly after these rows. */
+    boolean needsAllRows() {
+        return purpose == Purpose.RESTORE && !mayLag;
     }
 }

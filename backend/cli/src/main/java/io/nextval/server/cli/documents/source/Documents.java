@@ -18,6 +18,17 @@ public final class Documents implements Closeable {
 
     private final List<DocumentTable> tables = new ArrayList<>();
 
+    private final boolean mayLag;
+
+    public Documents() {
+        this(false);
+    }
+
+    /** Prepares to read databases that may lack rows, if the user has said so. */
+    public Documents(boolean mayLag) {
+        this.mayLag = mayLag;
+    }
+
     /** Takes the documents. */
     public interface Sink {
         void document(Document document);
@@ -76,6 +87,9 @@ public final class Documents implements Closeable {
                             definition,
                             purpose,
                             progress);
+            if (mayLag) {
+                table.allowLag();
+            }
             tables.add(table);
             source.readInto(table);
         }

@@ -13,7 +13,7 @@ public record ColumnRange(String column, BigInteger least, BigInteger greatest) 
     private static final Pattern NUMERIC = Pattern.compile("numeric\\((\\d+),0\\)");
 
     /** Returns the range of a type in lower case. An unknown type counts as {@code bigint}. */
-    static ColumnRange of(String column, String type) {
+    public static ColumnRange of(String column, String type) {
         Matcher numeric = NUMERIC.matcher(type);
         if (numeric.matches()) {
             int digits = Integer.parseInt(numeric.group(1));

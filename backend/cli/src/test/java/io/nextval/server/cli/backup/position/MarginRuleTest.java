@@ -84,19 +84,34 @@ final class MarginRuleTest {
                         Duration.ofMinutes(ageMinutes),
                         least);
 
-        assertThat(MarginRule.DEFAULT.of(NAME, known, false).values()).isEqualTo(values);
+        assertThat(MarginRule.DEFAULT.of(NAME, known, null).values()).isEqualTo(values);
     }
 
     @Test
-    void evidenceReplacesOnlyTheDefaultAndOnlyIfNoRowsAreLost() throws SqlException {
+    void documentsSkipOnlyIfRowsAreLostOrTheUserNamesTheirSequence() throws SqlException {
+        Known known =
+                new Known(definition("WITH ACCOUNTS"), 1, true, Rate.NONE, Duration.ZERO, 100_000);
+
+        assertThat(MarginRule.DEFAULT.afterDocuments(NAME, known)).isEqualTo(Margin.NONE);
+        assertThat(MarginRule.exactly(7).afterDocuments(NAME, known)).isEqualTo(Margin.NONE);
+        assertThat(new MarginRule(7L, Map.of(NAME, 5L), false).afterDocuments(NAME, known).values())
+                .isEqualTo(5);
+        assertThat(new MarginRule(7L, Map.of(), true).afterDocuments(NAME, known).values())
+                .isEqualTo(7);
+        assertThat(new MarginRule(null, Map.of(), true).afterDocuments(NAME, known).values())
+                .isEqualTo(1_000);
+    }
+
+    @Test
+    void aColumnLimitsOnlyTheDefault() throws SqlException {
         Known known = known("", Rate.NONE, Duration.ZERO);
 
-        assertThat(MarginRule.DEFAULT.of(NAME, known, true)).isEqualTo(Margin.NONE);
-        assertThat(new MarginRule(null, Map.of(), true).of(NAME, known, true).values())
-                .isEqualTo(10_000_000);
-        assertThat(MarginRule.exactly(7).of(NAME, known, true).values()).isEqualTo(7);
-        assertThat(MarginRule.exactly(7).of(NAME, known, false).values()).isEqualTo(7);
-        assertThat(new MarginRule(7L, Map.of(NAME, 0L), false).of(NAME, known, false).values())
+        assertThat(MarginRule.DEFAULT.of(NAME, known, 20_000_000L).values()).isEqualTo(10_000_000);
+        assertThat(MarginRule.DEFAULT.of(NAME, known, 32_000L))
+                .extracting(Margin::values, Margin::isNarrow)
+                .containsExactly(16_000L, true);
+        assertThat(MarginRule.exactly(7).of(NAME, known, 4L).values()).isEqualTo(7);
+        assertThat(new MarginRule(7L, Map.of(NAME, 0L), false).of(NAME, known, null).values())
                 .isZero();
     }
 
@@ -104,13 +119,13 @@ final class MarginRuleTest {
     void needsAKnownAgeOnlyForTheDefault() throws SqlException {
         Known future = known("", Rate.NONE, Duration.ofDays(-1));
 
-        assertThatThrownBy(() -> MarginRule.DEFAULT.of(NAME, future, false))
+        assertThatThrownBy(() -> MarginRule.DEFAULT.of(NAME, future, null))
                 .hasMessageContaining("24 h 0 min in the future");
-        assertThat(MarginRule.DEFAULT.of(NAME, future, true)).isEqualTo(Margin.NONE);
-        assertThat(MarginRule.exactly(7).of(NAME, future, false).values()).isEqualTo(7);
+        assertThat(MarginRule.DEFAULT.afterDocuments(NAME, future)).isEqualTo(Margin.NONE);
+        assertThat(MarginRule.exactly(7).of(NAME, future, null).values()).isEqualTo(7);
         assertThat(
                         MarginRule.DEFAULT
-                                .of(NAME, known("", Rate.NONE, Duration.ofMinutes(-5)), false)
+                                .of(NAME, known("", Rate.NONE, Duration.ofMinutes(-5)), null)
                                 .values())
                 .isEqualTo(10_000_000);
     }

@@ -101,23 +101,11 @@ final class IdFileIT {
     }
 
     @Test
-    void aDatabaseWithOnlyEmptyColumnsProvesNothing() throws Exception {
-        String other = "jdbc:sqlite:" + directory.resolve("other");
-        execute(other, "CREATE TABLE orders (id INTEGER)");
-
-        assertThat(reconcile(1, section(shop, "orders.id") + section(other, "orders.id")))
-                .contains("This proves nothing, because its id columns in", "are empty");
-        assertThat(next(CLUSTER, "orders_seq")).isEqualTo(201);
-    }
-
-    @Test
     void leavesOutTheIdsBeyondTheBound() throws Exception {
         execute(CLUSTER, "ALTER SEQUENCE orders_seq MAXVALUE 1000");
         execute(shop, "INSERT INTO orders (id) VALUES (5000)");
         String file = section(shop, "orders.id");
 
-        assertThat(reconcile(1, file)).contains("ids beyond its MAXVALUE 1000");
-        execute(CLUSTER, "COMMENT ON SEQUENCE orders_seq IS '[optimizers: pooled 50]'");
         assertThat(reconcile(0, file))
                 .contains("greatest id 110, apart from those beyond MAXVALUE 1000, up to 5000");
         execute(shop, "INSERT INTO orders (id) VALUES (990)");
@@ -193,7 +181,9 @@ final class IdFileIT {
                     """
                     CREATE TABLE orders (id numeric, uuid uuid); INSERT INTO orders VALUES (110);
                     ALTER TABLE orders ENABLE ROW LEVEL SECURITY;
-                    CREATE USER tenant; GRANT SELECT ON orders TO tenant
+                    CREATE TABLE invoice (id int PRIMARY KEY, number int); INSERT INTO invoice VALUES (1, 1);
+                    ALTER TABLE invoice ENABLE ROW LEVEL SECURITY;
+                    CREATE USER tenant; GRANT SELECT ON orders, invoice TO tenant
                     """);
             String asTenant =
                     section(url.replaceAll("\\?.*", ""), "orders.id") + "database-user = tenant";
@@ -202,6 +192,14 @@ final class IdFileIT {
                     .contains("row-level security", "may read all its rows");
             assertThat(reconcile(2, section(url, "orders.uuid"))).contains("has the type uuid");
             assertThat(reconcile(0, section(url, "Public.Orders.ID"))).contains("greatest id 110");
+            assertThat(restoreFromTable(2, url.replaceAll("\\?.*", "?user=tenant")))
+                    .contains("row-level security", "may read all its rows");
+
+            execute(
+                    url,
+                    "CREATE USER backup CONNECTION LIMIT 3 BYPASSRLS; GRANT SELECT ON orders TO backup");
+            String eachTenant = section(url.replaceAll("\\?.*", "?user=backup"), "orders.id");
+            assertThat(reconcile(0, eachTenant.repeat(8))).contains("is already past");
         }
         Files.createFile(data.resolve("standby.signal"));
         try (EmbeddedPostgres standby = postgres(data)) {
@@ -212,7 +210,37 @@ final class IdFileIT {
                                             standby.getJdbcUrl("postgres", "postgres"),
                                             "orders.id")))
                     .contains("is a standby", "name the primary");
+            String url = standby.getJdbcUrl("postgres", "postgres");
+            assertThat(restoreFromTable(2, url)).contains("is a standby", "name the primary");
+            assertThat(restoreFromTable(0, url, "--lost-rows")).contains("estimated: public.inv");
         }
+    }
+
+    /** Restores a dropped sequence with the table {@code invoice}, in a dry run. */
+    private String restoreFromTable(int exitCode, String database, String... options)
+            throws Exception {
+        String dump = directory.resolve("dump.sql").toString();
+        execute(CLUSTER, "CREATE SEQUENCE inv WITH ACCOUNTS");
+        assertThat(ImportRun.command("dump", CLUSTER, "-o", dump).exitCode()).isZero();
+        execute(CLUSTER, "DROP SEQUENCE inv");
+        Path file =
+                Files.writeString(
+                        directory.resolve("invoice.table"),
+                        "database = %s\nsequence = inv\ntable = invoice\nnumber-column = number\n"
+                                .formatted(database));
+        ImportRun run =
+                ImportRun.command(
+                        Stream.concat(
+                                        Stream.of(
+                                                "restore",
+                                                CLUSTER,
+                                                "--dump=" + dump,
+                                                "--table-file=" + file,
+                                                "--dry-run"),
+                                        Stream.of(options))
+                                .toArray(String[]::new));
+        assertThat(run.exitCode()).as(run.out() + run.err()).isEqualTo(exitCode);
+        return run.out() + run.err();
     }
 
     private static EmbeddedPostgres postgres(Path data) throws IOException {

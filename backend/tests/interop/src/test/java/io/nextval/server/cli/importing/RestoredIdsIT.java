@@ -53,14 +53,14 @@ final class RestoredIdsIT {
 
     @ParameterizedTest
     @CsvSource({
-        "75010, --verbatim, proven, 75101",
-        "60, --verbatim, proven, 151",
-        "75010, --margin=2, proven, 75201",
-        "75010, --lost-rows, estimated, 10075101",
-        "2, --verbatim, estimated, 10000151"
+        "75010, --verbatim, 10075101",
+        "60, --verbatim, 10000151",
+        "75010, --margin=2, 75201",
+        "75010, --lost-rows, 10075101",
+        "2, --verbatim, 10000151"
     })
-    void aRestoreContinuesAfterTheIdsAndTheDump(
-            long greatestId, String option, String status, long next) throws Exception {
+    void aRestoreSkipsTheMarginBeyondTheIdsAndTheDump(long greatestId, String option, long next)
+            throws Exception {
         String dump = directory.resolve("dump.sql").toString();
         drawUpTo101(CLUSTER);
         ImportRun dumped = ImportRun.command("dump", CLUSTER, "-o", dump);
@@ -76,9 +76,51 @@ final class RestoredIdsIT {
         assertThat(drawn).isEqualTo(next);
         assertThat(run.out())
                 .contains(
-                        "Verdict: no action is needed.",
-                        status + ": public.orders_seq",
+                        option.startsWith("--margin")
+                                ? "action: Check that these margins"
+                                : "Verdict: no action is needed.",
+                        "estimated: public.orders_seq",
                         "next value: " + next);
+    }
+
+    @Test
+    void theMarginStaysWithinANarrowColumn() throws Exception {
+        String dump = directory.resolve("dump.sql").toString();
+        String shop = "jdbc:h2:" + directory.resolve("narrow");
+        execute(shop, "CREATE TABLE country (id SMALLINT); INSERT INTO country VALUES (12)");
+        Path file =
+                Files.writeString(
+                        directory.resolve("shop.ids"),
+                        "database = %s\nsequence = country_seq\ncolumns = country.id\n"
+                                .formatted(shop));
+        execute(CLUSTER, "CREATE SEQUENCE country_seq");
+        assertThat(ImportRun.command("dump", CLUSTER, "-o", dump).exitCode()).isZero();
+        execute(CLUSTER, "DROP SEQUENCE country_seq");
+
+        ImportRun run = ImportRun.command("restore", CLUSTER, "--dump", dump, "--id-file=" + file);
+        long drawn = next(CLUSTER, "country_seq");
+        execute(CLUSTER, "DROP SEQUENCE country_seq");
+
+        assertThat(drawn).isEqualTo(16_390);
+        assertThat(run.out())
+                .contains(
+                        "Verdict: action is needed.",
+                        "action: Widen the column country.id",
+                        "16,377");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"101, 151", "75010, 10075101"})
+    void aKeptSequenceMovesOnlyIfItIsBehindItsIds(long greatestId, long next) throws Exception {
+        String dump = directory.resolve("dump.sql").toString();
+        drawUpTo101(CLUSTER);
+        assertThat(ImportRun.command("dump", CLUSTER, "-o", dump).exitCode()).isZero();
+
+        ImportRun run = ImportRun.command("restore", CLUSTER, "--dump", dump, idFile(greatestId));
+        long drawn = next(CLUSTER, "orders_seq");
+        execute(CLUSTER, "DROP SEQUENCE orders_seq");
+
+        assertThat(drawn).as(run.out() + run.err()).isEqualTo(next);
     }
 
     private Node start(String id, Map<String, HostPort> voters) {
@@ -107,9 +149,10 @@ final class RestoredIdsIT {
 
         assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
         assertThat(run.out())
-                .contains("Verdict: no action is needed.", "proven: public.orders_seq");
+                .contains("Verdict: no action is needed.", "estimated: public.orders_seq");
         try (Node recovered = start("n1", Map.of())) {
-            assertThat(next(url(recovered), "orders_seq")).isEqualTo(75_101);
+            execute(url(recovered), "ALTER SEQUENCE orders_seq INCREMENT 100");
+            assertThat(next(url(recovered), "orders_seq")).isEqualTo(10_075_151);
         }
     }
 }

@@ -131,8 +131,26 @@ final class DumpIT {
         Run.of("import", "--from", file, "--to", old + "-imported").done();
 
         for (String loaded : List.of(old + "-run", old + "-imported")) {
-            assertThat(next(loaded, "\"a\r\"")).isEqualTo(7);
+            assertThat(next(loaded, "\"a\r\"")).isEqualTo(10_000_007);
             assertThat(Run.of("dump", loaded).done().out()).contains("'b\r\nc'");
+        }
+    }
+
+    @Test
+    void aScriptExhaustsASequenceThatHasLessLeftThanTheMargin() throws Exception {
+        String old = "jdbc:nextval:mem:dump-short";
+        run(
+                old,
+                List.of(
+                        "CREATE SEQUENCE short MAXVALUE 20",
+                        "CREATE SEQUENCE ended MAXVALUE 2",
+                        "SELECT setval('ended', 2)"));
+
+        Run.of("sql", old + "-run", "-q", "-f", dump(old, 0)).done();
+
+        for (String name : List.of("short", "ended")) {
+            assertThat(Run.of("sql", old + "-run", "-c", "SELECT nextval('" + name + "')").err())
+                    .contains("2200H");
         }
     }
 
@@ -150,8 +168,15 @@ final class DumpIT {
                     .matches(
                             "(?s).*\n-- End of the Nextval dump: 3 users, 2 schemas, 9 sequences; SHA-256 \\p{XDigit}{64}\n");
 
-            Run.of("sql", url(fresh), "-q", "-f", file.toString()).done();
-            Run.of("import", "--from", file.toString(), "--to", url(other)).done();
+            // Without its first and last line, a dump is a plain script, and gets no further
+            // margin.
+            Path script =
+                    Files.writeString(
+                            directory.resolve("script.sql"),
+                            dump.substring(
+                                    dump.indexOf('\n') + 1, dump.lastIndexOf(DumpMarks.LAST)));
+            Run.of("sql", url(fresh), "-q", "-f", script.toString()).done();
+            Run.of("import", "--from", file.toString(), "--to", url(other), "--margin=0").done();
             for (Node loaded : List.of(fresh, other)) {
                 String again = Run.of("dump", url(loaded), "--margin=0").done().out();
                 assertThat(contents(again)).isEqualTo(contents(dump));
@@ -199,17 +224,20 @@ final class DumpIT {
         assertThat(script.exitCode()).isEqualTo(1);
         assertThat(script.err()).contains("42P07");
         assertThat(next(used, "ahead")).isEqualTo(5001);
-        assertThat(next(used, "shop.missing")).isEqualTo(110);
+        assertThat(next(used, "shop.missing")).isEqualTo(10_000_010);
         run(used, List.of("DROP SEQUENCE shop.missing"));
 
-        assertThat(Run.of("import", "--from", file, "--to", used, "--dry-run").done().out())
+        assertThat(
+                        Run.of("import", "--from", file, "--to", used, "--margin=0", "--dry-run")
+                                .done()
+                                .out())
                 .contains("2 left alone, 1 would be created, 1 would be moved on");
-        Run.of("import", "--from", file, "--to", used).done();
+        Run.of("import", "--from", file, "--to", used, "--margin=0").done();
         assertThat(next(used, "ahead")).isEqualTo(5002);
         assertThat(next(used, "shop.behind")).isEqualTo(601);
         assertThat(next(used, "shop.missing")).isEqualTo(110);
         assertThat(next(used, "ended")).isEqualTo(21);
-        assertThat(Run.of("import", "--from", file, "--to", used).done().out())
+        assertThat(Run.of("import", "--from", file, "--to", used, "--margin=0").done().out())
                 .contains("4 sequences: 4 left alone");
         Run.of("import", "--from", file, "--to", used, "--margin=1000", "--schema=shop").done();
         assertThat(next(used, "shop.behind")).isEqualTo(1601);
@@ -299,6 +327,6 @@ final class DumpIT {
         String edited = "\uFEFF" + whole.replace("\n", "\r\n") + "\r\n";
         Files.writeString(file, edited, StandardCharsets.UTF_16LE);
         Run.of("import", "--from", file.toString(), "--to", url).done();
-        assertThat(next(url, "b")).isEqualTo(1);
+        assertThat(next(url, "b")).isEqualTo(10_000_001);
     }
 }

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.text.Normalizer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -188,7 +190,7 @@ final class RestoreMarginIT {
     }
 
     @Test
-    void addsAChosenMarginBeyondTheDocuments() throws Exception {
+    void skipsBeyondDocumentsOnlyIfTheMarginNamesTheirSequence() throws Exception {
         StoredState.run(old, Invoices.CREATE, "CREATE SEQUENCE orders");
         issue(old, "acme", 2);
         app.dump(old);
@@ -196,16 +198,117 @@ final class RestoreMarginIT {
         String documents = app.documents(true);
 
         app.restore(fresh, documents, "--margin=50").done();
-        assertThat(issue(fresh, "acme", 1)).containsExactly("INV-2026-0054");
+        assertThat(issue(fresh, "acme", 1)).containsExactly("INV-2026-0004");
+        assertThat(issue(fresh, "newco", 1)).containsExactly("INV-2026-0001");
         assertThat(Sql.next(fresh, "orders")).isEqualTo(51);
 
         Invoices.dropAll(fresh);
         Run misspelled = app.restore(fresh, documents, "--margin=invs=0");
         assertThat(misspelled.exitCode()).isEqualTo(2);
         assertThat(misspelled.err()).contains("public.invs");
-        app.restore(fresh, documents, "--margin=50", "--margin=inv=0").done();
-        assertThat(issue(fresh, "acme", 1)).containsExactly("INV-2026-0004");
+        app.restore(fresh, documents, "--margin=50", "--margin=inv=20").done();
+        assertThat(issue(fresh, "acme", 1)).containsExactly("INV-2026-0024");
         assertThat(Sql.next(fresh, "orders")).isEqualTo(51);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "restore, 0",
+        "import, 0",
+        "sql, 0",
+        "restore, 100000",
+        "import, 100000",
+        "sql, 100000",
+        "sql, 1000"
+    })
+    void theMarginOfADumpNeverLowersThatOfIds(String command, long margin) throws Exception {
+        StoredState.run(old, "CREATE SEQUENCE orders", draws("orders", 200));
+        Run.of("dump", old, "-o", app.dumpFile(), "--margin=" + margin).done();
+
+        Run load =
+                switch (command) {
+                    case "restore" -> app.restore(fresh);
+                    case "import" -> Run.of("import", "--from", app.dumpFile(), "--to", fresh);
+                    default -> Run.of("sql", fresh, "-q", "-f", app.dumpFile());
+                };
+
+        load.done();
+        assertThat(Sql.next(fresh, "orders")).isEqualTo(10_000_201);
+    }
+
+    @Test
+    void aRestoreThatIsRepeatedWithLostRowsRecordsThatReasonAndItsOwnMargin() throws Exception {
+        StoredState.run(old, Invoices.CREATE);
+        issue(old, "acme", 3);
+        Run.of("dump", old, "-o", app.dumpFile(), "--margin=100000").done();
+        String documents = app.documents(true);
+
+        app.restore(fresh, documents).done();
+        app.restore(fresh, documents, "--lost-rows").done();
+
+        assertThat(
+                        Sql.rows(
+                                fresh,
+                                "SELECT number, last_number, reason FROM nextval.numbers WHERE state = 'skipped'"))
+                .singleElement()
+                .asString()
+                .startsWith("4|1003|margin of a restore")
+                .endsWith("the database has lost rows");
+    }
+
+    @Test
+    void aSecondRestoreKeepsTheMarginOfNewCounters() throws Exception {
+        StoredState.run(old, Invoices.CREATE);
+        issue(old, "acme", 3);
+        app.dump(old);
+        String documents = app.documents(true);
+        app.restore(fresh, documents, "--lost-rows").done();
+        app.dump(fresh);
+        Invoices.dropAll(old);
+
+        app.restore(old, documents).done();
+        assertThat(Invoices.verdict(app.restore(old, documents).done()))
+                .contains("NEW COUNTERS SKIP");
+
+        assertThat(issue(old, "lost", 1)).containsExactly("INV-2026-1001");
+    }
+
+    @Test
+    void theAuditDoesNotCallASkipWithoutAReasonExplained() throws Exception {
+        StoredState.run(
+                old,
+                "CREATE SEQUENCE s WITH ACCOUNTS",
+                "SELECT nextval('s')",
+                "SELECT settle('s', 1)",
+                "SELECT advance('s', 5, 'paper forms')");
+        assertThat(Run.of("audit", old, "--sequence=s").done().out())
+                .contains("Every gap is explained");
+
+        StoredState.run(old, "SELECT setval('s', 4950)");
+
+        assertThat(Run.of("audit", old, "--sequence=s").done().out())
+                .contains("Not every number is accounted for", "skipped without a reason: 4,945");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "series,code\nMüller,Müller-1\n",
+                "code\nMüller-1\n",
+                "series,number\nMüller,1\n"
+            })
+    void theAuditReadsDecomposedAccentsAsTheSeriesThatExists(String export) throws Exception {
+        StoredState.run(
+                old,
+                "CREATE SEQUENCE s WITH SERIES FORMAT '{series}-{N}' WITH ACCOUNTS",
+                "SELECT nextval('s', series => 'Müller')",
+                "SELECT settle('s', 1, series => 'Müller')");
+        Path file =
+                Files.writeString(
+                        own.resolve("mac.csv"), Normalizer.normalize(export, Normalizer.Form.NFD));
+
+        assertThat(Run.of("audit", old, "--sequence=s", "--documents=" + file).done().out())
+                .contains("The documents agree");
     }
 
     /** The dump has 6 invoices. Customers hold 10, and one of a tenant that is lost entirely. */

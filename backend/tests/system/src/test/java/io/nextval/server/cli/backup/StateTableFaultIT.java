@@ -84,7 +84,8 @@ final class StateTableFaultIT {
                 .contains("would get a new number", "nextval reconcile", "NEW COUNTERS SKIP 0");
         NodeProcess alone = clusters.launch(second.address(), second.address().arguments());
         await().atMost(LIMIT).until(() -> alone.log().contains(" ready: "));
-        state.assertKept("recover", cluster.url(), 70, true);
+        // The driver keeps a client for a second, and that client would refuse the new cluster.
+        state.assertKept("recover", cluster.url() + "?connectTimeout=9001", 70, true);
     }
 
     /** Leaves one group with all slots, and three without any. */
@@ -118,9 +119,9 @@ final class StateTableFaultIT {
         Run.of("dump", url, "-o", file, "--margin=30").done();
 
         Run.of("sql", copy + "-loaded", "-q", "-f", file).done();
-        state.assertKept("dump and load", copy + "-loaded", 30, true);
+        state.assertLoaded("dump and load", copy + "-loaded", 30);
         Run.of("import", "--from", file, "--to", copy + "-file").done();
-        state.assertKept("import from a file", copy + "-file", 30, true);
+        state.assertLoaded("import from a file", copy + "-file", 30);
         Run.of("import", "--from", url, "--to", copy + "-cluster", "--margin=40").done();
         state.assertKept("import from a cluster", copy + "-cluster", 40, false);
     }
