@@ -2,6 +2,7 @@ package io.nextval.server.cli;
 
 import io.nextval.server.cli.connect.ShownUrl;
 import io.nextval.server.cli.console.SqlErrors;
+import io.nextval.server.cli.tables.InvoiceTable;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.text.NearestName;
@@ -23,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
  * Parses a command line, runs the command and returns its exit code; {@link RootCommand} lists the
@@ -32,6 +34,11 @@ import java.util.function.Supplier;
 public final class Launcher {
     /** These commands may pass on a node's own message, which can have several lines. */
     private static final List<String> STARTING_NODES = List.of("server", "demo", "bench", "sql");
+
+    /**
+     * Matches a sequence whose name the user has put into double quotes together with its schema.
+     */
+    private static final Pattern QUOTED_WITH_SCHEMA = Pattern.compile("public\\.\"\\w+\\.\\w+\"");
 
     private final Streams streams;
 
@@ -101,7 +108,11 @@ public final class Launcher {
             boolean verbatim =
                     startup.hasLines() || (args.length > 0 && STARTING_NODES.contains(args[0]));
             String text = verbatim ? "nextval: " + e.getMessage() : line(e.getMessage());
-            return report(e, text, startup.exitCode(), args);
+            String hint =
+                    QUOTED_WITH_SCHEMA.matcher(text).find()
+                            ? ". " + InvoiceTable.DOT_IN_QUOTES
+                            : "";
+            return report(e, text + hint, startup.exitCode(), args);
         }
         if (e instanceof UnreadableTextException) {
             return report(e, line(e.getMessage()), StartupException.EXIT_USAGE, args);

@@ -9,7 +9,11 @@ import io.nextval.sql.model.QualifiedName;
 
 import org.jspecify.annotations.Nullable;
 
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Objects;
 import java.util.Set;
 
@@ -29,6 +33,9 @@ public record InvoiceTable(
     /** The SQLSTATEs of PostgreSQL and of ODBC, which MySQL and H2 use. */
     private static final Set<String> UNDEFINED_COLUMN = Set.of("42703", "42S22");
 
+    public static final String DOT_IN_QUOTES =
+            "In double quotes, a dot is part of the name, so remove the quotes if it begins with a schema";
+
     /** Returns the table's name as the user wrote it. */
     public String name() {
         return columns.table();
@@ -46,9 +53,13 @@ public record InvoiceTable(
      */
     public TableDescription describe(Connections connections) throws SQLException {
         try {
-            return columns.describe(connections, sequenceName(), databaseName);
+            TableDescription table = columns.describe(connections, sequenceName(), databaseName);
+            refuseQuotedSeries(connections);
+            return table;
         } catch (SQLException e) {
-            if (!UNDEFINED_COLUMN.contains(String.valueOf(e.getSQLState()))) {
+            if (name().matches("\"\\w+\\.\\w+\"")) {
+                throw new SQLException(e.getMessage() + ". " + DOT_IN_QUOTES, e.getSQLState(), e);
+            } else if (!UNDEFINED_COLUMN.contains(String.valueOf(e.getSQLState()))) {
                 throw e;
             }
             throw new SQLException(
@@ -56,6 +67,34 @@ public record InvoiceTable(
                             .formatted(columns.id(), columns.number(), name(), e.getMessage()),
                     e.getSQLState(),
                     e);
+        }
+    }
+
+    /** In single quotes, the name of the series column would give all tenants one counter. */
+    private void refuseQuotedSeries(Connections connections) throws SQLException {
+        String series = columns.series();
+        if (series == null || !series.matches("'\\w+'")) {
+            return;
+        }
+        String inner = series.substring(1, series.length() - 1);
+        if (connections.lend(connection -> hasColumn(connection, inner))) {
+            throw new SQLException(
+                    "series-column is the constant %s, but table %s has a column of that name; remove the single quotes, or write (%1$s) for the constant"
+                            .formatted(series, name()),
+                    "42601");
+        }
+    }
+
+    private boolean hasColumn(Connection connection, String column) throws SQLException {
+        try (Statement query = connection.createStatement();
+                ResultSet none = query.executeQuery("SELECT * FROM " + name() + " WHERE 1 = 0")) {
+            ResultSetMetaData all = none.getMetaData();
+            for (int i = 1; i <= all.getColumnCount(); i++) {
+                if (all.getColumnLabel(i).equalsIgnoreCase(column)) {
+                    return true;
+                }
+            }
+            return false;
         }
     }
 

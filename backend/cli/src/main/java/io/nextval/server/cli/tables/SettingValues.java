@@ -1,7 +1,5 @@
 package io.nextval.server.cli.tables;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -13,7 +11,6 @@ import java.util.regex.Pattern;
  * their own, so a value that is valid as it stands is never changed. Stateless.
  */
 final class SettingValues {
-    private static final Logger LOG = LoggerFactory.getLogger(SettingValues.class);
 
     private static final Set<String> CONDITIONS = Set.of("where", "when");
     private static final Set<String> LISTS = Set.of("order-by", "columns");
@@ -32,6 +29,9 @@ final class SettingValues {
                     "\\s*+\\p{L}++\\s++(?!(?i:and|or|is|in|not|like|between|asc|desc)\\b)\\p{L}.*");
     private static final Pattern UNFINISHED = Pattern.compile("(?i).*(,|\\(|\\s(and|or))");
     private static final Pattern CONJUNCTION = Pattern.compile("(?i)(and|or)\\s.*");
+
+    private static final Pattern NAME_THAT_IS_NO_DATE =
+            Pattern.compile("(?i)(?!(now|today|yesterday|tomorrow)$)\\p{L}\\w*+");
 
     private SettingValues() {}
 
@@ -81,7 +81,7 @@ final class SettingValues {
     }
 
     /** Returns a whole value without the quotes around it, unless they can be those of SQL. */
-    static String unquoted(String key, String value, String place) {
+    static String unquoted(String key, String value) {
         Matcher wrapped = WRAPPED.matcher(value);
         if (!wrapped.matches() || key.equals(PLACEHOLDER)) {
             return value;
@@ -89,19 +89,17 @@ final class SettingValues {
         boolean isDouble = wrapped.group(2) != null;
         String inner = isDouble ? wrapped.group(2) : wrapped.group(1).replace("''", "'");
         if (EXPRESSIONS.contains(key)) {
-            return value;
+            // A series may be a constant; InvoiceTable refuses one that looks like a column.
+            return !isDouble
+                            && key.equals("date-column")
+                            && NAME_THAT_IS_NO_DATE.matcher(inner).matches()
+                    ? inner
+                    : value;
         } else if (CONDITIONS.contains(key)) {
             return OPERATOR.matcher(inner).find() ? inner : value;
         } else if (key.equals("order-by")) {
             return !isDouble || inner.contains(",") ? inner : value;
-        } else if (!isDouble || !NAMES.contains(key)) {
-            return inner;
-        } else if (inner.contains(".")) {
-            LOG.warn(
-                    "{}: in double quotes, the value of {} is one name with a dot; remove the quotes if it begins with a schema",
-                    place,
-                    key);
         }
-        return value;
+        return !isDouble || !NAMES.contains(key) ? inner : value;
     }
 }

@@ -153,7 +153,7 @@ public record SettingsFile(String kind, String purpose, String example, List<Str
     }
 
     private static Line completed(Line line) {
-        String value = SettingValues.unquoted(line.key(), line.value(), line.place());
+        String value = SettingValues.unquoted(line.key(), line.value());
         if (value.isEmpty()) {
             throw line.refusal(line.key() + " has no value; add one, or remove the line");
         } else if (line.key().equals(TableKey.DATABASE.key())

@@ -189,7 +189,8 @@ final class TableFileTest {
                     sequence = 'public.invoices'              | public.invoices
                     sequence = "Invoices" # as Prisma has it  | "Invoices"
                     table = invoice -- the live one           | invoice
-                    series-column = 'acme'                    | 'acme'
+                    date-column = 'issued_on'                 | issued_on
+                    series-column = 'acme'                     | 'acme'
                     placeholder = '#' # none yet              | '#'
                     placeholder = \\                           | \\
                     when = "status = 'final'"                 | status = 'final'

@@ -53,7 +53,9 @@ class VerdictTest {
 
     @Test
     void passesOnceEveryPartHasPassed() throws Exception {
-        assertFails("", "packaging +it has not run on this commit; run .ci/run packaging");
+        assertFails(
+                "",
+                "packaging +it has not run on this commit; check it out, and run .ci/run packaging");
 
         Outcome outcome = bash("run packaging eval 'echo ran 7 >>$CI_RESULTS'; .ci/verdict");
 

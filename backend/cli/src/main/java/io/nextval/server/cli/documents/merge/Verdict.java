@@ -92,7 +92,14 @@ public final class Verdict {
                         + (next.ended() ? "none (exhausted)" : next.value())
                         + ".");
         IdEvidence.Room room = ids.room();
-        if (room != null
+        if (room != null && room.values() <= margin.values()) {
+            require(
+                    "Widen "
+                            + room.column()
+                            + ", or every insert fails: "
+                            + name.toSql()
+                            + " continues beyond it.");
+        } else if (room != null
                 && room.values() - margin.values()
                         < MarginRule.DISTANCE / Math.abs((double) definition.increment())) {
             require(
@@ -101,7 +108,7 @@ public final class Verdict {
                             "Widen %s, or check that the values that it has left for %s are enough: %,d.",
                             room.column(),
                             name.toSql(),
-                            Math.max(0, room.values() - margin.values())));
+                            room.values() - margin.values()));
         }
         ids.columns().forEach(column -> withEvidence.add("  " + column));
     }
@@ -258,10 +265,10 @@ public final class Verdict {
             lines.add(
                     "action: Check that these margins exceed what each sequence may have issued beyond its last known number: "
                             + some(narrow)
-                            + ". If one does not, run this command again with a larger --margin SEQUENCE=N."
+                            + ". If one does not, run the same command again, and add a larger --margin SEQUENCE=N."
                             + (lostRows
                                     ? ""
-                                    : " A --table-file or --documents can prove a position instead."));
+                                    : "  For documents, a --table-file or --documents can prove the position instead."));
         }
         if (hasLostDocuments) {
             lines.add(

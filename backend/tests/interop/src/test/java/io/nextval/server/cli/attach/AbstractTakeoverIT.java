@@ -140,6 +140,25 @@ abstract class AbstractTakeoverIT extends AbstractAttachIT {
     }
 
     @Test
+    void refusesTheSeriesColumnInSingleQuotes() throws Exception {
+        Site site = site("quoted");
+        site.apply(YEARLY);
+        site.insertDue();
+        String right = Files.readString(site.file());
+        Files.writeString(
+                site.file(), right.replace("series-column = tenant", "series-column = 'tenant'"));
+
+        assertThat(site.run(2, "number", site.option(), "--once"))
+                .contains("remove the single quotes");
+        assertThat(site.run(2, "attach", site.option(), "--apply"))
+                .contains("remove the single quotes");
+
+        Files.writeString(site.file(), right);
+        site.number();
+        site.audit(0);
+    }
+
+    @Test
     void replacesASequenceWhoseFormatFitsOnlySomeOldNumbers() throws Exception {
         Site site = site("padded");
         site.execute(
