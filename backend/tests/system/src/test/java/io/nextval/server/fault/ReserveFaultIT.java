@@ -95,7 +95,10 @@ final class ReserveFaultIT {
             cluster.killAll();
             Files.move(node.address().data(), clusters.newDirectory().resolve("lost"));
             cluster.restartAll();
-            Sql.execute(cluster.url(), "CREATE SEQUENCE ids START WITH 1000001");
+            // The client of the first URL would refuse the new cluster.
+            Sql.execute(
+                    cluster.url() + "?connectTimeout=9001",
+                    "CREATE SEQUENCE ids START WITH 1000001");
 
             await().pollInterval(Duration.ofMillis(100))
                     .atMost(PATIENCE)

@@ -36,7 +36,12 @@ final class BackupRetentionIT {
     private static final String SMALL_VOLUME =
             """
             mount -t tmpfs -o size=$((16 * $(getconf PAGESIZE))) none dumps
-            good() { echo '-- End of the Nextval dump: ' | gzip > dumps/nextval-$1Z.sql.gz; }
+            written=1600000000 # files of one clock tick would have no order
+            good() {
+                echo '-- End of the Nextval dump: ' | gzip > dumps/nextval-$1Z.sql.gz
+                written=$((written + 1))
+                touch -d @$written dumps/nextval-$1Z.sql.gz
+            }
             fill() { cat /dev/zero > dumps/other 2> /dev/null || true; }
             backup() { bin/nextval-backup dumps && echo 'exit 0' || echo "exit $?"; }
             left() { echo left: $(ls -A dumps); }
