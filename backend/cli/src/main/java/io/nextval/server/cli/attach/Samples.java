@@ -130,6 +130,25 @@ final class Samples {
 
     /** The statement that inserts a sample into the table or into its copy. */
     String insert(String table, int sample, boolean hasNumber) {
+        return insert(table, sample, hasNumber, Map.of());
+    }
+
+    /**
+     * Inserts the first sample with an earlier date; null unless the table has a column for that.
+     */
+    @Nullable String insertBackdated(String table) {
+        String column = subject.columns().date();
+        Field date = column == null ? null : subject.catalog().field(column);
+        return date == null || !date.type().matches("(date|timestamp).*")
+                ? null
+                : insert(
+                        table,
+                        0,
+                        false,
+                        Map.of(date, "'" + LocalDate.now(ZoneOffset.UTC).minusDays(2) + "'"));
+    }
+
+    private String insert(String table, int sample, boolean hasNumber, Map<Field, String> own) {
         Map<Field, String> values = new LinkedHashMap<>();
         for (Field field : writable) {
             if (template != null) {
@@ -153,6 +172,7 @@ final class Samples {
         } else {
             values.put(subject.key(), subject.newKey());
         }
+        values.putAll(own);
         values.put(id, ids.get(sample));
         values.put(
                 subject.catalog().field(subject.columns().number()),

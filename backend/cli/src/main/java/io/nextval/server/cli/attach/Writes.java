@@ -81,11 +81,33 @@ final class Writes {
                         () -> watch(Kind.KEYS, keyless, List.of(keys.update() + where(keyless))));
             }
         }
+        numberBackdated();
         attempt(Kind.INSERT, () -> insert(false));
         attempt(Kind.UPDATE, this::update);
         if (!failures.containsKey(Kind.INSERT) && !numbersItself) {
             attempt(Kind.NUMBERING, this::number);
         }
+    }
+
+    /**
+     * A trigger that sets today's date does not show in a row that is of today, or was just
+     * updated.
+     */
+    private void numberBackdated() throws SQLException {
+        String insert = samples.insertBackdated(table);
+        if (insert == null) {
+            return;
+        }
+        Savepoint before = session.connection().setSavepoint();
+        attempt(
+                Kind.NUMBERING,
+                () -> {
+                    session.execute(insert);
+                    number();
+                });
+        // The table may refuse that date, and the ordinary samples show any other failure.
+        failures.remove(Kind.NUMBERING);
+        session.connection().rollback(before);
     }
 
     private void attempt(Kind kind, Write write) throws SQLException {
@@ -163,7 +185,7 @@ final class Writes {
                 }
             }
         }
-        changes.put(kind, changed);
+        changes.computeIfAbsent(kind, first -> new LinkedHashSet<>()).addAll(changed);
     }
 
     private String where(List<String> ids) {

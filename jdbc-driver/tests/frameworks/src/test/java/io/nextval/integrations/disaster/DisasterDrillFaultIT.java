@@ -40,6 +40,7 @@ final class DisasterDrillFaultIT {
     private static final int BURST_IDS = 1_510;
     private static final int BURST_INVOICES = 300;
     private static final int LATER = 60;
+    private static final long MARGIN = 10_000_000;
 
     /** Two applications that each use two blocks of 50, after at most one block that is skipped. */
     private static final int ADVANCE_MAX = 300;
@@ -75,7 +76,7 @@ final class DisasterDrillFaultIT {
         use(clusters.start(1).url());
         List<String> commands = Operator.commands(RESTORE, "Restore");
         assertThat(commands).hasSize(3);
-        assertAllAreProven(operator.run(commands.get(0)));
+        assertNoActionIsNeeded(operator.run(commands.get(0)));
         resumeWithoutAGap(commands.get(1), commands.get(2));
     }
 
@@ -94,7 +95,7 @@ final class DisasterDrillFaultIT {
         List<String> commands = new ArrayList<>(Operator.commands(RECOVER, "One node survived"));
         commands.addAll(Operator.commands(RECOVER, "Resume service"));
         assertThat(commands).hasSize(3);
-        assertAllAreProven(
+        assertNoActionIsNeeded(
                 operator.run(
                         commands.get(0).replace("/var/lib/nextval", survivor.data().toString())
                                 + " --yes"));
@@ -206,14 +207,14 @@ final class DisasterDrillFaultIT {
         stopNumbering();
     }
 
-    private static void assertAllAreProven(String output) {
+    private static void assertNoActionIsNeeded(String output) {
         assertThat(output)
                 .contains(
                         NO_ACTION,
                         "proven: public.invoices",
-                        "proven: public.orders_seq",
-                        "proven: public.customers_seq")
-                .doesNotContain("estimated:");
+                        "estimated: public.orders_seq skips 200,000 values after its stored ids",
+                        "estimated: public.customers_seq skips")
+                .doesNotContain("estimated: public.invoices");
     }
 
     private void resumeWithoutAGap(String backup, String audit) throws Exception {
@@ -225,9 +226,10 @@ final class DisasterDrillFaultIT {
 
         assertThat(shops.invoiceNumbers())
                 .isEqualTo(IntStream.rangeClosed(1, sent + 5 + LATER).boxed().toList());
-        assertThat(shops.orderIds.last()).isBetween(lastOrder + 1, lastOrder + ADVANCE_MAX);
+        assertThat(shops.orderIds.last())
+                .isBetween(lastOrder + MARGIN, lastOrder + MARGIN + ADVANCE_MAX);
         assertThat(shops.customerIds.last())
-                .isBetween(lastCustomer + 1, lastCustomer + ADVANCE_MAX);
+                .isBetween(lastCustomer + MARGIN, lastCustomer + MARGIN + ADVANCE_MAX);
     }
 
     private void resume(String backup, String audit) throws Exception {

@@ -66,7 +66,7 @@ record GeneratedTable(
             boolean needsNumbers = rarely();
             if (needsNumbers) {
                 statements.add(
-                        "ALTER TABLE invoice ADD CHECK (status = 'draft' OR kind <> 'invoice' OR %s)"
+                        "ALTER TABLE invoice ADD CHECK (status = 'draft' OR %s)"
                                 .formatted(
                                         blank.equals("NULL")
                                                 ? "code IS NOT NULL"

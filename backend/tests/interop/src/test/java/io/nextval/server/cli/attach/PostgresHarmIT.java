@@ -293,4 +293,18 @@ final class PostgresHarmIT extends AttachFixture {
         assertThat(site.codes()).endsWith("INV-2026-102");
         site.audit(0);
     }
+
+    @Test
+    void refusesATriggerThatWouldRedateAnInvoiceIfTheNewestIsOfToday() throws Exception {
+        Site site = site("today");
+        site.execute(
+                INSERT
+                        + "(1, 'acme', 'open', current_date, 'INV-' || extract(YEAR FROM current_date) || '-1')",
+                "CREATE FUNCTION redate() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN NEW.issued_on := current_date; RETURN NEW; END$$",
+                "CREATE TRIGGER redate BEFORE UPDATE ON invoice FOR EACH ROW EXECUTE FUNCTION redate()");
+
+        assertThat(site.run(1, "attach", site.invoice(YEARLY, "--apply")))
+                .contains("storing a number changes the row's issued_on");
+        assertUnchanged(site);
+    }
 }
