@@ -25,7 +25,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
-import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -83,16 +82,21 @@ final class NumberingAlertsIT {
                 shop.execute("INSERT INTO invoice (tenant) VALUES ('acme')");
                 shop.execute(
                         "INSERT INTO invoice (uid, tenant, issued_on) SELECT uid, tenant, issued_on FROM invoice WHERE id = 1");
+                // The row of this key has a number of another series.
                 Sql.execute(
                         servers.cluster(),
-                        "SELECT nextcode('watched', series => 'acme', on_date => '2026-03-02', key => 'row@key:%s')"
-                                .formatted(UUID.randomUUID()));
+                        "SELECT nextcode('watched', series => 'beta', on_date => '2026-03-02', key => 'row@key:%s')"
+                                .formatted(
+                                        Sql.rows(
+                                                        servers.database(shop.name()),
+                                                        "SELECT uid FROM invoice WHERE id = 1")
+                                                .get(0)));
                 expect(prometheus, OF_ROWS);
 
                 shop.execute("DELETE FROM invoice WHERE id = 3");
                 Sql.execute(
                         servers.cluster(),
-                        "SELECT void('watched', 2, 'test', series => 'acme', on_date => '2026-03-02')");
+                        "SELECT void('watched', 1, 'test', series => 'beta', on_date => '2026-03-02')");
                 expectDelayByALock(shop, prometheus);
                 expect(prometheus, List.of());
 
