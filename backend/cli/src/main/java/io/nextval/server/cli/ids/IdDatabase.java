@@ -89,13 +89,13 @@ final class IdDatabase {
                             ? "SELECT MAX(%1$s)%2$s WHERE %1$s <= %3$s"
                             : "SELECT MIN(%1$s)%2$s WHERE %1$s >= %3$s";
             try (Connection connection = connect()) {
-                return new StoredIds(
-                        found.range(),
-                        last,
-                        run(
-                                connection,
-                                column,
-                                (statement, id, from) ->
+                return run(
+                        connection,
+                        column,
+                        (statement, id, from) ->
+                                new StoredIds(
+                                        found.range(),
+                                        last,
                                         id(
                                                 statement,
                                                 query.formatted(id, from, rule.reach()),

@@ -1,6 +1,5 @@
 package io.nextval.server.cli.tables;
 
-
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
