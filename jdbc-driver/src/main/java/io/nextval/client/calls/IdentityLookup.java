@@ -4,6 +4,7 @@ import io.nextval.client.ClientException;
 import io.nextval.client.Deadline;
 import io.nextval.client.cluster.Cluster;
 import io.nextval.client.cluster.RetryingCall;
+import io.nextval.client.connection.Exchange;
 import io.nextval.client.sequences.SequenceIdentity;
 import io.nextval.wire.Execute;
 import io.nextval.wire.Failure;
@@ -65,7 +66,10 @@ public final class IdentityLookup {
             calls.add(call);
             try {
                 if (call != null && !deadline.isOver()) {
-                    call.enqueue(deadline);
+                    Exchange attempt = call.prepare(deadline);
+                    if (attempt != null) {
+                        attempt.link.enqueue(attempt, deadline);
+                    }
                 }
             } catch (ClientException e) {
                 // The call reports a lasting failure when it is awaited.

@@ -199,24 +199,13 @@ public final class RetryingCall {
     }
 
     /**
-     * Queues the first attempt, so that calls can be pipelined. The caller must call {@link #flush}
-     * before it waits for any of them.
+     * Prepares an attempt, so that calls can be pipelined; null if no node can be reached. The
+     * caller must queue it on its link, and call {@link #flush} before it waits for any of the
+     * calls.
      */
-    public void enqueue(Deadline deadline) throws ClientException {
+    public @Nullable Exchange prepare(Deadline deadline) throws ClientException {
         failIfDown();
-        Exchange attempt = send(deadline, true);
-        if (attempt != null) {
-            attempt.link.enqueue(attempt, deadline);
-        }
-    }
-
-    /**
-     * Prepares an {@link #attempt}, which the caller must pass to {@link Link#enqueueInOrder}.
-     * There is none if no node can be reached.
-     */
-    public void prepare(Deadline deadline) throws ClientException {
-        failIfDown();
-        Exchange unused = send(deadline, true);
+        return send(deadline, true);
     }
 
     /** As {@link #prepare}, on the link of the attempt of another call. Never connects. */
