@@ -76,6 +76,11 @@ final class TaskRounds {
         }
         Sql.execute(url, "DROP SCHEMA app CASCADE");
         SQLException gone = Sql.failure(url, "CREATE SEQUENCE app.s0");
+        // After a lost reply, the driver cannot know that the schema was missing at its first
+        // attempt too (guarantee 8). A test kills one node in a round.
+        if ("08007".equals(gone.getSQLState())) {
+            gone = Sql.failure(url, "CREATE SEQUENCE app.s0");
+        }
         assertThat(gone.getSQLState()).isEqualTo("3F000");
     }
 }
