@@ -19,24 +19,23 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Compares the throughput of this version with that of the newest release in {@code
+ * Compares the throughput of this version with those of the two newest releases in {@code
  * -Dnextval.released}. Each version has three nodes and uses its own driver.
  *
- * <p>The speed of a shared machine drifts within a minute by more than the versions differ. So both
- * clusters keep running and take short turns, in the order A B B A, which cancels a steady drift.
- * Each such round gives one ratio.
+ * <p>The speed of a shared machine drifts within a minute by more than the versions differ. So all
+ * clusters keep running and take short turns, in the order A B C C B A, which cancels a steady
+ * drift. Each such round gives one ratio for each release.
  */
 @Timeout(value = 60, unit = TimeUnit.MINUTES)
 final class ReleaseRateBench {
     private static final int SEQUENCES = 1_000;
-    private static final int ROUNDS = Integer.getInteger("bench.rounds", 30);
+    private static final int ROUNDS = Integer.getInteger("bench.rounds", 15);
     private static final Duration TURN = Duration.ofSeconds(1);
-    private static final Duration WARM_UP = Duration.ofSeconds(25);
+    private static final Duration WARM_UP = Duration.ofSeconds(15);
     private static final String DRAW = "SELECT nextval(?)";
     private static final List<Callers> LOADS =
             List.of(
@@ -47,47 +46,62 @@ final class ReleaseRateBench {
     @RegisterExtension final Clusters clusters = new Clusters();
 
     @Test
-    void thisVersionBesideTheLastRelease() throws Exception {
-        Optional<Distribution> release = Distribution.released();
-        assumeTrue(release.isPresent(), "no released version in -Dnextval.released");
+    void thisVersionBesideTheLastReleases() throws Exception {
+        List<Distribution> releases = Distribution.releases();
+        assumeTrue(releases.size() > 1, "no released version in -Dnextval.released");
+        Calibration first = Calibration.measure(clusters.newDirectory());
         try (Version current = new Version(Distribution.find());
-                Version released = new Version(release.get())) {
+                Version last = new Version(releases.get(releases.size() - 1));
+                Version earlier = new Version(releases.get(releases.size() - 2))) {
+            List<Version> versions = List.of(current, last, earlier);
             for (Callers load : LOADS) {
-                current.run(load, WARM_UP);
-                released.run(load, WARM_UP);
+                for (Version version : versions) {
+                    version.run(load, WARM_UP);
+                }
             }
-            System.out.println("| callers | sequences | this version | release | ratio | range |");
+            System.out.printf(
+                    "| callers | sequences | this version | against %s | against %s |%n",
+                    last.name, earlier.name);
             for (Callers load : LOADS) {
-                compare(load, current, released);
+                compare(load, versions);
             }
-            current.assertOneNumberPerCall();
-            released.assertOneNumberPerCall();
+            for (Version version : versions) {
+                version.assertOneNumberPerCall();
+            }
         }
+        Calibration after = Calibration.measure(clusters.newDirectory());
+        System.out.printf(
+                "fsync, round trip and computation: %s, then %s; %s%n",
+                first.cells(), after.cells(), Calibration.judge(List.of(first, after)));
     }
 
-    /** Prints the geometric mean of the ratios, and the range of two standard errors around it. */
-    private static void compare(Callers load, Version current, Version released) throws Exception {
-        double[] currentRates = new double[ROUNDS];
-        double[] releasedRates = new double[ROUNDS];
-        double[] logRatios = new double[ROUNDS];
+    private static void compare(Callers load, List<Version> versions) throws Exception {
+        int count = versions.size();
+        double[][] rates = new double[count][ROUNDS];
         for (int round = 0; round < ROUNDS; round++) {
-            double first = current.rate(load);
-            releasedRates[round] = (released.rate(load) + released.rate(load)) / 2;
-            currentRates[round] = (first + current.rate(load)) / 2;
-            logRatios[round] = Math.log(currentRates[round] / releasedRates[round]);
+            for (int turn = 0; turn < 2 * count; turn++) {
+                int version = Math.min(turn, 2 * count - 1 - turn);
+                rates[version][round] += versions.get(version).rate(load) / 2;
+            }
         }
+        System.out.printf(
+                "| %d | %,d | %,.0f | %s | %s |%n",
+                load.count(),
+                load.tenants(),
+                mean(rates[0]),
+                ratio(rates[0], rates[1]),
+                ratio(rates[0], rates[2]));
+    }
+
+    /** The geometric mean of the ratios, and the range of two standard errors around it. */
+    private static String ratio(double[] current, double[] released) {
+        double[] logRatios = new double[ROUNDS];
+        Arrays.setAll(logRatios, round -> Math.log(current[round] / released[round]));
         double mean = mean(logRatios);
         double squares = Arrays.stream(logRatios).map(x -> (x - mean) * (x - mean)).sum();
         double margin = 2 * Math.sqrt(squares / (ROUNDS - 1) / ROUNDS);
-        System.out.printf(
-                "| %d | %,d | %,.0f | %,.0f | %.2f | %.2f to %.2f |%n",
-                load.count(),
-                load.tenants(),
-                mean(currentRates),
-                mean(releasedRates),
-                Math.exp(mean),
-                Math.exp(mean - margin),
-                Math.exp(mean + margin));
+        return "%.2f (%.2f to %.2f)"
+                .formatted(Math.exp(mean), Math.exp(mean - margin), Math.exp(mean + margin));
     }
 
     private static double mean(double[] values) {
@@ -96,6 +110,8 @@ final class ReleaseRateBench {
 
     /** The cluster and the driver of one version. */
     private final class Version implements AutoCloseable {
+        private final String name;
+        private final TestCluster cluster;
         private final Driver driver;
         private final String url;
 
@@ -105,7 +121,8 @@ final class ReleaseRateBench {
         private long calls;
 
         Version(Distribution distribution) throws SQLException {
-            TestCluster cluster = clusters.prepare(3, distribution.shippedOptions());
+            name = distribution.directory().getFileName().toString();
+            cluster = clusters.prepare(3, distribution.shippedOptions());
             cluster.nodes().forEach(node -> cluster.install(distribution, node));
             cluster.restartAll();
             cluster.awaitLeadersWhereTheyBelong();
@@ -143,6 +160,7 @@ final class ReleaseRateBench {
         @Override
         public void close() throws SQLException {
             idle.close();
+            cluster.killAll();
         }
     }
 }

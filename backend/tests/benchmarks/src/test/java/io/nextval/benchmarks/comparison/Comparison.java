@@ -2,6 +2,8 @@ package io.nextval.benchmarks.comparison;
 
 import com.sun.management.OperatingSystemMXBean;
 
+import io.nextval.benchmarks.Calibration;
+
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -11,11 +13,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Measures the sections that its arguments name, or all, and writes their rows into the benchmark
- * page. A section that fails does not stop the others, but makes the exit code 1.
+ * page. A section that fails does not stop the others, but makes the exit code 1. So does a
+ * disturbed machine.
  */
 final class Comparison {
     private static final List<String> SECTIONS =
@@ -27,13 +32,19 @@ final class Comparison {
                     "etcd",
                     "zookeeper",
                     "failover",
-                    "callers");
+                    "callers",
+                    "trickle",
+                    "application");
     private static final List<String> FAILURES = new ArrayList<>();
 
     private final Page page = new Page(Path.of(System.getProperty("bench.page", "")));
     private final Effort effort = Boolean.getBoolean("bench.smoke") ? Effort.SMOKE : Effort.FULL;
     private final Field field = new Field(page, effort);
     private final List<String> selected;
+    private final List<Calibration> calibrations = new ArrayList<>();
+
+    /** The versions of the systems of each section that has succeeded. */
+    private final Map<String, String> measured = new LinkedHashMap<>();
 
     /** Measures with the given servers, and returns the versions of the systems. */
     private interface Section {
@@ -67,18 +78,20 @@ final class Comparison {
 
     private void run() throws IOException {
         describeMachine();
+        calibrate();
         if (!Collections.disjoint(selected, List.of("sequences", "invoices", "accounts"))) {
             try (Servers servers = new Servers()) {
                 onOneCluster(new Nextval(servers, "nextval"));
             } catch (Exception e) {
                 report("Nextval", e);
             }
+            calibrate();
         }
-        section("row", unused -> counterRows());
-        section("etcd", servers -> new Stores(servers, field).etcd());
-        section("zookeeper", servers -> new Stores(servers, field).zooKeeper());
+        alone("row", unused -> counterRows());
+        alone("etcd", servers -> new Stores(servers, field).etcd());
+        alone("zookeeper", servers -> new Stores(servers, field).zooKeeper());
 
-        section(
+        alone(
                 "callers",
                 servers -> {
                     Nextval nextval = new Nextval(servers, "callers");
@@ -86,7 +99,53 @@ final class Comparison {
                     ManyCallers.measure(nextval);
                     return version;
                 });
-        section("failover", servers -> new Failover().measure(servers, page, effort));
+        alone("failover", servers -> new Failover().measure(servers, page, effort));
+        alone("trickle", servers -> Trickle.measure(servers, page, effort));
+        // This one is last, because CosId's threads keep trying to reach their database.
+        alone(
+                "application",
+                servers -> {
+                    try (Applications applications = new Applications()) {
+                        return applications.measure(servers, page, effort);
+                    }
+                });
+        describeRun();
+    }
+
+    /** Runs a section with servers of its own, and measures the machine after they have stopped. */
+    private void alone(String name, Section section) throws IOException {
+        if (selected.contains(name)) {
+            section(name, section);
+            calibrate();
+        }
+    }
+
+    private void calibrate() throws IOException {
+        Calibration sample = Calibration.measure(Servers.directory(""));
+        calibrations.add(sample);
+        System.out.println("fsync, round trip and computation: " + sample.cells());
+    }
+
+    /** Writes the first and the last calibration, and marks the sections of a disturbed run. */
+    private void describeRun() throws IOException {
+        String state = Calibration.judge(calibrations);
+        for (Map.Entry<String, String> section : measured.entrySet()) {
+            String run = System.getProperty("bench.run", "") + ", " + state;
+            page.put(
+                    "runs",
+                    "section | run | systems",
+                    "`" + section.getKey() + "`",
+                    run,
+                    section.getValue());
+        }
+        String header = "calibration | fsync | round trip | computation";
+        List<String> first = calibrations.get(0).cells();
+        List<String> last = calibrations.get(calibrations.size() - 1).cells();
+        page.put("calibration", header, "before the run", first.get(0), first.get(1), first.get(2));
+        page.put("calibration", header, "after the run", last.get(0), last.get(1), last.get(2));
+        if (!state.equals(Calibration.UNDISTURBED)) {
+            FAILURES.add("the run was " + state);
+        }
     }
 
     /** Runs the sections that share one warm cluster. */
@@ -156,9 +215,7 @@ final class Comparison {
         }
         Instant start = Instant.now();
         try (Servers servers = new Servers()) {
-            String versions = section.measure(servers);
-            String run = System.getProperty("bench.run", "");
-            page.put("runs", "section | run | systems", "`" + name + "`", run, versions);
+            measured.put(name, section.measure(servers));
         } catch (Exception e) {
             report(name, e);
         }

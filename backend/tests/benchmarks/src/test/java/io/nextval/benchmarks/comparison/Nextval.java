@@ -65,6 +65,11 @@ final class Nextval {
         return servers.pid(leader());
     }
 
+    /** Leaves one node, which has no quorum. */
+    void killMajority() {
+        nodes.subList(1, nodes.size()).forEach(servers::kill);
+    }
+
     String postgresUrlOfLeader() throws SQLException {
         return "jdbc:postgresql://"
                 + address(postgresPorts.get(nodes.indexOf(leader())))

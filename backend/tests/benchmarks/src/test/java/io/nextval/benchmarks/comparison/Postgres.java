@@ -28,7 +28,7 @@ final class Postgres implements AutoCloseable {
 
     /** Starts one server with sequences, and returns the target that draws from them. */
     Target sequences() throws IOException, SQLException {
-        servers.add(start(Servers.directory("postgres"), port));
+        startAlone("postgres");
         Sql.execute(
                 url,
                 IntStream.range(0, Target.COUNTERS)
@@ -55,6 +55,16 @@ final class Postgres implements AutoCloseable {
                             },
                             connection);
                 });
+    }
+
+    void startAlone(String name) throws IOException {
+        servers.add(start(Servers.directory(name), port));
+    }
+
+    /** Returns the URL of the new database. */
+    String createDatabase(String name) throws SQLException {
+        Sql.execute(url, "CREATE DATABASE " + name);
+        return url.replace("/postgres?", "/" + name + "?");
     }
 
     /** Starts a primary and a standby. Every commit waits for an fsync on both. */

@@ -2,8 +2,6 @@ package io.nextval.hibernate.tests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.zaxxer.hikari.HikariDataSource;
-
 import io.nextval.hibernate.NextvalSequence;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Distribution;
@@ -11,9 +9,7 @@ import io.nextval.testkit.Sql;
 
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
-import jakarta.persistence.GeneratedValue;
 import jakarta.persistence.Id;
-import jakarta.persistence.SequenceGenerator;
 
 import org.hibernate.Session;
 import org.hibernate.SessionFactory;
@@ -31,11 +27,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 
 /**
  * Compares transactions of 1,000 documents with {@code key} and {@code settle} against a counter
- * row, and generated ids against PostgreSQL's sequence, in alternating turns.
+ * row, in alternating turns.
  */
 @Timeout(600)
 final class FlushBench {
@@ -61,51 +56,6 @@ final class FlushBench {
 
         @Column(unique = true)
         @Nullable String code;
-    }
-
-    @Entity(name = "Annotated")
-    static class Annotated {
-        @Id
-        @NextvalSequence("annotated")
-        @Nullable Long id;
-    }
-
-    @Entity(name = "Own")
-    static class Own {
-        @Id
-        @GeneratedValue(generator = "own_ids")
-        @SequenceGenerator(name = "own_ids", allocationSize = 50)
-        @Nullable Long id;
-    }
-
-    @Test
-    void idsAgainstTheDatabasesSequence() throws SQLException {
-        String url = clusters.start(3, Distribution.find().shippedOptions()).url();
-        SessionFactory factory = shop.open(Map.of(Orm.URL, url), Annotated.class, Own.class);
-        try (HikariDataSource pool = new HikariDataSource()) {
-            pool.setJdbcUrl(
-                    Shop.DATABASE.replace("jdbc:", "jdbc:nextval:")
-                            + "&nextval.sequences=local_seq&nextval.cluster="
-                            + url.replace("jdbc:nextval://", ""));
-            SessionFactory wrapping =
-                    shop.open(Map.of(Orm.ENTITIES, pool, Orm.DDL, "update"), LocalRow.class);
-            List<Double> annotated = new ArrayList<>();
-            List<Double> wrapped = new ArrayList<>();
-            for (int turn = 0; turn < WARM_UP_TURNS + TURNS; turn++) {
-                double theirs = tenTimes(factory, session -> new Own());
-                annotated.add(theirs / tenTimes(factory, session -> new Annotated()));
-                wrapped.add(theirs / tenTimes(wrapping, session -> new LocalRow()));
-            }
-            print("@NextvalSequence against PostgreSQL's sequence", annotated);
-            print("the wrapping URL against PostgreSQL's sequence", wrapped);
-            assertThat(Shop.rows("SELECT count(*) FROM LocalRow"))
-                    .containsExactly("" + wrapped.size() * 10 * DOCUMENTS);
-        }
-    }
-
-    /** A turn of one transaction would leave the refills to the next turn. */
-    private static double tenTimes(SessionFactory factory, Function<Session, Object> row) {
-        return IntStream.range(0, 10).mapToLong(i -> time(factory, row)).sum();
     }
 
     @Test
