@@ -37,7 +37,7 @@ final class ManualTest {
     private static final Pattern CONCATENATION = Pattern.compile("\"\\s*\\+\\s*\"");
 
     private static final Pattern COMMIT =
-            Pattern.compile("(a1944e3|5b4221f3|115272bc|077db2ad|0a8a31f6|9d76b92e)");
+            Pattern.compile("(a1944e3|5b4221f3|115272bc|077db2ad|0a8a31f6|9d76b92e|e0babcdf)");
     private static final List<String> MODULES =
             List.of(
                     "sql",

@@ -17,11 +17,13 @@ import io.nextval.testkit.TestCluster;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -86,6 +88,7 @@ final class NumberingUpgradeFaultIT {
     private volatile boolean stopped;
     private String database = "";
     private String url = "";
+    private Map<String, String> settings = Map.of();
 
     @AfterEach
     void stopAll() throws Exception {
@@ -97,8 +100,10 @@ final class NumberingUpgradeFaultIT {
         }
     }
 
-    @Test
-    void numberersOfBothReleasesLeaveNoGapWhileTheNodesAreUpgraded() throws Exception {
+    @ParameterizedTest(name = "attached: {0}")
+    @ValueSource(booleans = {true, false})
+    void numberersOfBothReleasesLeaveNoGapWhileTheNodesAreUpgraded(boolean attached)
+            throws Exception {
         Optional<Distribution> release = Distribution.released();
         assumeTrue(release.isPresent(), "no released version in -Dnextval.released");
         TestCluster cluster = clusters.prepare(3, Clusters.DEFAULT_GROUPS);
@@ -106,6 +111,9 @@ final class NumberingUpgradeFaultIT {
         cluster.restartAll();
         url = cluster.url();
         createTableAndSequence();
+        if (attached) {
+            attachWith(release.get());
+        }
         LOG.setFilter(line -> logged.add(line.getMessage()));
 
         // As in an upgrade, the table has numbers before the new driver starts.
@@ -170,13 +178,31 @@ final class NumberingUpgradeFaultIT {
                 });
     }
 
+    /** Gives the table the key column and the guard of the release. */
+    private void attachWith(Distribution release) throws Exception {
+        Process attach =
+                new ProcessBuilder(
+                                release.directory().resolve("bin/nextval").toString(),
+                                "attach",
+                                url,
+                                "--table-file=invoice.table",
+                                "--write-table-file=invoice.table",
+                                "--apply")
+                        .directory(directory.toFile())
+                        .redirectErrorStream(true)
+                        .start();
+        String output = new String(attach.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(attach.waitFor()).as(output).isZero();
+        settings = Map.of("keyColumn", "nextval_key");
+    }
+
     /** Starts an instance of the application: a numberer and its writers. */
     private void deploy(String driver, ClassLoader loader) throws ReflectiveOperationException {
         HikariDataSource source = new HikariDataSource();
         source.setMaximumPoolSize(4);
         source.setJdbcUrl(database + "&ApplicationName=" + driver);
         resources.push(source);
-        LoadedNumberer numberer = new LoadedNumberer(loader, source, url, "invoices", Map.of());
+        LoadedNumberer numberer = new LoadedNumberer(loader, source, url, "invoices", settings);
         resources.push(numberer::close);
         numberers.put(driver, numberer);
         for (int i = 0; i < WRITERS_PER_DRIVER; i++) {
