@@ -45,7 +45,7 @@
 
   <properties>
     <!-- The version of Nextval: of every artifact, the driver, the server and its metrics. -->
-    <revision>0.6.0</revision>
+    <revision>0.7.0</revision>
     <!-- Maven Central requires these. The project has no public addresses yet: set them before you publish. -->
     <nextval.url>https://nextval.invalid</nextval.url>
     <nextval.git>https://nextval.invalid/nextval.git</nextval.git>
@@ -141,6 +141,7 @@
     <oracle.version>23.26.4.0.0</oracle.version>
     <mssql.version>13.6.3.jre11</mssql.version>
     <!-- what the benchmarks compare with -->
+    <cosid.version>4.1.1</cosid.version>
     <jetcd.version>0.8.7</jetcd.version>
     <grpc.version>1.76.3</grpc.version>
     <lettuce.version>7.0.3.RELEASE</lettuce.version>
