@@ -8,8 +8,8 @@ import io.nextval.client.settings.Password;
 import io.nextval.client.tls.TlsSettings;
 import io.nextval.jdbc.connection.ConnectionSettings;
 import io.nextval.jdbc.values.Errors;
-import io.nextval.routing.SearchPath;
 import io.nextval.routing.url.ListedNames;
+import io.nextval.rules.SearchPath;
 
 import org.jspecify.annotations.Nullable;
 

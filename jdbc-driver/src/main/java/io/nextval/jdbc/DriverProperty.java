@@ -2,8 +2,8 @@ package io.nextval.jdbc;
 
 import io.nextval.client.ClientLimits;
 import io.nextval.jdbc.values.Texts;
-import io.nextval.routing.SearchPath;
 import io.nextval.routing.url.ListedNames;
+import io.nextval.rules.SearchPath;
 
 import org.jspecify.annotations.Nullable;
 
@@ -432,10 +432,6 @@ public enum DriverProperty {
 
     boolean isNumber() {
         return kind == Kind.NUMBER;
-    }
-
-    boolean isFlag() {
-        return kind == Kind.FLAG;
     }
 
     private String range() {

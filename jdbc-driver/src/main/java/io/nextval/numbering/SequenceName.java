@@ -2,7 +2,7 @@ package io.nextval.numbering;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.nextval.routing.SearchPath;
+import io.nextval.rules.SearchPath;
 import io.nextval.rules.SqlQuotes;
 
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.nextval.routing;
 
 import io.nextval.routing.text.Token;
-import io.nextval.routing.text.Tokenizer;
 import io.nextval.routing.text.Vendor;
+import io.nextval.routing.text.VendorTokenizer;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +35,7 @@ public final class Statements {
         int start = -1;
         int end = 0;
         int parameters = 0;
-        for (Token token : Tokenizer.tokens(text, Vendor.NEXTVAL)) {
+        for (Token token : VendorTokenizer.tokens(text, Vendor.NEXTVAL)) {
             if (!token.isSignificant() && !isOpenComment(text, token)) {
                 continue;
             }
@@ -62,7 +62,8 @@ public final class Statements {
     private static boolean isOpenComment(String text, Token token) {
         return token.end() == text.length()
                 && text.startsWith("/*", token.start())
-                && Tokenizer.tokens(text.substring(token.start()) + ' ', Vendor.NEXTVAL).size()
+                && VendorTokenizer.tokens(text.substring(token.start()) + ' ', Vendor.NEXTVAL)
+                                .size()
                         == 1;
     }
 

@@ -57,4 +57,14 @@ public final class SqlQuotes {
     private static String enclosed(String text, String quote) {
         return quote + text.replace(quote, quote + quote) + quote;
     }
+
+    /** Folds an unquoted name as PostgreSQL does: only the letters of ASCII become lower case. */
+    public static String folded(String name) {
+        StringBuilder folded = new StringBuilder(name.length());
+        for (int i = 0; i < name.length(); i++) {
+            char c = name.charAt(i);
+            folded.append(c >= 'A' && c <= 'Z' ? (char) (c + ('a' - 'A')) : c);
+        }
+        return folded.toString();
+    }
 }

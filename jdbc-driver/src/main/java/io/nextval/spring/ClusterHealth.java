@@ -102,13 +102,15 @@ final class ClusterHealth {
             try (Statement statement = connection.createStatement()) {
                 statement.setQueryTimeout(TIMEOUT_SECONDS);
                 try (ResultSet row = statement.executeQuery(LEADERLESS)) {
-                    return row.next() && row.getLong(1) > 0
-                            ? "groups without a leader: " + row.getLong(1)
-                            : null;
+                    return row.next() && row.getLong(1) > 0 ? leaderless(row.getLong(1)) : null;
                 }
             }
         } catch (SQLException e) {
             return e.getMessage() + " (" + e.getSQLState() + ")";
         }
+    }
+
+    private static String leaderless(long groups) {
+        return groups == 1 ? "1 Raft group has no leader" : groups + " Raft groups have no leader";
     }
 }

@@ -6,7 +6,10 @@ import io.nextval.client.ClientException;
 import io.nextval.client.calls.PreparedProgram;
 import io.nextval.jdbc.rows.Session;
 import io.nextval.jdbc.values.Errors;
-import io.nextval.routing.SearchPath;
+import io.nextval.routing.text.SqlText;
+import io.nextval.routing.text.Token;
+import io.nextval.routing.text.Vendor;
+import io.nextval.rules.SearchPath;
 import io.nextval.rules.SqlQuotes;
 import io.nextval.wire.SequenceRef;
 import io.nextval.wire.program.NameArgument;
@@ -18,6 +21,7 @@ import io.nextval.wire.program.SessionVariable;
 import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -86,7 +90,7 @@ final class PathSearch {
             if (action.kind() == SessionActionKind.SET
                     && action.value() != null
                     && SessionVariable.of(action.name()) == SessionVariable.SEARCH_PATH) {
-                List<String> names = SearchPath.ofSet(sql);
+                List<String> names = schemasOfSet(sql);
                 if (names.size() > 1 && names.get(0).equals(action.value())) {
                     session.path(names);
                 }
@@ -121,5 +125,28 @@ final class PathSearch {
 
     private static boolean isMissing(String state) {
         return state.equals(Errors.UNDEFINED) || state.equals(NO_SCHEMA);
+    }
+
+    /** Returns the schemas in a statement that sets {@code search_path}; empty if it has none. */
+    private static List<String> schemasOfSet(String sql) {
+        SqlText text = new SqlText(sql, Vendor.NEXTVAL);
+        int at = 0;
+        while (at < text.size() && !text.isWord(at, "search_path")) {
+            at++;
+        }
+        List<String> names = new ArrayList<>();
+        do {
+            at++;
+            String name = text.isIdentifier(at + 1) ? text.identifier(at + 1) : null;
+            if (name == null && text.is(at + 1, Token.Kind.STRING)) {
+                name = text.literal(at + 1).value();
+            }
+            if (name == null) {
+                return List.of();
+            }
+            names.add(name);
+            at++;
+        } while (text.isSymbol(at + 1, ","));
+        return SearchPath.withoutUser(names);
     }
 }

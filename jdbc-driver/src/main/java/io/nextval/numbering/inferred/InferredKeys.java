@@ -7,7 +7,7 @@ import io.nextval.numbering.Document;
 import io.nextval.numbering.DocumentTable;
 import io.nextval.numbering.RowKey;
 import io.nextval.numbering.SequenceName;
-import io.nextval.numbering.inferred.Evidence.Pair;
+import io.nextval.numbering.inferred.RowFinder.Pair;
 import io.nextval.numbering.inferred.TableNames.Names;
 import io.nextval.numbering.inferred.UnstoredDraws.Unstored;
 import io.nextval.numbering.ledger.Account;
@@ -48,7 +48,7 @@ public final class InferredKeys implements KeySource {
     private final Backlog backlog;
     private final KeyColumn keyed;
     private final TableIdentity identity;
-    private final Evidence evidence;
+    private final RowFinder evidence;
     private final UnstoredDraws unstored;
     private final RangeScans scans;
     private final SummarizedKeys summarizedKeys;
@@ -67,7 +67,7 @@ public final class InferredKeys implements KeySource {
         this.sources = new Sources(table, history, parts.ledger(), accounts);
         this.keyed = new KeyColumn(parts);
         this.identity = new TableIdentity(new TableNames(sources, parts.sequences()), parts.log());
-        this.evidence = new Evidence(table);
+        this.evidence = new RowFinder(table);
         this.unstored = new UnstoredDraws(sources, parts.clock(), parts.log());
         this.scans = new RangeScans(sources, backlog, parts.clock());
         this.summarizedKeys = new SummarizedKeys(sources, backlog, scans);

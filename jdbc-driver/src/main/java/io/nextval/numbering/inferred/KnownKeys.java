@@ -47,7 +47,7 @@ final class KnownKeys {
     private final Scheduler clock;
     private final UnstoredDraws unstored;
     private final SummarizedKeys summarizedKeys;
-    private final Evidence evidence;
+    private final RowFinder evidence;
 
     /**
      * When this instance first saw the young numbers of others, in case a node's clock is wrong.
@@ -95,7 +95,7 @@ final class KnownKeys {
 
         this.clock = clock;
         this.unstored = unstored;
-        this.evidence = new Evidence(table);
+        this.evidence = new RowFinder(table);
     }
 
     /** The account because of which a row was held; null if there is none. */

@@ -3,7 +3,7 @@ package io.nextval.numbering.inferred;
 import io.nextval.numbering.Document;
 import io.nextval.numbering.DocumentTable;
 import io.nextval.numbering.RowKey;
-import io.nextval.numbering.inferred.Evidence.Pair;
+import io.nextval.numbering.inferred.RowFinder.Pair;
 import io.nextval.numbering.inferred.TableHistory.OtherColumn;
 import io.nextval.numbering.ledger.Account;
 import io.nextval.numbering.ledger.Ledger.Sequence;
@@ -34,7 +34,7 @@ final class NameSearch {
 
     private final Sources sources;
     private final DocumentTable table;
-    private final Evidence evidence;
+    private final RowFinder evidence;
 
     private interface Pages {
         Page without(Set<String> names) throws SQLException;
@@ -46,7 +46,7 @@ final class NameSearch {
     NameSearch(Sources sources) {
         this.sources = sources;
         this.table = sources.table();
-        this.evidence = new Evidence(table);
+        this.evidence = new RowFinder(table);
     }
 
     /** Returns the pairs that it has compared, of the names that the table may have. */

@@ -2,7 +2,7 @@ package io.nextval.numbering.inferred;
 
 import io.nextval.numbering.Document;
 import io.nextval.numbering.DocumentTable;
-import io.nextval.numbering.inferred.Evidence.Pair;
+import io.nextval.numbering.inferred.RowFinder.Pair;
 import io.nextval.numbering.inferred.TableNames.Names;
 import io.nextval.numbering.ledger.Account;
 

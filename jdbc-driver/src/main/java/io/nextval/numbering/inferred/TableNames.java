@@ -6,7 +6,7 @@ import io.nextval.numbering.Document;
 import io.nextval.numbering.DocumentTable;
 import io.nextval.numbering.RowKey;
 import io.nextval.numbering.SequenceName;
-import io.nextval.numbering.inferred.Evidence.Pair;
+import io.nextval.numbering.inferred.RowFinder.Pair;
 import io.nextval.numbering.inferred.TableHistory.Origin;
 import io.nextval.numbering.ledger.Account;
 import io.nextval.numbering.ledger.Ledger;
@@ -45,7 +45,7 @@ final class TableNames {
     private final DocumentTable table;
     private final Ledger ledger;
     private final Sequences sequences;
-    private final Evidence evidence;
+    private final RowFinder evidence;
     private final NameSearch search;
 
     /**
@@ -80,7 +80,7 @@ final class TableNames {
         this.table = sources.table();
         this.ledger = sources.ledger();
         this.sequences = sequences;
-        this.evidence = new Evidence(table);
+        this.evidence = new RowFinder(table);
         this.search = new NameSearch(sources);
     }
 

@@ -18,7 +18,7 @@ public record Literal(String value, boolean terminated) {
         UNICODE
     }
 
-    /** Decodes a STRING or QUOTED token of the {@link Tokenizer}. */
+    /** Decodes a STRING or QUOTED token of the {@link VendorTokenizer}. */
     static Literal of(String quoted, Vendor vendor) {
         if (quoted.charAt(0) == '$') {
             return dollarQuoted(quoted);

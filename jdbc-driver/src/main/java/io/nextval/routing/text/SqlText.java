@@ -24,13 +24,13 @@ public final class SqlText {
     }
 
     private SqlText(String text, Vendor vendor, boolean piece) {
-        List<Token> all = Tokenizer.tokens(text, vendor);
+        List<Token> all = VendorTokenizer.tokens(text, vendor);
         this.text = text;
         this.vendor = vendor;
         this.tokens = all.stream().filter(Token::isSignificant).toList();
         this.piece = piece;
         this.codeInComments =
-                all.stream().anyMatch(each -> Tokenizer.opensCode(text, each, vendor));
+                all.stream().anyMatch(each -> VendorTokenizer.opensCode(text, each, vendor));
     }
 
     /** Tokenizes a code fragment from a string literal, which may begin and end anywhere. */
@@ -62,7 +62,7 @@ public final class SqlText {
             return this;
         }
         StringBuilder plain = new StringBuilder();
-        for (Token token : Tokenizer.tokens(text, vendor)) {
+        for (Token token : VendorTokenizer.tokens(text, vendor)) {
             if (token.kind() != Token.Kind.COMMENT || text.charAt(token.start()) != '#') {
                 plain.append(text, token.start(), token.end());
             }

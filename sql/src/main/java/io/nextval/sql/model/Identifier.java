@@ -46,12 +46,7 @@ public final class Identifier {
 
     /** Folds an unquoted name: ASCII letters to lower case, others kept, as PostgreSQL does. */
     public static String fold(String name) {
-        StringBuilder folded = new StringBuilder(name.length());
-        for (int i = 0; i < name.length(); i++) {
-            char c = name.charAt(i);
-            folded.append(c >= 'A' && c <= 'Z' ? (char) (c + ('a' - 'A')) : c);
-        }
-        return folded.toString();
+        return SqlQuotes.folded(name);
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.nextval.sql.text;
 
+import io.nextval.rules.SqlSpans;
+
 /**
  * Cuts SQL text into its lexical pieces: just enough to know what is quoted and what is a comment.
  * Every character belongs to one piece; nothing is an error here. Not thread-safe.
@@ -61,10 +63,10 @@ public final class Scanner {
             quoted(start, false);
         } else if (text.startsWith("--", start)) {
             kind = Kind.COMMENT;
-            lineComment();
+            end = SqlSpans.lineEnd(text, start);
         } else if (text.startsWith("/*", start)) {
             kind = Kind.COMMENT;
-            blockComment();
+            endAt(SqlSpans.blockCommentEnd(text, start, true));
         } else if (c != '$' || !dollarString()) {
             kind = Kind.SYMBOL;
             end = start + 1;
@@ -101,49 +103,7 @@ public final class Scanner {
     }
 
     private void quoted(int open, boolean escapes) {
-        char quote = text.charAt(open);
-        int at = open + 1;
-        while (at < text.length()) {
-            if (escapes && text.charAt(at) == '\\') {
-                at += 2;
-            } else if (text.charAt(at) != quote) {
-                at++;
-            } else if (at + 1 < text.length() && text.charAt(at + 1) == quote) {
-                at += 2;
-            } else {
-                end = at + 1;
-                return;
-            }
-        }
-        untilTheEnd();
-    }
-
-    private void lineComment() {
-        end = start;
-        while (end < text.length() && text.charAt(end) != '\n' && text.charAt(end) != '\r') {
-            end++;
-        }
-    }
-
-    private void blockComment() {
-        int depth = 0;
-        int at = start;
-        while (at + 1 < text.length()) {
-            if (text.startsWith("/*", at)) {
-                depth++;
-                at += 2;
-            } else if (text.startsWith("*/", at)) {
-                depth--;
-                at += 2;
-                if (depth == 0) {
-                    end = at;
-                    return;
-                }
-            } else {
-                at++;
-            }
-        }
-        untilTheEnd();
+        endAt(SqlSpans.quotedEnd(text, open, text.charAt(open), escapes));
     }
 
     private boolean dollarString() {
@@ -158,19 +118,13 @@ public final class Scanner {
             return false;
         }
         kind = Kind.DOLLAR_STRING;
-        String tag = text.substring(start, tagEnd + 1);
-        int close = text.indexOf(tag, tagEnd + 1);
-        if (close < 0) {
-            untilTheEnd();
-        } else {
-            end = close + tag.length();
-        }
+        endAt(SqlSpans.dollarQuotedEnd(text, start, tagEnd + 1));
         return true;
     }
 
-    private void untilTheEnd() {
-        terminated = false;
-        end = text.length();
+    private void endAt(int offset) {
+        terminated = offset != SqlSpans.UNTERMINATED;
+        end = terminated ? offset : text.length();
     }
 
     private int wordEnd(int from) {

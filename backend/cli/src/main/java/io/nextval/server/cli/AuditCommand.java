@@ -2,6 +2,9 @@ package io.nextval.server.cli;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nextval.server.auditreport.AuditReport;
+import io.nextval.server.auditreport.ReportFormat;
+import io.nextval.server.auditreport.ReportScope;
 import io.nextval.server.cli.audit.Audit;
 import io.nextval.server.cli.audit.KeyOptions;
 import io.nextval.server.cli.backup.PrivateFile;
@@ -16,9 +19,6 @@ import io.nextval.server.cli.options.PasswordOptions;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.instruments.LogText;
-import io.nextval.server.monitoring.report.AuditReport;
-import io.nextval.server.monitoring.report.ReportFormat;
-import io.nextval.server.monitoring.report.ReportScope;
 import io.nextval.sql.error.SqlException;
 import io.nextval.sql.model.Days;
 import io.nextval.sql.model.Numbering;

@@ -8,7 +8,7 @@ import io.nextval.server.cli.backup.live.DumpPages;
 import io.nextval.server.cli.backup.position.MarginRule;
 import io.nextval.server.cli.backup.records.DumpSource;
 import io.nextval.server.cli.backup.records.RecordSpool;
-import io.nextval.server.cli.documents.merge.Verdict;
+import io.nextval.server.cli.documents.merge.RestoreVerdict;
 import io.nextval.server.cli.documents.source.DocumentSources;
 import io.nextval.server.cli.documents.source.PositionSources;
 import io.nextval.server.cli.ids.IdColumns;
@@ -244,7 +244,7 @@ final class RestoreCommand implements Callable<Integer> {
         if (has(outcomes, Outcome.Kind.WITHHELD)) {
             streams.err()
                     .println(
-                            "No action is needed if the users or privileges that are not restored were removed on purpose. Otherwise create or grant them again: a cluster in use does not get them from the dump.");
+                            "A cluster in use does not get users or privileges from the dump. Unless they were removed on purpose, create or grant them again.");
         }
         if (has(outcomes, Outcome.Kind.FAILED) || has(outcomes, Outcome.Kind.NOT_TRIED)) {
             streams.err()
@@ -254,7 +254,7 @@ final class RestoreCommand implements Callable<Integer> {
                                     + " incomplete. Correct the cause that the table shows, and run the same command again.");
             return StartupException.EXIT_FAILURE;
         }
-        Verdict verdict = plan.verdict(cluster, dryRun);
+        RestoreVerdict verdict = plan.verdict(cluster, dryRun);
         if (!KeptSequences.isCluster(cluster, clusterId)) {
             verdict.assumeNoChanges("the dump");
         }

@@ -2,7 +2,6 @@ package io.nextval.server.execution;
 
 import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.cluster.health.Timing;
-import io.nextval.server.clusterstatus.ClusterStatusCollector;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.Feature;
 import io.nextval.server.command.NextByNameCommand;
@@ -31,6 +30,7 @@ import io.nextval.server.instruments.Events;
 import io.nextval.server.security.auth.SessionUser;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.value.StateLimits;
+import io.nextval.server.status.ClusterStatusCollector;
 import io.nextval.server.threads.Background;
 import io.nextval.server.threads.DaemonThreads;
 import io.nextval.sql.Parser;

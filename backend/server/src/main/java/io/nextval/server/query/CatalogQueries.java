@@ -2,7 +2,6 @@ package io.nextval.server.query;
 
 import io.nextval.jdbc.functions.value.ValueException;
 import io.nextval.server.cluster.ClusterView;
-import io.nextval.server.clusterstatus.ClusterStatusCollector;
 import io.nextval.server.query.run.ClusterSource;
 import io.nextval.server.query.run.QueryData;
 import io.nextval.server.query.run.QuerySource;
@@ -11,6 +10,7 @@ import io.nextval.server.query.run.SessionInfo;
 import io.nextval.server.query.value.QueryException;
 import io.nextval.server.query.value.QueryLimits;
 import io.nextval.server.query.view.DumpRows;
+import io.nextval.server.status.ClusterStatusCollector;
 import io.nextval.sql.error.SqlException;
 import io.nextval.sql.error.SqlState;
 import io.nextval.sql.model.QualifiedName;

@@ -1,6 +1,5 @@
 package io.nextval.server.query;
 
-import io.nextval.server.clusterstatus.ClusterReport;
 import io.nextval.server.command.value.NodeRecord;
 import io.nextval.server.instruments.Events.Event;
 import io.nextval.server.query.run.CatalogState;
@@ -15,6 +14,7 @@ import io.nextval.server.state.view.SchemaInfo;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.SequenceUsage;
 import io.nextval.server.state.view.UserInfo;
+import io.nextval.server.status.ClusterReport;
 import io.nextval.sql.model.DataType;
 import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.model.SequenceDefinition;

@@ -1,18 +1,18 @@
 package io.nextval.server.query;
 
 import io.nextval.server.cluster.MoveProgress;
-import io.nextval.server.clusterstatus.ActionStatus;
-import io.nextval.server.clusterstatus.ActivitySecond;
-import io.nextval.server.clusterstatus.ClusterReport;
-import io.nextval.server.clusterstatus.ClusterReport.GroupReport;
-import io.nextval.server.clusterstatus.ClusterReport.NodeReport;
-import io.nextval.server.clusterstatus.NodeStatus;
-import io.nextval.server.clusterstatus.NodeStatus.Follower;
-import io.nextval.server.clusterstatus.Problem;
 import io.nextval.server.command.value.NodeRecord;
 import io.nextval.server.instruments.ClientActivity;
 import io.nextval.server.instruments.DurationHistogram;
 import io.nextval.server.state.view.KnownNode;
+import io.nextval.server.status.ActionStatus;
+import io.nextval.server.status.ActivitySecond;
+import io.nextval.server.status.ClusterReport;
+import io.nextval.server.status.ClusterReport.GroupReport;
+import io.nextval.server.status.ClusterReport.NodeReport;
+import io.nextval.server.status.NodeStatus;
+import io.nextval.server.status.NodeStatus.Follower;
+import io.nextval.server.status.Problem;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,5 @@
 package io.nextval.server.query;
 
-import io.nextval.server.clusterstatus.ClusterReport;
 import io.nextval.server.command.AdoptSlotsCommand;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.Command;
@@ -16,6 +15,7 @@ import io.nextval.server.query.run.SequenceRow;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.TestDefinitions;
 import io.nextval.server.state.value.Answer;
+import io.nextval.server.status.ClusterReport;
 import io.nextval.sql.model.DataType;
 import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.model.SequenceDefinition;

@@ -66,7 +66,7 @@ final class ArchitectureTest {
                     "consensus.proposal",
                     "consensus.raft",
                     "cluster",
-                    "clusterstatus",
+                    "status",
                     "query",
                     "endpoint.listener",
                     "endpoint.binary",
@@ -74,9 +74,9 @@ final class ArchitectureTest {
                     "endpoint.gateway",
                     "endpoint.postgres",
                     "endpoint.http",
-                    "monitoring.metrics",
-                    "monitoring.report",
-                    "monitoring.page",
+                    "prometheus",
+                    "auditreport",
+                    "statuspage",
                     "node",
                     "embedded",
                     "cli");
@@ -494,7 +494,7 @@ final class ArchitectureTest {
                         Map.entry("com.zaxxer..", List.of("cli.number")),
                         Map.entry("org.jline..", List.of("cli")),
                         Map.entry("org.HdrHistogram..", List.of("cli")),
-                        Map.entry("io.prometheus..", List.of("monitoring.metrics")),
+                        Map.entry("io.prometheus..", List.of("prometheus")),
                         Map.entry("org.apache.calcite..", List.of("query")),
                         Map.entry("com.google.common..", List.of("query")));
         homes.forEach(

@@ -1,7 +1,7 @@
 package io.nextval.server.cli.attach;
 
 import io.nextval.numbering.sql.database.Database;
-import io.nextval.server.cli.attach.CounterComparison.Advance;
+import io.nextval.server.cli.attach.Counters.Advance;
 import io.nextval.server.cli.tables.InvoiceTable;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.StartupException;

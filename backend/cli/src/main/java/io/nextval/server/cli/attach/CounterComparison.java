@@ -3,12 +3,13 @@ package io.nextval.server.cli.attach;
 import io.nextval.numbering.RowKey;
 import io.nextval.numbering.SequenceName;
 import io.nextval.numbering.sql.SqlTable;
+import io.nextval.server.auditreport.Periods;
+import io.nextval.server.cli.attach.Counters.Advance;
 import io.nextval.server.cli.attach.Counters.Position;
 import io.nextval.server.cli.attach.TableNumbers.Item;
 import io.nextval.server.cli.documents.Takeover;
 import io.nextval.server.cli.spill.Codec;
 import io.nextval.server.cli.spill.SpillFile;
-import io.nextval.server.monitoring.report.Periods;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.sql.model.Days;
 import io.nextval.sql.model.SequenceDefinition;
@@ -46,23 +47,6 @@ public final class CounterComparison implements AutoCloseable {
     private final Tally duplicates = new Tally();
     private final Tally firstGaps = new Tally();
     private final Tally ofOtherTables = new Tally();
-
-    /**
-     * The move of a counter to the greatest number in one table.
-     *
-     * @param exists whether the counter has moved before
-     * @param id that of the row with this number
-     * @param table the index of its table
-     * @param counter is the same in all moves of one counter
-     */
-    record Advance(
-            String series,
-            int day,
-            boolean exists,
-            long rank,
-            String id,
-            int table,
-            long counter) {}
 
     private CounterComparison(Counters counters, boolean readsHistory) {
         this.counters = counters;
@@ -349,9 +333,9 @@ public final class CounterComparison implements AutoCloseable {
 
     /** Whether the cluster has given this row its number under an inferred key, in any counter. */
     boolean isDrawn(Advance advance) throws SQLException {
-        return counters.inferredKeysOf(advance.rank).stream()
+        return counters.inferredKeysOf(advance.rank()).stream()
                 .map(RowKey::id)
-                .anyMatch(advance.id::equalsIgnoreCase);
+                .anyMatch(advance.id()::equalsIgnoreCase);
     }
 
     long countersBehind() {

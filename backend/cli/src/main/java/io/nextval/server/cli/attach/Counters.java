@@ -4,7 +4,6 @@ import io.nextval.numbering.NumberRef;
 import io.nextval.numbering.RowKey;
 import io.nextval.numbering.SequenceName;
 import io.nextval.rules.SqlQuotes;
-import io.nextval.server.cli.attach.CounterComparison.Advance;
 import io.nextval.server.cli.documents.Takeover;
 import io.nextval.sql.model.Days;
 import io.nextval.sql.model.Numbering;
@@ -27,6 +26,23 @@ import java.util.function.Consumer;
  * of the increment, so that ranks ascend in every sequence. One thread.
  */
 record Counters(Session cluster, SequenceName sequence, SequenceDefinition definition) {
+    /**
+     * The move of a counter to the greatest number in one table.
+     *
+     * @param exists whether the counter has moved before
+     * @param id that of the row with this number
+     * @param table the index of its table
+     * @param counter is the same in all moves of one counter
+     */
+    record Advance(
+            String series,
+            int day,
+            boolean exists,
+            long rank,
+            String id,
+            int table,
+            long counter) {}
+
     private static final int COUNTERS_PAGE = 50_000;
     private static final int ACCOUNTS_PAGE = 2_000;
     private static final String OF_SEQUENCE = " WHERE sequence_schema = ? AND sequence_name = ?";

@@ -21,8 +21,6 @@ import java.util.stream.Stream;
  * Otherwise the report says that the write could not be tried.
  */
 final class Rehearsal {
-    /** MySQL's error for a trigger on a server with a binary log. */
-    static final int NEEDS_SUPER = 1419;
 
     /** An inspection must not keep disturbing a busy table. */
     private static final Duration INSPECTION_PATIENCE = Duration.ofSeconds(3);
@@ -50,16 +48,6 @@ final class Rehearsal {
                 subject.dialect().triggers(subject).stream()
                         .filter(trigger -> trigger.role() == null && trigger.isEnabled())
                         .toList();
-    }
-
-    /** Whether the user or the server may not write. */
-    static boolean isDenied(Subject subject, SQLException e) {
-        if (subject.dialect() instanceof PostgresDialect) {
-            return String.valueOf(e.getSQLState()).matches("42501|25006");
-        }
-        return subject.dialect() instanceof MySqlDialect
-                ? List.of(1044, 1142, 1143, 1227, 1290, 1792).contains(e.getErrorCode())
-                : e.getErrorCode() == 8;
     }
 
     /** What was tried, what could not be, and what the application's triggers will change. */
@@ -268,7 +256,7 @@ final class Rehearsal {
     }
 
     private void failed(String what, SQLException e) throws SQLException {
-        boolean isDenied = isDenied(subject, e);
+        boolean isDenied = Stage.isDenied(subject, e);
         if (subject.dialect().isBusy(e) && applies) {
             findings.harms.add(migrator.blocked());
         } else if (subject.dialect().isBusy(e)) {
@@ -288,7 +276,7 @@ final class Rehearsal {
     }
 
     private String remedy(Stage.StepFailure failure, boolean isDenied) {
-        if (failure.getErrorCode() == NEEDS_SUPER) {
+        if (failure.getErrorCode() == Stage.NEEDS_SUPER) {
             return "Set log_bin_trust_function_creators = 1 on the server, or connect as a user with SUPER";
         } else if (isDenied) {
             return "Connect to the primary as the table's owner, or let the owner run the migration";

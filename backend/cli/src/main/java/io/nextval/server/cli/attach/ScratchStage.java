@@ -109,7 +109,7 @@ record ScratchStage(
                 }
             } catch (SQLException e) {
                 // The user may have the privilege for the table alone.
-                throw Rehearsal.isDenied(subject, e) ? e : new StepFailure(step, e);
+                throw Stage.isDenied(subject, e) ? e : new StepFailure(step, e);
             }
         }
         return steps;
@@ -135,7 +135,7 @@ record ScratchStage(
                 subject.session().execute(subject.dialect().briefly(List.of(probe), " "));
             } catch (SQLException e) {
                 subject.session().execute(MySqlDialect.DEFAULT_WAITS);
-                if (Rehearsal.isDenied(subject, e) || e.getErrorCode() == Rehearsal.NEEDS_SUPER) {
+                if (Stage.isDenied(subject, e) || e.getErrorCode() == Stage.NEEDS_SUPER) {
                     throw new StepFailure(step, e);
                 }
             }

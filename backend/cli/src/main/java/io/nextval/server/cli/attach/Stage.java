@@ -8,6 +8,9 @@ import java.util.Set;
 
 /** Where a rehearsal runs, so that nothing of it lasts. One thread. */
 sealed interface Stage permits RolledBackStage, ScratchStage {
+    /** MySQL's error for a trigger on a server with a binary log. */
+    int NEEDS_SUPER = 1419;
+
     /** The database has refused a step of the migration. */
     final class StepFailure extends SQLException {
         final transient Step step;
@@ -46,5 +49,15 @@ sealed interface Stage permits RolledBackStage, ScratchStage {
     /** Runs work in a transaction, and rolls that back. */
     static <T> T rolledBack(Subject subject, Connections.Work<T> work) throws SQLException {
         return subject.rows().database().transaction(false, work);
+    }
+
+    /** Whether the user or the server may not write. */
+    static boolean isDenied(Subject subject, SQLException e) {
+        if (subject.dialect() instanceof PostgresDialect) {
+            return String.valueOf(e.getSQLState()).matches("42501|25006");
+        }
+        return subject.dialect() instanceof MySqlDialect
+                ? List.of(1044, 1142, 1143, 1227, 1290, 1792).contains(e.getErrorCode())
+                : e.getErrorCode() == 8;
     }
 }

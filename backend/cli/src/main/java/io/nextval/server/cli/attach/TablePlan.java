@@ -300,7 +300,7 @@ final class TablePlan {
             } catch (SQLException e) {
                 // A user who has left the migration to the table's owner may create no trigger.
                 boolean isDenied =
-                        Rehearsal.isDenied(subject, e) || e.getErrorCode() == Rehearsal.NEEDS_SUPER;
+                        Stage.isDenied(subject, e) || e.getErrorCode() == Stage.NEEDS_SUPER;
                 (isDenied && subject.takeover() == null ? findings.notes : findings.doubts)
                         .add(
                                 "the takeover is not recorded in the table, so the audit cannot tell every old number from one that the application gives later: %s. Run the command again as the table's owner"

@@ -2,11 +2,11 @@ package io.nextval.server.cli.audit;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nextval.server.auditreport.ReportScope;
+import io.nextval.server.auditreport.ReportedAccount;
 import io.nextval.server.cli.backup.live.DumpPages;
 import io.nextval.server.cli.documents.FirstAccounts;
 import io.nextval.server.command.value.Summary;
-import io.nextval.server.monitoring.report.ReportScope;
-import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.server.state.value.Grid;
 import io.nextval.server.state.view.Account;
 import io.nextval.sql.error.SqlState;

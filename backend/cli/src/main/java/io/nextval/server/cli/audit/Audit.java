@@ -1,13 +1,18 @@
 package io.nextval.server.cli.audit;
 
 import io.nextval.jdbc.connection.NextvalConnection;
+import io.nextval.server.auditreport.AuditReport;
+import io.nextval.server.auditreport.ReportOrigin;
+import io.nextval.server.auditreport.ReportScope;
+import io.nextval.server.auditreport.ReportedAccount;
+import io.nextval.server.auditreport.RowStore;
 import io.nextval.server.cli.backup.live.Definitions;
 import io.nextval.server.cli.connect.ShownUrl;
 import io.nextval.server.cli.console.ProgressBar;
-import io.nextval.server.cli.documents.Document;
 import io.nextval.server.cli.documents.DocumentJoin;
 import io.nextval.server.cli.documents.FirstAccounts;
 import io.nextval.server.cli.documents.KnownNames;
+import io.nextval.server.cli.documents.NumberedDocument;
 import io.nextval.server.cli.documents.Purpose;
 import io.nextval.server.cli.documents.source.DocumentSource;
 import io.nextval.server.cli.documents.source.DocumentSources;
@@ -17,11 +22,6 @@ import io.nextval.server.cli.spill.SpillFile;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.ServerVersion;
 import io.nextval.server.config.StartupException;
-import io.nextval.server.monitoring.report.AuditReport;
-import io.nextval.server.monitoring.report.ReportOrigin;
-import io.nextval.server.monitoring.report.ReportScope;
-import io.nextval.server.monitoring.report.ReportedAccount;
-import io.nextval.server.monitoring.report.RowStore;
 import io.nextval.sql.model.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
@@ -248,12 +248,13 @@ public final class Audit implements Closeable {
                     }
 
                     @Override
-                    public void document(Document document, @Nullable ReportedAccount account) {
+                    public void document(
+                            NumberedDocument document, @Nullable ReportedAccount account) {
                         comparison.document(document, account);
                     }
 
                     @Override
-                    public void duplicate(Document document, Document first) {
+                    public void duplicate(NumberedDocument document, NumberedDocument first) {
                         comparison.duplicate(document, first);
                     }
                 });

@@ -1,14 +1,14 @@
 package io.nextval.server.cli.audit;
 
-import io.nextval.server.cli.documents.Document;
+import io.nextval.server.auditreport.AuditReport;
+import io.nextval.server.auditreport.AuditReport.Finding;
+import io.nextval.server.auditreport.ReportScope;
+import io.nextval.server.auditreport.ReportedAccount;
 import io.nextval.server.cli.documents.DocumentJoin;
+import io.nextval.server.cli.documents.NumberedDocument;
 import io.nextval.server.cli.documents.ranges.SummarizedRange;
 import io.nextval.server.cli.documents.source.Documents;
 import io.nextval.server.instruments.LogText;
-import io.nextval.server.monitoring.report.AuditReport;
-import io.nextval.server.monitoring.report.AuditReport.Finding;
-import io.nextval.server.monitoring.report.ReportScope;
-import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.server.state.view.Account;
 import io.nextval.sql.model.Days;
 
@@ -49,7 +49,7 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
     /** The summarized range whose documents are arriving. */
     private @Nullable SummarizedRange range;
 
-    private @Nullable Document previous;
+    private @Nullable NumberedDocument previous;
     private long wrongDocuments;
     private long documents;
     private long outside;
@@ -82,7 +82,7 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
 
     /** A row whose date is in the scope is checked even if its text is of another period. */
     @Override
-    public void document(Document document) {
+    public void document(NumberedDocument document) {
         if (scope.includesCounter(document.series(), join.period(document))) {
             join.add(document);
         } else if (document.dateContradictsText()
@@ -180,7 +180,7 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
     }
 
     /** Compares a document in the scope with the account that was rebuilt from a summary. */
-    boolean agrees(Document document, ReportedAccount rebuilt) {
+    boolean agrees(NumberedDocument document, ReportedAccount rebuilt) {
         documentIsVoid = document.state() == Account.State.VOID;
         documents++;
         long before = wrongDocuments;
@@ -205,7 +205,7 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
     }
 
     @Override
-    public void document(Document document, @Nullable ReportedAccount account) {
+    public void document(NumberedDocument document, @Nullable ReportedAccount account) {
         if (account != null && account.summary() != null) {
             if (!range(account).add(document)) {
                 addBetweenSteps(document);
@@ -243,7 +243,7 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
     }
 
     /** Takes a document whose number lies between two numbers of a summarized range. */
-    private void addBetweenSteps(Document document) {
+    private void addBetweenSteps(NumberedDocument document) {
         if (scope.includes(document.statedDay()) || document.dateContradictsText()) {
             documents++;
             add(NO_ACCOUNT, document, NOT_DRAWN);
@@ -252,7 +252,7 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
         }
     }
 
-    private void compare(Document document, ReportedAccount account) {
+    private void compare(NumberedDocument document, ReportedAccount account) {
         boolean whole = account.state() != Account.State.SUMMARIZED;
         texts += document.code().isEmpty() || (!whole && account.code().isEmpty()) ? 0 : 1;
         dates += document.hasDateToCompare(account) ? 1 : 0;
@@ -310,18 +310,18 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
         }
     }
 
-    private void addContradiction(Document document) {
+    private void addContradiction(NumberedDocument document) {
         add(
                 DIFFERENT_DATE,
                 document,
                 "it is dated " + Days.text(document.statedDay()) + ", which does not fit its text");
     }
 
-    private void checkOrder(Document document) {
+    private void checkOrder(NumberedDocument document) {
         if (document.statedDay() == Days.NONE || documentIsVoid) {
             return;
         }
-        Document before = previous;
+        NumberedDocument before = previous;
         previous = document;
         if (before != null
                 && before.series().equals(document.series())
@@ -343,7 +343,7 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
     }
 
     @Override
-    public void duplicate(Document document, Document first) {
+    public void duplicate(NumberedDocument document, NumberedDocument first) {
         if (scope.includes(document.statedDay()) || scope.includes(first.statedDay())) {
             documents++;
             add("duplicate", document, document.duplicates(first));
@@ -395,12 +395,12 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
         report.addDiscrepancy(Finding.of(problem, account, detail));
     }
 
-    void add(String problem, Document document, String detail) {
+    void add(String problem, NumberedDocument document, String detail) {
         wrongDocuments++;
         report.addDiscrepancy(finding(problem, document, detail));
     }
 
-    private Finding finding(String problem, Document document, String detail) {
+    private Finding finding(String problem, NumberedDocument document, String detail) {
         String code =
                 document.code().isEmpty()
                         ? scope.numbering()

@@ -1,6 +1,6 @@
 package io.nextval.server.cli.audit;
 
-import io.nextval.server.monitoring.report.AuditReport;
+import io.nextval.server.auditreport.AuditReport;
 
 import java.util.Locale;
 import java.util.StringJoiner;

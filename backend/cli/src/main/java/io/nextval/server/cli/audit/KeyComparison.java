@@ -1,14 +1,14 @@
 package io.nextval.server.cli.audit;
 
 import io.nextval.numbering.RowKey;
-import io.nextval.server.cli.documents.Document;
+import io.nextval.server.auditreport.AuditReport;
+import io.nextval.server.auditreport.AuditReport.Finding;
+import io.nextval.server.auditreport.ReportedAccount;
 import io.nextval.server.cli.documents.KnownNames;
+import io.nextval.server.cli.documents.NumberedDocument;
 import io.nextval.server.cli.documents.ranges.RangeKeys;
 import io.nextval.server.cli.documents.ranges.SummarizedRange;
 import io.nextval.server.cli.documents.source.DescribedTable;
-import io.nextval.server.monitoring.report.AuditReport;
-import io.nextval.server.monitoring.report.AuditReport.Finding;
-import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.sql.model.Days;
 
 import java.io.IOException;
@@ -47,10 +47,10 @@ final class KeyComparison {
         return isIgnored;
     }
 
-    Match compare(Document document, ReportedAccount account) {
+    Match compare(NumberedDocument document, ReportedAccount account) {
         if (isIgnored) {
             return Match.NOT_COMPARED;
-        } else if (document.table() != Document.EXPORT) {
+        } else if (document.table() != NumberedDocument.EXPORT) {
             return compareRow(document, account);
         } else if (account.key().isEmpty()) {
             return document.key().isEmpty() ? Match.NOT_COMPARED : Match.UNKNOWN_TO_ACCOUNT;
@@ -64,7 +64,7 @@ final class KeyComparison {
     }
 
     /** A described table never has the keys that an application has chosen. */
-    private Match compareRow(Document row, ReportedAccount account) {
+    private Match compareRow(NumberedDocument row, ReportedAccount account) {
         RowKey key = RowKey.parse(account.key());
         DescribedTable table = tables.table(row);
         if (key == null) {
@@ -72,7 +72,7 @@ final class KeyComparison {
         }
         boolean isKeyed = key.name().equals(RowKey.KEYED);
         if (isKeyed && table.hasKeyColumn()) {
-            return row.rowKey().equals(Document.rowKeyOf(account.key()))
+            return row.rowKey().equals(NumberedDocument.rowKeyOf(account.key()))
                     ? Match.SAME
                     : Match.DIFFERENT;
         } else if (KnownNames.isSameId(key.id(), row.id())) {
@@ -91,8 +91,8 @@ final class KeyComparison {
             return outcome;
         }
         boolean hasNewNames = false;
-        for (Document row : range.documents().toList()) {
-            if (row.table() != Document.EXPORT && askedForNames.add(row.table())) {
+        for (NumberedDocument row : range.documents().toList()) {
+            if (row.table() != NumberedDocument.EXPORT && askedForNames.add(row.table())) {
                 try {
                     tables.table(row).possibleNames().forEach(known::addPossibleName);
                 } catch (IOException e) {
@@ -106,12 +106,12 @@ final class KeyComparison {
 
     /** Says what to do if the keys of a range differ for a harmless reason. */
     String advice(SummarizedRange range) {
-        List<Document> rows = range.documents().toList();
+        List<NumberedDocument> rows = range.documents().toList();
         boolean lacksKeyColumn =
                 rows.stream()
                         .anyMatch(
                                 row ->
-                                        row.table() != Document.EXPORT
+                                        row.table() != NumberedDocument.EXPORT
                                                 && !tables.table(row).hasKeyColumn());
         boolean hasIds =
                 rows.stream()

@@ -1,10 +1,10 @@
 package io.nextval.server.cli.audit;
 
-import io.nextval.server.cli.documents.Document;
+import io.nextval.server.auditreport.AuditReport;
+import io.nextval.server.auditreport.Counts;
+import io.nextval.server.auditreport.ReportedAccount;
+import io.nextval.server.cli.documents.NumberedDocument;
 import io.nextval.server.cli.documents.source.Documents;
-import io.nextval.server.monitoring.report.AuditReport;
-import io.nextval.server.monitoring.report.Counts;
-import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.server.state.view.Account;
 import io.nextval.sql.model.Days;
 import io.nextval.sql.model.Numbering;
@@ -21,7 +21,7 @@ final class NotCompared {
     }
 
     /** The dates and keys of summarized numbers are counted by their ranges instead. */
-    void add(Document document, ReportedAccount account, boolean keyCompared) {
+    void add(NumberedDocument document, ReportedAccount account, boolean keyCompared) {
         texts += !numbering.format().isEmpty() && document.code().isEmpty() ? 1 : 0;
         if (account.state() != Account.State.SUMMARIZED) {
             dates += account.day() != Days.NONE && !document.hasDateToCompare(account) ? 1 : 0;

@@ -1,20 +1,20 @@
 package io.nextval.server.cli.audit;
 
 import io.nextval.numbering.RowKey;
-import io.nextval.server.cli.documents.Document;
+import io.nextval.server.auditreport.AuditReport;
+import io.nextval.server.auditreport.AuditReport.Finding;
+import io.nextval.server.auditreport.Counts;
+import io.nextval.server.auditreport.ReportScope;
+import io.nextval.server.auditreport.ReportedAccount;
 import io.nextval.server.cli.documents.DocumentJoin;
 import io.nextval.server.cli.documents.FirstAccounts;
 import io.nextval.server.cli.documents.FirstAccounts.Age;
 import io.nextval.server.cli.documents.ForeignRow;
+import io.nextval.server.cli.documents.NumberedDocument;
 import io.nextval.server.cli.documents.Takeover;
 import io.nextval.server.cli.documents.source.UnnumberedRows;
 import io.nextval.server.command.value.Summary;
 import io.nextval.server.instruments.LogText;
-import io.nextval.server.monitoring.report.AuditReport;
-import io.nextval.server.monitoring.report.AuditReport.Finding;
-import io.nextval.server.monitoring.report.Counts;
-import io.nextval.server.monitoring.report.ReportScope;
-import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.server.state.view.Account;
 import io.nextval.sql.model.Days;
 import io.nextval.sql.model.SequenceDefinition;
@@ -68,7 +68,7 @@ final class OldNumbers implements DocumentJoin.Visitor {
         final int period;
         boolean precedesDraws;
         boolean hasAccounts;
-        @Nullable Document lastOld;
+        @Nullable NumberedDocument lastOld;
 
         /** The last number that has an account of its own. It is no gap between two takeovers. */
         @Nullable Long lastAccounted;
@@ -146,7 +146,7 @@ final class OldNumbers implements DocumentJoin.Visitor {
     }
 
     /** A user who has voided the number for the row's sake has accepted the row. */
-    private void addOld(Document document) {
+    private void addOld(NumberedDocument document) {
         if (ofLatest != null && ofLatest.state() == Account.State.VOID) {
             rows.add(document.where());
         } else if (!recorded.rulesOut(document.table(), document.rowKey())) {
@@ -167,7 +167,7 @@ final class OldNumbers implements DocumentJoin.Visitor {
     }
 
     @Override
-    public void document(Document document, @Nullable ReportedAccount account) {
+    public void document(NumberedDocument document, @Nullable ReportedAccount account) {
         Counter counter = counter(document);
         ofLatest = account;
         latestIsOld = isOld(document, account);
@@ -184,7 +184,7 @@ final class OldNumbers implements DocumentJoin.Visitor {
         }
         // An application may use 0 or negative numbers for something else.
         if (definition.increment() < 0 || document.number() >= Math.min(1, definition.minValue())) {
-            Document before = counter.lastOld;
+            NumberedDocument before = counter.lastOld;
             if (before == null
                     && account != null
                     && Takeover.isRecordedIn(account)
@@ -200,12 +200,12 @@ final class OldNumbers implements DocumentJoin.Visitor {
         }
     }
 
-    private boolean isApart(long earlier, Document document) {
+    private boolean isApart(long earlier, NumberedDocument document) {
         return isBefore(earlier + definition.increment(), document.number());
     }
 
     @Override
-    public void duplicate(Document document, Document first) {
+    public void duplicate(NumberedDocument document, NumberedDocument first) {
         // Such a void accepts one row.
         boolean isOld =
                 isOld(document, ofLatest)
@@ -222,11 +222,11 @@ final class OldNumbers implements DocumentJoin.Visitor {
     }
 
     /** The user selects the rows of an export, so only a recorded takeover excuses one. */
-    private boolean isOld(Document document, @Nullable ReportedAccount account) {
+    private boolean isOld(NumberedDocument document, @Nullable ReportedAccount account) {
         if (account != null && account.state() != Account.State.SKIPPED) {
             return Takeover.isTaken(account);
         }
-        return document.table() == Document.EXPORT
+        return document.table() == NumberedDocument.EXPORT
                 ? firstAccounts.isTakenOver(document)
                 : firstAccounts.isOld(document)
                         || (!recorded.has(document.table()) && firstAccounts.seemsOld(document));
@@ -289,7 +289,7 @@ final class OldNumbers implements DocumentJoin.Visitor {
      * @param day that of Nextval's first number, if there is one
      */
     private void requireRow(Counter counter, long seam, int day) {
-        Document last = counter.lastOld;
+        NumberedDocument last = counter.lastOld;
         if (!hasTables || (last != null && !isBefore(last.number(), seam))) {
             return;
         }
@@ -321,7 +321,7 @@ final class OldNumbers implements DocumentJoin.Visitor {
                                         : "void it with a reason")));
     }
 
-    private Counter counter(Document document) {
+    private Counter counter(NumberedDocument document) {
         return counter(document.series(), definition.numbering().periodStart(document.day()));
     }
 
@@ -352,7 +352,7 @@ final class OldNumbers implements DocumentJoin.Visitor {
         return definition.increment() > 0 ? number < other : number > other;
     }
 
-    private static String shown(Document row) {
+    private static String shown(NumberedDocument row) {
         return (row.code().isEmpty() ? Long.toString(row.number()) : row.code())
                 + " in "
                 + row.where();
@@ -366,9 +366,10 @@ final class OldNumbers implements DocumentJoin.Visitor {
         }
         if (gaps.count() + duplicates.count() > 0) {
             report.explain(
-                    "The old rows have gaps or duplicates, which this report lists but does not judge: "
-                            + (gaps.count() + duplicates.count())
-                            + ".");
+                    "The old rows have %s and %s. These date from before Nextval, so they do not fail the audit."
+                            .formatted(
+                                    Counts.of(gaps.count(), "gap"),
+                                    Counts.of(duplicates.count(), "duplicate")));
         }
         rows.note(report, "Old rows, which Nextval has not numbered");
         gaps.note(report, "Gaps among the old rows");

@@ -1,10 +1,10 @@
 package io.nextval.server.cli.audit;
 
 import io.nextval.numbering.RowKey;
-import io.nextval.server.monitoring.report.AuditReport;
-import io.nextval.server.monitoring.report.AuditReport.Finding;
-import io.nextval.server.monitoring.report.Counts;
-import io.nextval.server.monitoring.report.ReportedAccount;
+import io.nextval.server.auditreport.AuditReport;
+import io.nextval.server.auditreport.AuditReport.Finding;
+import io.nextval.server.auditreport.Counts;
+import io.nextval.server.auditreport.ReportedAccount;
 import io.nextval.server.state.view.Account;
 
 import org.jspecify.annotations.Nullable;

@@ -1,14 +1,14 @@
 package io.nextval.server.cli.audit;
 
-import io.nextval.server.cli.documents.Document;
+import io.nextval.server.auditreport.AuditReport;
+import io.nextval.server.auditreport.AuditReport.Finding;
+import io.nextval.server.auditreport.ReportScope;
+import io.nextval.server.auditreport.ReportedAccount;
+import io.nextval.server.auditreport.ReportedSummaries.Uncompared;
+import io.nextval.server.cli.documents.NumberedDocument;
 import io.nextval.server.cli.documents.ranges.RangeDates;
 import io.nextval.server.cli.documents.ranges.SummarizedRange;
 import io.nextval.server.command.value.Summary;
-import io.nextval.server.monitoring.report.AuditReport;
-import io.nextval.server.monitoring.report.AuditReport.Finding;
-import io.nextval.server.monitoring.report.ReportScope;
-import io.nextval.server.monitoring.report.ReportedAccount;
-import io.nextval.server.monitoring.report.ReportedSummaries.Uncompared;
 import io.nextval.server.state.view.Account;
 import io.nextval.sql.model.Days;
 
@@ -80,7 +80,7 @@ final class RangeComparison {
             report.add(account);
         }
         for (int i = 0; i < range.size(); i++) {
-            Document document = range.document(i);
+            NumberedDocument document = range.document(i);
             if (divided) {
                 report.add(single(i));
             }
@@ -101,7 +101,7 @@ final class RangeComparison {
     /** What is known about the account of one number. */
     private ReportedAccount single(int index) {
         long number = range.number(index);
-        Document document = range.document(index);
+        NumberedDocument document = range.document(index);
         int day = dates.day(index);
         String code =
                 day == Days.NONE ? account.codeOf(scope.numbering(), number) : text(number, day);
@@ -134,7 +134,7 @@ final class RangeComparison {
                         "");
     }
 
-    private boolean isInScope(int index, Document document) {
+    private boolean isInScope(int index, NumberedDocument document) {
         boolean dated = document.statedDay() != Days.NONE;
         if (dated && scope.includes(document.statedDay())) {
             return true;
@@ -144,7 +144,7 @@ final class RangeComparison {
         return overlaps && (!cut || !dated || dates.excludes(document));
     }
 
-    private void compare(int index, Document document) {
+    private void compare(int index, NumberedDocument document) {
         compared++;
         ReportedAccount single = single(index);
         if (!comparison.agrees(document, single)) {
@@ -155,7 +155,7 @@ final class RangeComparison {
     }
 
     /** Compares a document whose number has no known date with the dates of the whole range. */
-    private void compareWithRange(Document document, ReportedAccount single) {
+    private void compareWithRange(NumberedDocument document, ReportedAccount single) {
         if (tableRows.lacksDate(document, account)) {
             comparison.add(
                     Comparison.DIFFERENT_DATE,
@@ -185,7 +185,7 @@ final class RangeComparison {
         hasFailed = true;
     }
 
-    private boolean hasPossibleText(Document document) {
+    private boolean hasPossibleText(NumberedDocument document) {
         return document.code().isEmpty()
                 || !summary.hasDates()
                 || range.spans(document.day())
@@ -251,7 +251,7 @@ final class RangeComparison {
                 .summaryStatistics();
     }
 
-    private static int statedDay(@Nullable Document document) {
+    private static int statedDay(@Nullable NumberedDocument document) {
         return document == null ? Days.NONE : document.statedDay();
     }
 
@@ -333,7 +333,7 @@ final class RangeComparison {
     /** Reports what the whole accounts would, although a summarized number takes no key. */
     private void checkUnknownKeys() {
         for (int i = 0; i < range.size(); i++) {
-            Document document = range.document(i);
+            NumberedDocument document = range.document(i);
             if (document != null && !document.key().isEmpty() && isInScope(i, document)) {
                 comparison.add(
                         Comparison.UNKNOWN_KEY,

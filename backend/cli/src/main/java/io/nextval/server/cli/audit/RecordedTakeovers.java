@@ -1,10 +1,10 @@
 package io.nextval.server.cli.audit;
 
 import io.nextval.numbering.sql.catalog.TakeoverRecord;
-import io.nextval.server.cli.documents.Document;
+import io.nextval.server.auditreport.AuditReport;
+import io.nextval.server.auditreport.AuditReport.Finding;
+import io.nextval.server.cli.documents.NumberedDocument;
 import io.nextval.server.cli.documents.source.UnnumberedRows;
-import io.nextval.server.monitoring.report.AuditReport;
-import io.nextval.server.monitoring.report.AuditReport.Finding;
 import io.nextval.sql.model.Days;
 
 import java.util.HashSet;
@@ -21,7 +21,7 @@ final class RecordedTakeovers {
     static final String REMEDY =
             "Stop the code that gives such numbers. Then give the row a new number, or accept it with nextval attach --apply --take-over-again; see docs/reference/attach.md#after-the-takeover";
 
-    /** See {@link Document#table}. */
+    /** See {@link NumberedDocument#table}. */
     private final Set<Integer> tables = new HashSet<>();
 
     private final Examples withKey = new Examples();

@@ -1,11 +1,11 @@
 package io.nextval.server.cli.audit;
 
+import io.nextval.server.auditreport.AuditReport;
+import io.nextval.server.auditreport.AuditReport.Finding;
+import io.nextval.server.auditreport.ReportScope;
 import io.nextval.server.cli.spill.Codec;
 import io.nextval.server.cli.spill.SortedSpill;
 import io.nextval.server.instruments.LogText;
-import io.nextval.server.monitoring.report.AuditReport;
-import io.nextval.server.monitoring.report.AuditReport.Finding;
-import io.nextval.server.monitoring.report.ReportScope;
 import io.nextval.sql.model.Days;
 
 import java.io.Closeable;

@@ -1,15 +1,15 @@
 package io.nextval.server.cli.audit;
 
-import io.nextval.server.cli.documents.Document;
+import io.nextval.server.auditreport.AuditReport;
+import io.nextval.server.auditreport.Counts;
+import io.nextval.server.auditreport.ReportScope;
 import io.nextval.server.cli.documents.FirstAccounts;
 import io.nextval.server.cli.documents.ForeignRow;
 import io.nextval.server.cli.documents.KnownNames;
+import io.nextval.server.cli.documents.NumberedDocument;
 import io.nextval.server.cli.documents.source.Documents;
 import io.nextval.server.cli.spill.Codec;
 import io.nextval.server.cli.spill.SpillFile;
-import io.nextval.server.monitoring.report.AuditReport;
-import io.nextval.server.monitoring.report.Counts;
-import io.nextval.server.monitoring.report.ReportScope;
 
 import java.io.Closeable;
 import java.nio.ByteBuffer;
@@ -64,7 +64,7 @@ final class RowFilter implements Documents.Sink, Closeable {
     }
 
     @Override
-    public void document(Document row) {
+    public void document(NumberedDocument row) {
         if (!row.rowKey().isEmpty()) {
             String number = row.code().isEmpty() ? Long.toString(row.number()) : row.code();
             keys.add(row.rowKey(), row.where(), row.series(), number, row.statedDay());

@@ -1,11 +1,11 @@
 package io.nextval.server.cli.audit;
 
-import io.nextval.server.cli.documents.Document;
+import io.nextval.server.auditreport.AuditReport;
+import io.nextval.server.auditreport.AuditReport.Finding;
+import io.nextval.server.auditreport.ReportedAccount;
+import io.nextval.server.cli.documents.NumberedDocument;
 import io.nextval.server.cli.documents.source.DescribedTable;
 import io.nextval.server.cli.documents.source.UnnumberedRows;
-import io.nextval.server.monitoring.report.AuditReport;
-import io.nextval.server.monitoring.report.AuditReport.Finding;
-import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.sql.model.Days;
 
 import java.util.List;
@@ -18,13 +18,13 @@ final class TableRows {
         this.tables = tables;
     }
 
-    DescribedTable table(Document row) {
+    DescribedTable table(NumberedDocument row) {
         return tables.get(row.table() - 1).source();
     }
 
     /** Whether a row has lost the date for which its number was drawn. */
-    boolean lacksDate(Document row, ReportedAccount account) {
-        return row.table() != Document.EXPORT
+    boolean lacksDate(NumberedDocument row, ReportedAccount account) {
+        return row.table() != NumberedDocument.EXPORT
                 && row.statedDay() == Days.NONE
                 && (account.day() != Days.NONE || !account.dates().isEmpty())
                 && account.drawnMillis() != 0

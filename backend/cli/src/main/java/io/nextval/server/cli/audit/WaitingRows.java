@@ -1,14 +1,14 @@
 package io.nextval.server.cli.audit;
 
-import io.nextval.server.cli.documents.Document;
+import io.nextval.server.auditreport.AuditReport;
+import io.nextval.server.auditreport.AuditReport.Finding;
+import io.nextval.server.auditreport.Counts;
+import io.nextval.server.auditreport.ReportScope;
+import io.nextval.server.auditreport.ReportedAccount;
+import io.nextval.server.cli.documents.NumberedDocument;
 import io.nextval.server.cli.documents.source.UnnumberedRows;
 import io.nextval.server.cli.documents.source.UnnumberedRows.Row;
 import io.nextval.server.cli.terminal.Streams;
-import io.nextval.server.monitoring.report.AuditReport;
-import io.nextval.server.monitoring.report.AuditReport.Finding;
-import io.nextval.server.monitoring.report.Counts;
-import io.nextval.server.monitoring.report.ReportScope;
-import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.sql.model.Days;
 
 import org.jspecify.annotations.Nullable;
@@ -131,7 +131,7 @@ final class WaitingRows {
     @Nullable String rowOf(ReportedAccount account) {
         return byKey.isEmpty()
                 ? null
-                : byKey.get(List.of(account.series(), Document.rowKeyOf(account.key())));
+                : byKey.get(List.of(account.series(), NumberedDocument.rowKeyOf(account.key())));
     }
 
     private long watched() {

@@ -2,7 +2,7 @@ package io.nextval.server.cli.connect;
 
 import io.nextval.client.settings.Password;
 import io.nextval.jdbc.NextvalDriver;
-import io.nextval.routing.SearchPath;
+import io.nextval.rules.SearchPath;
 import io.nextval.server.config.StartupException;
 import io.nextval.sql.error.SqlState;
 

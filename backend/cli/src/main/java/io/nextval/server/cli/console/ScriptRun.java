@@ -24,6 +24,8 @@ public final class ScriptRun {
     private static final int CREATIONS_MAX = 5_000;
 
     /** Matches text that only a script for Nextval contains. */
+    private static final Pattern SETVAL = Pattern.compile("(?i)\\b(pg_catalog\\.)?setval\\b");
+
     private static final Pattern OWN_WORDS =
             Pattern.compile(
                     "(?i)-- Nextval dump|\\b(number_for|advance|settled?)\\s*\\(|\\bWITH ACCOUNTS\\b");
@@ -198,7 +200,8 @@ public final class ScriptRun {
 
     /** After the first failure, suggests an import if the text seems to be for another database. */
     private void advise(String beginning, @Nullable String name) {
-        List<Dialect> dialects = Dialect.of(beginning);
+        // Nextval has setval too, so that function does not show where a text comes from.
+        List<Dialect> dialects = Dialect.of(SETVAL.matcher(beginning).replaceAll(""));
         if (dialects.size() == 1 && !OWN_WORDS.matcher(beginning).find()) {
             String file = name == null ? "FILE" : name;
             session.output()

@@ -1,9 +1,9 @@
 package io.nextval.server.cli.documents;
 
+import io.nextval.server.auditreport.ReportedAccount;
 import io.nextval.server.cli.spill.Codec;
 import io.nextval.server.cli.spill.SortedSpill;
 import io.nextval.server.command.value.Summary;
-import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.server.state.view.Account;
 import io.nextval.sql.model.Numbering;
 import io.nextval.sql.model.SequenceDefinition;
@@ -67,7 +67,7 @@ public final class DocumentJoin implements Closeable {
 
     private final int direction;
     private final SortedSpill<ReportedAccount> accounts;
-    private final SortedSpill<Document> documents;
+    private final SortedSpill<NumberedDocument> documents;
     private final Numbering numbering;
     private final Function<Integer, Integer> periodStart;
     private RepeatedNumbers repeated = new RepeatedNumbers();
@@ -87,10 +87,10 @@ public final class DocumentJoin implements Closeable {
          *
          * @param account that of the number, or the range around it; null if there is none
          */
-        void document(Document document, @Nullable ReportedAccount account);
+        void document(NumberedDocument document, @Nullable ReportedAccount account);
 
         /** Takes a further document with that number; not a line item of one. */
-        void duplicate(Document document, Document first);
+        void duplicate(NumberedDocument document, NumberedDocument first);
     }
 
     public DocumentJoin(SequenceDefinition definition) {
@@ -110,7 +110,7 @@ public final class DocumentJoin implements Closeable {
                                         b.number()));
         documents =
                 new SortedSpill<>(
-                        Document.CODEC,
+                        NumberedDocument.CODEC,
                         (a, b) ->
                                 a.day() == b.day() || !a.series().equals(b.series())
                                         ? compare(
@@ -153,16 +153,16 @@ public final class DocumentJoin implements Closeable {
         accounts.add(account);
     }
 
-    public void add(Document document) {
+    public void add(NumberedDocument document) {
         documents.add(document);
     }
 
     /** The first day of a document's period. */
-    public int period(Document document) {
+    public int period(NumberedDocument document) {
         return periods.computeIfAbsent(document.day(), periodStart);
     }
 
-    private int compare(Document document, String series, int period, long number) {
+    private int compare(NumberedDocument document, String series, int period, long number) {
         return compare(
                 document.series(), period(document), document.number(), series, period, number);
     }
@@ -188,8 +188,8 @@ public final class DocumentJoin implements Closeable {
         Iterator<ReportedAccount> rest = accounts.iterator();
         ReportedAccount account = rest.hasNext() ? rest.next() : null;
         boolean matched = false;
-        Document first = null;
-        for (Document document : documents) {
+        NumberedDocument first = null;
+        for (NumberedDocument document : documents) {
             while (account != null
                     && compare(document, account.series(), account.period(), account.last()) > 0) {
                 visitor.account(account, matched);

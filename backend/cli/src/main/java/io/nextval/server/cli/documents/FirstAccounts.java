@@ -3,10 +3,10 @@ package io.nextval.server.cli.documents;
 import io.nextval.numbering.NumberRef;
 import io.nextval.numbering.RowKey;
 import io.nextval.rules.Per;
+import io.nextval.server.auditreport.ReportedAccount;
 import io.nextval.server.command.value.AccountEntry;
 import io.nextval.server.command.value.CounterChoice;
 import io.nextval.server.command.value.Summary;
-import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.server.state.view.Account;
 import io.nextval.sql.model.Days;
 import io.nextval.sql.model.Numbering;
@@ -59,7 +59,7 @@ public final class FirstAccounts {
     /** The ids in the keys of the accounts. */
     private final IdRange drawnIds = new IdRange();
 
-    /** The ids of the rows that Nextval has numbered, by {@link Document#table}. */
+    /** The ids of the rows that Nextval has numbered, by {@link NumberedDocument#table}. */
     private final Map<Integer, IdRange> numberedIds = new HashMap<>();
 
     private final Set<Integer> tablesWithKeylessRows = new HashSet<>();
@@ -168,8 +168,8 @@ public final class FirstAccounts {
     }
 
     /** Takes a row after all accounts, as evidence about the other rows of its table. */
-    public void addRow(Document row) {
-        if (row.table() == Document.EXPORT) {
+    public void addRow(NumberedDocument row) {
+        if (row.table() == NumberedDocument.EXPORT) {
             return;
         }
         boolean isOld = isOld(row);
@@ -192,17 +192,17 @@ public final class FirstAccounts {
         return hasIssued;
     }
 
-    public boolean knowsCounterOf(Document document) {
+    public boolean knowsCounterOf(NumberedDocument document) {
         return counters.containsKey(counter(document.series(), document.day()));
     }
 
     /** Whether {@code nextval attach} has recorded a document's number as old. */
-    public boolean isTakenOver(Document document) {
+    public boolean isTakenOver(NumberedDocument document) {
         return start(document).isTakenOver(document.number());
     }
 
     /** Whether a document's counter had passed its number before the counter's first account. */
-    public boolean precedesAccounts(Document document) {
+    public boolean precedesAccounts(NumberedDocument document) {
         return start(document).precedesAccounts(document.number());
     }
 
@@ -210,7 +210,7 @@ public final class FirstAccounts {
      * Step 1: whether {@code nextval attach} has taken over a document's number, or its counter had
      * passed the number before its first draw.
      */
-    public boolean isOld(Document document) {
+    public boolean isOld(NumberedDocument document) {
         return isTakenOver(document)
                 || precedesAccounts(document)
                 || start(document).wasSkippedBeforeFirstDraw(document.number());
@@ -221,7 +221,7 @@ public final class FirstAccounts {
      * back-dated, so the caller must not rely on that for a position. After a takeover it is new,
      * because {@code nextval attach} records every counter that has old rows.
      */
-    public boolean seemsOld(Document document) {
+    public boolean seemsOld(NumberedDocument document) {
         int day = document.statedDay() != Days.NONE ? document.statedDay() : document.day();
         IdRange ids = numberedIds.getOrDefault(document.table(), drawnIds);
         if (takeoverDay != NEVER || start(document).hasAccounts()) {
@@ -328,7 +328,7 @@ public final class FirstAccounts {
         return counters.computeIfAbsent(counter, first -> new CounterStart(definition));
     }
 
-    private CounterStart start(Document document) {
+    private CounterStart start(NumberedDocument document) {
         CounterStart start = counters.get(counter(document.series(), document.day()));
         return start != null ? start : new CounterStart(definition);
     }

@@ -6,9 +6,9 @@ package io.nextval.server.cli.documents;
  *
  * @param where the row, as messages name it
  * @param day see {@code Days}; {@code Days.NONE} if it has no date
- * @param rowKey see {@link Document#rowKey}
+ * @param rowKey see {@link NumberedDocument#rowKey}
  * @param lacksKey whether its table has a key column, and the row has nothing in it
- * @param table see {@link Document#table}
+ * @param table see {@link NumberedDocument#table}
  */
 public record ForeignRow(
         String where,
@@ -28,7 +28,7 @@ public record ForeignRow(
             String id,
             String rowKey,
             boolean lacksKey) {
-        this(where, series, day, code, id, rowKey, lacksKey, Document.EXPORT);
+        this(where, series, day, code, id, rowKey, lacksKey, NumberedDocument.EXPORT);
     }
 
     public ForeignRow inTable(int position) {

@@ -1,8 +1,8 @@
 package io.nextval.server.cli.documents;
 
 import io.nextval.numbering.RowKey;
+import io.nextval.server.auditreport.ReportedAccount;
 import io.nextval.server.command.value.Summary;
-import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.server.state.value.CounterKeys;
 import io.nextval.server.state.value.KeyId;
 
@@ -91,8 +91,8 @@ public final class KnownNames {
     }
 
     /** Takes each document of an export, before {@link #hasIdForUuid}. */
-    public void addGiven(Document document) {
-        if (document.table() == Document.EXPORT
+    public void addGiven(NumberedDocument document) {
+        if (document.table() == NumberedDocument.EXPORT
                 && !sourcesWithUuids.contains(document.source())
                 && RowKey.isUuid(document.keyOrId().strip())) {
             sourcesWithUuids.add(document.source());
@@ -100,7 +100,7 @@ public final class KnownNames {
     }
 
     /** Whether a document is of an export that has serial ids, and not a key column's UUIDs. */
-    public boolean hasIdForUuid(Document document) {
+    public boolean hasIdForUuid(NumberedDocument document) {
         return document.hasSerialIdAsKey() && !sourcesWithUuids.contains(document.source());
     }
 

@@ -26,13 +26,13 @@ final class RepeatedNumbers {
 
     private final Set<String> items = new HashSet<>();
     private final StringJoiner firstLineItems = new StringJoiner(", ");
-    private @Nullable Document current;
+    private @Nullable NumberedDocument current;
     private long lineItems;
     private long declaredOnly;
 
     /** Takes each further row of a number; the rows of one number come together. */
     @SuppressWarnings("ReferenceEquality")
-    boolean isLineItem(Document row, Document first) {
+    boolean isLineItem(NumberedDocument row, NumberedDocument first) {
         if (current != first) {
             current = first;
             items.clear();
@@ -56,7 +56,7 @@ final class RepeatedNumbers {
     }
 
     /** Ends the sentence that an earlier row has the same number: the proof, or else the remedy. */
-    static String explain(Document row, Document first) {
+    static String explain(NumberedDocument row, NumberedDocument first) {
         String difference = difference(row, first);
         return difference != null
                 ? difference
@@ -64,7 +64,7 @@ final class RepeatedNumbers {
     }
 
     /** What proves that the rows are two documents; null if nothing does. */
-    private static @Nullable String difference(Document row, Document first) {
+    private static @Nullable String difference(NumberedDocument row, NumberedDocument first) {
         RowMarks one = row.marks();
         RowMarks other = first.marks();
         if (one.source() != other.source()) {

@@ -1,7 +1,7 @@
 package io.nextval.server.cli.documents;
 
 import io.nextval.numbering.NumberRef;
-import io.nextval.server.monitoring.report.ReportedAccount;
+import io.nextval.server.auditreport.ReportedAccount;
 import io.nextval.server.state.view.Account;
 
 import java.util.stream.Stream;

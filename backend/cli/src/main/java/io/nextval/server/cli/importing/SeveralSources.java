@@ -221,9 +221,9 @@ public final class SeveralSources implements AutoCloseable {
             return List.of();
         } else if (!reading.compareColumns()) {
             return List.of(
-                    "No action is needed if you have compared the ids of the sources before. With --no-columns, the import does not compare them.");
+                    "With --no-columns, the import does not compare the ids of the sources. Compare them yourself, unless you already have.");
         } else if (overlapping.isEmpty() && suspected.isEmpty() && overrun.isEmpty()) {
-            return List.of("No action is needed for overlapping ids: the import found none.");
+            return List.of("The import found no overlapping ids.");
         }
         List<String> lines = new ArrayList<>();
         list(

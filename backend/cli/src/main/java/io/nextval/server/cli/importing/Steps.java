@@ -32,7 +32,7 @@ public final class Steps {
             return "";
         }
         int more = names.size() - NAMES_MAX;
-        return "No action is needed unless you switch to @NextvalSequence. These sequences have an INCREMENT greater than 1: "
+        return "These sequences have an INCREMENT greater than 1, which matters only if you switch to @NextvalSequence: "
                 + String.join(", ", names.subList(0, Math.min(NAMES_MAX, names.size())))
                 + (more > 0 ? " and " + more + " more" : "")
                 + ".\nA @SequenceGenerator with that allocationSize needs this increment, and works unchanged."

@@ -7,10 +7,10 @@ import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 
+import io.nextval.server.auditreport.Counts;
 import io.nextval.server.cli.backup.PrivateFile;
 import io.nextval.server.cli.importing.Caps;
 import io.nextval.server.cli.terminal.Streams;
-import io.nextval.server.monitoring.report.Counts;
 
 import org.jspecify.annotations.Nullable;
 

@@ -10,7 +10,7 @@ import io.nextval.server.cli.backup.position.Position;
 import io.nextval.server.cli.backup.position.PositionRule;
 import io.nextval.server.cli.documents.merge.Continuation;
 import io.nextval.server.cli.documents.merge.MergeSummary;
-import io.nextval.server.cli.documents.merge.Verdict;
+import io.nextval.server.cli.documents.merge.RestoreVerdict;
 import io.nextval.server.cli.documents.source.PositionSources;
 import io.nextval.server.cli.ids.IdEvidence;
 import io.nextval.server.command.CheckSequencesCommand;
@@ -51,7 +51,7 @@ final class RecoveredGroups {
     private final List<String> notes = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private final Set<String> schemas;
-    private final Verdict verdict;
+    private final RestoreVerdict verdict;
     private final PositionSources sources;
     private final RecoveredMargins margins;
     private final Map<SequenceName, RecoveredMargins.Decision> decided = new HashMap<>();
@@ -73,7 +73,7 @@ final class RecoveredGroups {
         changes.requireNoRename();
         this.margins = margins;
         this.sources = margins.sources();
-        this.verdict = new Verdict("before you confirm", sources.margins().lostRows());
+        this.verdict = new RestoreVerdict("before you confirm", sources.margins().lostRows());
         Replay catalog = newest.get(0);
         history.addCatalog(catalog);
         for (Replay replay : newest) {
@@ -326,7 +326,7 @@ final class RecoveredGroups {
         }
     }
 
-    Verdict verdict() {
+    RestoreVerdict verdict() {
         return verdict;
     }
 

@@ -6,7 +6,7 @@ import io.nextval.server.cli.backup.live.DumpPages;
 import io.nextval.server.cli.backup.live.LivePositions;
 import io.nextval.server.cli.backup.records.DumpSource;
 import io.nextval.server.cli.backup.records.RecordSpool;
-import io.nextval.server.cli.documents.merge.Verdict;
+import io.nextval.server.cli.documents.merge.RestoreVerdict;
 import io.nextval.server.cli.documents.source.PositionSources;
 import io.nextval.server.config.StartupException;
 import io.nextval.sql.error.SqlException;
@@ -47,7 +47,7 @@ public final class RestorePlan implements Closeable {
     private final DumpPositions positions;
     private final PositionSources sources;
     private final Instant now;
-    private final Verdict verdict;
+    private final RestoreVerdict verdict;
     private final RestoreScope scope;
     private final Map<QualifiedName, RestoredSequence> sequences = new LinkedHashMap<>();
 
@@ -70,7 +70,8 @@ public final class RestorePlan implements Closeable {
         this.scope = scope;
         this.now = now;
         this.verdict =
-                new Verdict("before you start the applications", sources.margins().lostRows());
+                new RestoreVerdict(
+                        "before you start the applications", sources.margins().lostRows());
     }
 
     /** Reads the dump and the documents, and writes the statements of the restore. */
@@ -250,7 +251,7 @@ public final class RestorePlan implements Closeable {
      * Reads the positions back from the cluster, and returns what the operator must do. Call it
      * once, after the load.
      */
-    public Verdict verdict(Connection cluster, boolean dryRun) throws SQLException {
+    public RestoreVerdict verdict(Connection cluster, boolean dryRun) throws SQLException {
         Map<QualifiedName, DumpPages.Sequence> live =
                 new DumpPages(cluster).sequences(sequences::containsKey);
         for (Map.Entry<QualifiedName, RestoredSequence> each : sequences.entrySet()) {

@@ -4,8 +4,8 @@ import io.nextval.rules.Per;
 import io.nextval.server.cli.backup.live.Definitions;
 import io.nextval.server.cli.backup.live.DumpPages;
 import io.nextval.server.cli.backup.live.LivePositions;
-import io.nextval.server.cli.documents.Document;
 import io.nextval.server.cli.documents.KnownNames;
+import io.nextval.server.cli.documents.NumberedDocument;
 import io.nextval.server.cli.documents.Purpose;
 import io.nextval.server.cli.documents.source.DocumentSource;
 import io.nextval.server.cli.documents.source.DocumentSources;
@@ -116,7 +116,7 @@ public record RestoreScope(Predicate<QualifiedName> selected, Set<QualifiedName>
 
         /** A table may have rows of an earlier system, in periods before the first counter's. */
         @Override
-        public void document(Document document) {
+        public void document(NumberedDocument document) {
             boolean isOld =
                     !document.id().isEmpty()
                             && periods.getCount() > 0

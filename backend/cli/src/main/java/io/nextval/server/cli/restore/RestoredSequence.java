@@ -21,7 +21,7 @@ import io.nextval.server.cli.documents.Purpose;
 import io.nextval.server.cli.documents.merge.Continuation;
 import io.nextval.server.cli.documents.merge.DocumentMerge;
 import io.nextval.server.cli.documents.merge.MergeSummary;
-import io.nextval.server.cli.documents.merge.Verdict;
+import io.nextval.server.cli.documents.merge.RestoreVerdict;
 import io.nextval.server.cli.documents.source.DocumentSources;
 import io.nextval.server.cli.documents.source.PositionSources;
 import io.nextval.server.cli.ids.IdColumns;
@@ -229,7 +229,7 @@ final class RestoredSequence implements Closeable {
     }
 
     /** Compares the documents, if there are any, or adds the margin to the verdict. */
-    void merge(Verdict verdict) throws IOException {
+    void merge(RestoreVerdict verdict) throws IOException {
         if (merge != null) {
             summary =
                     merge.merge(
@@ -385,7 +385,7 @@ final class RestoredSequence implements Closeable {
      * @param live its positions after the load; null if the cluster lacks it
      * @param dryRun whether the load has yet to move the counters that are behind
      */
-    void judge(@Nullable LivePositions live, boolean dryRun, Verdict verdict) {
+    void judge(@Nullable LivePositions live, boolean dryRun, RestoreVerdict verdict) {
         Map<CounterChoice, AdvanceCounters.Position> wanted = new HashMap<>();
         planned.forEach(
                 at ->

@@ -1,7 +1,7 @@
 package io.nextval.server.cli.status;
 
-import io.nextval.server.clusterstatus.FaultTolerance;
-import io.nextval.server.clusterstatus.PlannerStatus;
+import io.nextval.server.status.FaultTolerance;
+import io.nextval.server.status.PlannerStatus;
 
 import org.jspecify.annotations.Nullable;
 

@@ -9,8 +9,8 @@ import io.nextval.server.cli.status.ClusterStatus.Member;
 import io.nextval.server.cli.status.ClusterStatus.Node;
 import io.nextval.server.cli.status.ClusterStatus.Problem;
 import io.nextval.server.cli.status.ClusterStatus.Rates;
-import io.nextval.server.clusterstatus.ActionStatus;
-import io.nextval.server.clusterstatus.FaultTolerance;
+import io.nextval.server.status.ActionStatus;
+import io.nextval.server.status.FaultTolerance;
 
 import org.jspecify.annotations.Nullable;
 

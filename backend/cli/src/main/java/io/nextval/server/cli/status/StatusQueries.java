@@ -9,8 +9,8 @@ import io.nextval.server.cli.status.ClusterStatus.Node;
 import io.nextval.server.cli.status.ClusterStatus.Problem;
 import io.nextval.server.cli.status.ClusterStatus.Rates;
 import io.nextval.server.cli.status.ClusterStatus.Tick;
-import io.nextval.server.clusterstatus.ActionStatus;
-import io.nextval.server.clusterstatus.PlannerStatus;
+import io.nextval.server.status.ActionStatus;
+import io.nextval.server.status.PlannerStatus;
 import io.nextval.sql.error.SqlState;
 
 import org.jspecify.annotations.Nullable;

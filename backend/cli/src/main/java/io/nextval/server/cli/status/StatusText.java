@@ -8,9 +8,9 @@ import io.nextval.server.cli.status.ClusterStatus.Node;
 import io.nextval.server.cli.status.ClusterStatus.Problem;
 import io.nextval.server.cli.status.ClusterStatus.Rates;
 import io.nextval.server.cluster.MoveProgress;
-import io.nextval.server.clusterstatus.FaultTolerance;
-import io.nextval.server.clusterstatus.PlannerStatus;
-import io.nextval.server.clusterstatus.Problem.Kind;
+import io.nextval.server.status.FaultTolerance;
+import io.nextval.server.status.PlannerStatus;
+import io.nextval.server.status.Problem.Kind;
 import io.nextval.server.text.TextTable;
 
 import org.jspecify.annotations.Nullable;

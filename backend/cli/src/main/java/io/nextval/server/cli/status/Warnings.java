@@ -1,7 +1,7 @@
 package io.nextval.server.cli.status;
 
 import io.nextval.server.cli.status.ClusterStatus.Problem;
-import io.nextval.server.clusterstatus.Problem.Kind;
+import io.nextval.server.status.Problem.Kind;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -2,11 +2,11 @@ package io.nextval.server.cli.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.monitoring.report.AuditReport;
-import io.nextval.server.monitoring.report.ReportOrigin;
-import io.nextval.server.monitoring.report.ReportScope;
-import io.nextval.server.monitoring.report.ReportedAccount;
-import io.nextval.server.monitoring.report.RowStore;
+import io.nextval.server.auditreport.AuditReport;
+import io.nextval.server.auditreport.ReportOrigin;
+import io.nextval.server.auditreport.ReportScope;
+import io.nextval.server.auditreport.ReportedAccount;
+import io.nextval.server.auditreport.RowStore;
 import io.nextval.server.state.view.Account;
 import io.nextval.sql.model.Days;
 import io.nextval.sql.model.Numbering;

@@ -3,8 +3,8 @@ package io.nextval.server.cli.documents;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
+import io.nextval.server.auditreport.ReportedAccount;
 import io.nextval.server.cli.documents.FirstAccounts.Age;
-import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.server.state.view.Account.State;
 import io.nextval.sql.Parser;
 import io.nextval.sql.model.Days;
@@ -87,9 +87,9 @@ final class FirstAccountsTest {
                         ""));
     }
 
-    private static Document row(long number, String date, String id, String rowKey) {
+    private static NumberedDocument row(long number, String date, String id, String rowKey) {
         RowMarks marks = new RowMarks("", id, "", date, "", 0, false);
-        return new Document(
+        return new NumberedDocument(
                 "",
                 number,
                 0,

@@ -6,8 +6,8 @@ import io.nextval.server.cli.status.ClusterStatus.Ending;
 import io.nextval.server.cli.status.ClusterStatus.Event;
 import io.nextval.server.cli.status.ClusterStatus.Member;
 import io.nextval.server.cli.status.ClusterStatus.Problem;
-import io.nextval.server.clusterstatus.ActionStatus;
-import io.nextval.server.clusterstatus.PlannerStatus;
+import io.nextval.server.status.ActionStatus;
+import io.nextval.server.status.PlannerStatus;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

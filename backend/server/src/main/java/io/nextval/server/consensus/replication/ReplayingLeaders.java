@@ -122,8 +122,8 @@ final class ReplayingLeaders {
         return member.getRaftLog().getNextIndex() - 1;
     }
 
-    private static Backlog backlog(RaftServer.Division member, Progress progress) {
-        return new Backlog(
+    private static ApplyLag backlog(RaftServer.Division member, Progress progress) {
+        return new ApplyLag(
                 lastIndex(member) - member.getInfo().getLastAppliedIndex(), progress.perTick);
     }
 
@@ -156,7 +156,7 @@ final class ReplayingLeaders {
         private void handOverIfAhead(long applied) {
             RaftGroupId group = leader.getMemberId().getGroupId();
             long last = lastIndex(leader);
-            Backlog own = backlog(leader, progress);
+            ApplyLag own = backlog(leader, progress);
             if (logs.matchIndex(group, voter.getId()) >= last && own.yieldsTo(last - applied)) {
                 stepDown.begin(
                         group,

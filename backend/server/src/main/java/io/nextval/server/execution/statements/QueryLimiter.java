@@ -1,13 +1,13 @@
 package io.nextval.server.execution.statements;
 
 import io.nextval.server.cluster.ClusterView;
-import io.nextval.server.clusterstatus.ClusterStatusCollector;
 import io.nextval.server.config.ServerLimits;
 import io.nextval.server.execution.errors.FailureFrames;
 import io.nextval.server.execution.statements.reply.QueryProgram;
 import io.nextval.server.query.CatalogQueries;
 import io.nextval.server.query.Description;
 import io.nextval.server.query.run.SessionInfo;
+import io.nextval.server.status.ClusterStatusCollector;
 import io.nextval.server.threads.DaemonThreads;
 import io.nextval.sql.error.SqlException;
 import io.nextval.sql.statement.Statement;

@@ -1,7 +1,6 @@
 package io.nextval.server.execution.statements;
 
 import io.nextval.server.cluster.ClusterView;
-import io.nextval.server.clusterstatus.ClusterStatusCollector;
 import io.nextval.server.command.value.CommandFormatException;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.endpoint.binary.ClientInfo;
@@ -41,6 +40,7 @@ import io.nextval.server.security.auth.SessionUser;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.view.SchemaInfo;
 import io.nextval.server.state.view.UserInfo;
+import io.nextval.server.status.ClusterStatusCollector;
 import io.nextval.sql.Reading;
 import io.nextval.sql.error.SqlException;
 import io.nextval.sql.error.SqlState;

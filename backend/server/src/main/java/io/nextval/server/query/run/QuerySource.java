@@ -1,10 +1,10 @@
 package io.nextval.server.query.run;
 
 import io.nextval.server.cluster.MoveProgress;
-import io.nextval.server.clusterstatus.ClusterReport;
 import io.nextval.server.instruments.Events.Event;
 import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.view.CounterList;
+import io.nextval.server.status.ClusterReport;
 import io.nextval.sql.model.QualifiedName;
 import io.nextval.wire.GroupInfo;
 import io.nextval.wire.SlotRun;

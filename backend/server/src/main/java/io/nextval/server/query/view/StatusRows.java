@@ -1,17 +1,17 @@
 package io.nextval.server.query.view;
 
-import io.nextval.server.clusterstatus.ActionStatus;
-import io.nextval.server.clusterstatus.ActivitySecond;
-import io.nextval.server.clusterstatus.ClusterReport;
-import io.nextval.server.clusterstatus.ClusterReport.GroupReport;
-import io.nextval.server.clusterstatus.ClusterReport.NodeReport;
-import io.nextval.server.clusterstatus.NodeStatus;
-import io.nextval.server.clusterstatus.NodeStatus.Follower;
-import io.nextval.server.clusterstatus.Problem;
-import io.nextval.server.clusterstatus.Rates;
 import io.nextval.server.instruments.ClientActivity;
 import io.nextval.server.instruments.Events.Event;
 import io.nextval.server.query.run.Actor;
+import io.nextval.server.status.ActionStatus;
+import io.nextval.server.status.ActivitySecond;
+import io.nextval.server.status.ClusterReport;
+import io.nextval.server.status.ClusterReport.GroupReport;
+import io.nextval.server.status.ClusterReport.NodeReport;
+import io.nextval.server.status.NodeStatus;
+import io.nextval.server.status.NodeStatus.Follower;
+import io.nextval.server.status.Problem;
+import io.nextval.server.status.Rates;
 
 import org.jspecify.annotations.Nullable;
 

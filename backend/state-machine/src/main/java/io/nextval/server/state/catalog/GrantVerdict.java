@@ -18,14 +18,16 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Computes the {@link Verdict} on a GRANT or REVOKE on several sequences, in PostgreSQL's order.
- * PostgreSQL first looks up all names. Then it goes through the sequences, warns about those whose
- * privileges the user may not change, and fails at the first on which the user has no privilege.
+ * Computes the {@link TaskDecision} on a GRANT or REVOKE on several sequences, in PostgreSQL's
+ * order. PostgreSQL first looks up all names. Then it goes through the sequences, warns about those
+ * whose privileges the user may not change, and fails at the first on which the user has no
+ * privilege.
  */
 final class GrantVerdict {
     private GrantVerdict() {}
 
-    static Verdict of(Task.GrantOnSequences task, List<TaskFinding.GrantOnSequences> findings) {
+    static TaskDecision of(
+            Task.GrantOnSequences task, List<TaskFinding.GrantOnSequences> findings) {
         Set<Target> missing = new HashSet<>();
         Set<Target> denied = new HashSet<>();
         Set<Target> passedOver = new HashSet<>();
@@ -50,10 +52,11 @@ final class GrantVerdict {
             }
         }
         return verdict(
-                Verdict.first(findings, TaskFinding.GrantOnSequences::exceededLimit), warnings);
+                TaskDecision.first(findings, TaskFinding.GrantOnSequences::exceededLimit),
+                warnings);
     }
 
-    static Verdict of(Task.GrantInSchemas task, List<TaskFinding.GrantInSchemas> findings) {
+    static TaskDecision of(Task.GrantInSchemas task, List<TaskFinding.GrantInSchemas> findings) {
         List<SequenceName> denied = new ArrayList<>();
         List<SequenceName> passedOver = new ArrayList<>();
         long count = 0;
@@ -74,7 +77,7 @@ final class GrantVerdict {
             warnings.add(passedOver((count - named) + " other sequences", task));
         }
         return verdict(
-                Verdict.first(findings, TaskFinding.GrantInSchemas::exceededLimit), warnings);
+                TaskDecision.first(findings, TaskFinding.GrantInSchemas::exceededLimit), warnings);
     }
 
     private static void add(List<SequenceName> names, List<Target> more) {
@@ -87,19 +90,19 @@ final class GrantVerdict {
         return AccessRefusals.passedOver(what, change != null && change.revoke());
     }
 
-    private static Verdict denied(String sequence) {
+    private static TaskDecision denied(String sequence) {
         return refused(AccessRefusals.denied("sequence " + sequence));
     }
 
-    private static Verdict refused(Answer answer) {
-        return new Verdict(false, answer);
+    private static TaskDecision refused(Answer answer) {
+        return new TaskDecision(false, answer);
     }
 
     /** Limits are checked last, because PostgreSQL does not have them. */
-    private static Verdict verdict(String exceededLimit, List<NoticeText> warnings) {
+    private static TaskDecision verdict(String exceededLimit, List<NoticeText> warnings) {
         if (!exceededLimit.isEmpty()) {
             return refused(AccessRefusals.limitOfGrants(exceededLimit));
         }
-        return new Verdict(true, new Answer.Done(Answers.few(warnings)));
+        return new TaskDecision(true, new Answer.Done(Answers.few(warnings)));
     }
 }

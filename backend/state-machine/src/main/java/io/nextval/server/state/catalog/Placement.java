@@ -189,7 +189,7 @@ public final class Placement implements PlacementInfo {
                             move,
                             sequences,
                             wallMillis,
-                            commit ? "" : Verdict.refusalOfMove(findings)));
+                            commit ? "" : TaskDecision.refusalOfMove(findings)));
         }
     }
 

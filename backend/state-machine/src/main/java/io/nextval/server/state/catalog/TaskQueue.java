@@ -230,7 +230,7 @@ public final class TaskQueue {
                 ? BlockLeases.hold(
                         droppedBlocksUntil(drop),
                         nowMillis,
-                        new Answer.Done(Verdict.missing(drop, existing)))
+                        new Answer.Done(TaskDecision.missing(drop, existing)))
                 : null;
     }
 
@@ -247,7 +247,8 @@ public final class TaskQueue {
     public Answer decide(long id, List<Finding> findings, long nowMillis) {
         TaskInfo task = current;
         if (task != null && task.id() == id && !task.decided()) {
-            Verdict verdict = Verdict.of(task, findings, name -> owns(task.userId(), name));
+            TaskDecision verdict =
+                    TaskDecision.of(task, findings, name -> owns(task.userId(), name));
             long until =
                     task.task() instanceof Task.DropSchemas ? droppedBlocksUntil(task.task()) : 0;
             for (Finding finding : findings) {

@@ -9,7 +9,7 @@
  *   <li>BeginTask, in the catalog's log, queues it under the client's request id.
  *   <li>PrepareTask, in each group's log, locks the names and reports what exists, as a {@code
  *       TaskFinding}.
- *   <li>DecideTask, in the catalog's log, commits or aborts it, by {@link Verdict}.
+ *   <li>DecideTask, in the catalog's log, commits or aborts it, by {@link TaskDecision}.
  *   <li>FinishTask, in each group's log, applies the decision and releases the locks.
  *   <li>CompleteTask, in the catalog's log, records the outcome, and the client is answered. The
  *       client of an aborted rename is answered earlier if a group cannot finish.

@@ -163,8 +163,14 @@ final class SqlCommandIT {
         assertThat(err.toString())
                 .contains("HINT:  this looks like a dump or a script of PostgreSQL.")
                 .contains("use nextval import --from " + file);
-        assertThat(run("bad;")).isEqualTo(1);
-        assertThat(err.toString()).doesNotContain("HINT:  this looks");
+        for (String own :
+                List.of(
+                        "bad;",
+                        "SELECT setval('absent', 5);",
+                        "SELECT pg_catalog.setval('absent', 5);")) {
+            assertThat(run(own)).isEqualTo(1);
+            assertThat(err.toString()).doesNotContain("HINT:  this looks");
+        }
     }
 
     @Test

@@ -4,7 +4,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.cluster.NodeGroups;
-import io.nextval.server.clusterstatus.ClusterStatusCollector;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;
 import io.nextval.server.config.SecurityConfig;
@@ -16,6 +15,7 @@ import io.nextval.server.instruments.Meters;
 import io.nextval.server.node.CatalogLoginUsers;
 import io.nextval.server.security.auth.Authenticator;
 import io.nextval.server.security.tls.ServerTls;
+import io.nextval.server.status.ClusterStatusCollector;
 import io.nextval.testkit.NodeAddress;
 import io.nextval.testkit.WireClient;
 import io.nextval.wire.Frame;

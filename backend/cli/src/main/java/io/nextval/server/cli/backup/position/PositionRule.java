@@ -7,7 +7,7 @@ import io.nextval.sql.statement.AdvanceCounters;
 /**
  * Where a sequence or its counters continue if their source may have issued more numbers than it
  * shows. Dumps, imports, restores, recoveries and reconciliations all follow it. Only documents can
- * make the margin unnecessary, see {@code Evidence}. Pure.
+ * make the margin unnecessary, see {@code ContinuationRule}. Pure.
  *
  * @param settings those of the source
  * @param margin how many values the source may have issued from each counter since it was read

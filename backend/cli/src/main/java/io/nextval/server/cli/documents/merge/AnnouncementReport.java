@@ -79,7 +79,7 @@ final class AnnouncementReport {
                 lines,
                 Kind.NOTE,
                 open,
-                "No action is needed for the documents whose numbers are open (%,d in all). The numbering announces and settles them at its start, so close no period until then. If you have a listener, it may hear of some again.");
+                "Documents whose numbers are open: %,d. The numbering announces and settles them at its start, so close no period until then. If you have a listener, it may hear of some again.");
         if (hasExports) {
             addCount(
                     lines,
@@ -91,13 +91,13 @@ final class AnnouncementReport {
                     lines,
                     Kind.NOTE,
                     awaited,
-                    "No action is needed for the open numbers whose rows still wait, because the numbering stores them: %,d.");
+                    "Open numbers whose rows still wait: %,d. The numbering stores them at its start.");
         }
         addCount(
                 lines,
                 Kind.NOTE,
                 returning,
-                "No action is needed for the rows that have lost their numbers, because the numbering stores these again: %,d.");
+                "Rows that have lost their numbers: %,d. The numbering stores these numbers again at its start.");
         if (!gaps.isEmpty()) {
             lines.add(new Line(Kind.ACTION, gapsText()));
         }

@@ -1,13 +1,13 @@
 package io.nextval.server.cli.documents.merge;
 
 import io.nextval.numbering.RowKey;
-import io.nextval.server.cli.documents.Document;
+import io.nextval.server.auditreport.ReportedAccount;
 import io.nextval.server.cli.documents.DocumentJoin;
 import io.nextval.server.cli.documents.FirstAccounts;
 import io.nextval.server.cli.documents.KnownNames;
+import io.nextval.server.cli.documents.NumberedDocument;
 import io.nextval.server.cli.documents.source.TableKeys;
 import io.nextval.server.cli.documents.source.UnnumberedRows;
-import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.server.state.view.Account;
 import io.nextval.sql.model.QualifiedName;
 
@@ -85,7 +85,7 @@ final class Announcements implements Closeable {
     }
 
     /** Returns a document that has an account, with the state that its number must get. */
-    Document withAccount(Document document, ReportedAccount account) {
+    NumberedDocument withAccount(NumberedDocument document, ReportedAccount account) {
         if (account.state() != Account.State.OPEN || document.state() != Account.State.SETTLED) {
             return document;
         }
@@ -93,7 +93,7 @@ final class Announcements implements Closeable {
         if (drawnFor == null) { // the numbering has not drawn it, so no call is pending
             return document;
         }
-        String rowKey = Document.rowKeyOf(account.key());
+        String rowKey = NumberedDocument.rowKeyOf(account.key());
         if (isRowOf(document, rowKey, drawnFor.id())) {
             return open(document, document.key());
         }
@@ -107,7 +107,7 @@ final class Announcements implements Closeable {
     }
 
     /** Compares the row keys if both exist, and otherwise the ids. A missing id matches any. */
-    private static boolean isRowOf(Document document, String rowKey, String id) {
+    private static boolean isRowOf(NumberedDocument document, String rowKey, String id) {
         if (!rowKey.isEmpty() && !document.rowKey().isEmpty()) {
             return rowKey.equals(document.rowKey());
         }
@@ -121,7 +121,8 @@ final class Announcements implements Closeable {
      * @param ofUnknownCounter whether the records lack its counter
      * @param isClosed whether its period is closed, and so must have no open number
      */
-    Document withLostAccount(Document document, boolean ofUnknownCounter, boolean isClosed) {
+    NumberedDocument withLostAccount(
+            NumberedDocument document, boolean ofUnknownCounter, boolean isClosed) {
         Obstacle obstacle = null;
         if (ofUnknownCounter && firstAccounts.seemsOld(document)) {
             obstacle = Obstacle.PROBABLY_OLD;
@@ -133,7 +134,8 @@ final class Announcements implements Closeable {
                 : reopenWithRowKey(document, obstacle);
     }
 
-    private Document reopenWithRowKey(Document document, @Nullable Obstacle obstacle) {
+    private NumberedDocument reopenWithRowKey(
+            NumberedDocument document, @Nullable Obstacle obstacle) {
         String key = keyedRows.newKey(document);
         if (obstacle != null) {
             unannounced.add(document, obstacle.cause);
@@ -142,7 +144,8 @@ final class Announcements implements Closeable {
         return open(document, key);
     }
 
-    private Document reopenWithoutRowKey(Document document, @Nullable Obstacle obstacle) {
+    private NumberedDocument reopenWithoutRowKey(
+            NumberedDocument document, @Nullable Obstacle obstacle) {
         if (document.state() != Account.State.SETTLED) {
             return document;
         }
@@ -170,22 +173,22 @@ final class Announcements implements Closeable {
     }
 
     /** Whether the document, the other sources or the records show that the numbering is in use. */
-    private boolean mayComeFromNumbering(Document document) {
+    private boolean mayComeFromNumbering(NumberedDocument document) {
         return isOfTable(document)
                 || hasKeyOfNumbering(document)
                 || hasTables
                 || known.hasRowKeys();
     }
 
-    private static boolean isOfTable(Document document) {
-        return document.table() != Document.EXPORT;
+    private static boolean isOfTable(NumberedDocument document) {
+        return document.table() != NumberedDocument.EXPORT;
     }
 
-    private static boolean hasKeyOfNumbering(Document document) {
+    private static boolean hasKeyOfNumbering(NumberedDocument document) {
         return RowKey.parse(document.key()) != null;
     }
 
-    private Document open(Document document, String key) {
+    private NumberedDocument open(NumberedDocument document, String key) {
         report.countOpen();
         return document.as(key, Account.State.OPEN);
     }

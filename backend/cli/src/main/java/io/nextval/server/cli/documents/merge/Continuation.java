@@ -1,7 +1,7 @@
 package io.nextval.server.cli.documents.merge;
 
 import io.nextval.server.cli.backup.position.CounterPositions;
-import io.nextval.server.cli.documents.Document;
+import io.nextval.server.cli.documents.NumberedDocument;
 import io.nextval.server.command.value.CounterChoice;
 import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.sql.statement.AdvanceCounters.Position;
@@ -55,7 +55,7 @@ public record Continuation(
         for (CounterChoice counter : counters.subList(0, Math.min(NAMED_MAX, counters.size()))) {
             lines.add(
                     "  "
-                            + Evidence.shown(definition.numbering(), counter)
+                            + ContinuationRule.shown(definition.numbering(), counter)
                             + ": the next number is "
                             + text(next(found, counter))
                             + ", not "
@@ -68,7 +68,7 @@ public record Continuation(
     }
 
     /** Completes the line about a document with the next number of its counter, if that exists. */
-    String after(Document document) {
+    String after(NumberedDocument document) {
         CounterChoice counter =
                 CounterPositions.counter(definition.numbering(), document.series(), document.day());
         return found.containsKey(counter) ? "; next number: " + text(next(found, counter)) : "";

@@ -5,7 +5,7 @@ import io.nextval.sql.statement.AdvanceCounters.Position;
 
 import org.jspecify.annotations.Nullable;
 
-/** What the records and the documents say about one counter. {@link Evidence} judges it. */
+/** What the records and the documents say about one counter. {@link ContinuationRule} judges it. */
 final class CounterFacts {
 
     /** Where the records have it; null if they lack it. */

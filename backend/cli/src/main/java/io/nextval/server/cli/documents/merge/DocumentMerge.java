@@ -2,17 +2,18 @@ package io.nextval.server.cli.documents.merge;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nextval.server.auditreport.ReportedAccount;
 import io.nextval.server.cli.backup.position.CounterPositions;
 import io.nextval.server.cli.backup.position.PositionRule;
 import io.nextval.server.cli.backup.records.PackedKey;
 import io.nextval.server.cli.backup.records.RecordBatches;
 import io.nextval.server.cli.backup.records.RecordSink;
 import io.nextval.server.cli.documents.Acceptance;
-import io.nextval.server.cli.documents.Document;
 import io.nextval.server.cli.documents.DocumentJoin;
 import io.nextval.server.cli.documents.Doubt;
 import io.nextval.server.cli.documents.FirstAccounts;
 import io.nextval.server.cli.documents.KnownNames;
+import io.nextval.server.cli.documents.NumberedDocument;
 import io.nextval.server.cli.documents.Purpose;
 import io.nextval.server.cli.documents.Takeover;
 import io.nextval.server.cli.documents.source.DocumentSources;
@@ -23,7 +24,6 @@ import io.nextval.server.command.value.CounterChoice;
 import io.nextval.server.command.value.Summary;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.instruments.LogText;
-import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.server.state.value.Grid;
 import io.nextval.server.state.view.Account;
 import io.nextval.sql.model.Days;
@@ -54,10 +54,10 @@ import java.util.Set;
  * sequence without counters is treated as one counter. One thread.
  *
  * <p>No number is issued twice if every number that anyone has seen is on a document, or among the
- * records: each counter moves past all of these, and never back. {@link Evidence} decides whether
- * the documents can be trusted that far. A reconciliation moves no counter, since clients may draw
- * meanwhile; it refuses a number that lies ahead. A summarized number counts as settled, and its
- * document adds neither an account nor a key.
+ * records: each counter moves past all of these, and never back. {@link ContinuationRule} decides
+ * whether the documents can be trusted that far. A reconciliation moves no counter, since clients
+ * may draw meanwhile; it refuses a number that lies ahead. A summarized number counts as settled,
+ * and its document adds neither an account nor a key.
  */
 public final class DocumentMerge implements RecordSink, Closeable {
 
@@ -203,7 +203,7 @@ public final class DocumentMerge implements RecordSink, Closeable {
                             .filter(series -> !series.isEmpty() && !known.hasSeries(series))
                             .distinct()
                             .toList();
-            Evidence.similar(counters.keySet(), known::hasSeries).forEach(objections::add);
+            ContinuationRule.similar(counters.keySet(), known::hasSeries).forEach(objections::add);
         }
         if (moves) {
             counters.forEach(
@@ -221,10 +221,10 @@ public final class DocumentMerge implements RecordSink, Closeable {
 
     private final class Merger implements DocumentJoin.Visitor {
         private final PositionRule rule;
-        private final Evidence evidence;
+        private final ContinuationRule evidence;
 
         /** The furthest document of each counter that a reconciliation would have to move. */
-        private final Map<CounterChoice, Document> unreached = new LinkedHashMap<>();
+        private final Map<CounterChoice, NumberedDocument> unreached = new LinkedHashMap<>();
 
         private int firstDay = Integer.MAX_VALUE;
 
@@ -233,7 +233,7 @@ public final class DocumentMerge implements RecordSink, Closeable {
 
         Merger(PositionRule rule) {
             this.rule = rule;
-            this.evidence = new Evidence(rule, Days.of(LocalDate.now(ZoneOffset.UTC)));
+            this.evidence = new ContinuationRule(rule, Days.of(LocalDate.now(ZoneOffset.UTC)));
         }
 
         @Override
@@ -269,11 +269,11 @@ public final class DocumentMerge implements RecordSink, Closeable {
         }
 
         @Override
-        public void duplicate(Document document, Document first) {
+        public void duplicate(NumberedDocument document, NumberedDocument first) {
             objections.conflict(document.where() + ": " + document.duplicates(first));
         }
 
-        void conflict(Document document, String problem) {
+        void conflict(NumberedDocument document, String problem) {
             objections.conflict(
                     document.where()
                             + ": number "
@@ -288,7 +288,7 @@ public final class DocumentMerge implements RecordSink, Closeable {
         }
 
         @Override
-        public void document(Document document, @Nullable ReportedAccount account) {
+        public void document(NumberedDocument document, @Nullable ReportedAccount account) {
             CounterChoice choice = choice(document.series(), document.day());
             summary.documents++;
             firstDay = Math.min(firstDay, choice.day());
@@ -323,8 +323,10 @@ public final class DocumentMerge implements RecordSink, Closeable {
         /**
          * Only a number that was drawn after the records were written can lack its announcement.
          */
-        private Document withNewAccount(
-                CounterFacts counter, Document document, @Nullable ReportedAccount skipped) {
+        private NumberedDocument withNewAccount(
+                CounterFacts counter,
+                NumberedDocument document,
+                @Nullable ReportedAccount skipped) {
             Position recorded = counter.recorded;
             boolean isLost =
                     skipped != null
@@ -357,7 +359,8 @@ public final class DocumentMerge implements RecordSink, Closeable {
         }
 
         /** Gives a document an account, and moves the counter past it. */
-        private void addNumber(CounterChoice choice, CounterFacts counter, Document document) {
+        private void addNumber(
+                CounterChoice choice, CounterFacts counter, NumberedDocument document) {
             long number = document.number();
             Long next = CounterPositions.next(definition, counter.position);
             boolean ahead =
@@ -409,9 +412,9 @@ public final class DocumentMerge implements RecordSink, Closeable {
         }
 
         private void move(
-                CounterChoice choice, CounterFacts counter, Document document, long next) {
+                CounterChoice choice, CounterFacts counter, NumberedDocument document, long next) {
             boolean isOld =
-                    document.table() != Document.EXPORT
+                    document.table() != NumberedDocument.EXPORT
                             && counter.recorded == null
                             && firstAccounts.seemsOld(document);
             counter.jump =
@@ -437,7 +440,8 @@ public final class DocumentMerge implements RecordSink, Closeable {
         }
 
         /** Ends the open account of a document, and gives it the key that it lacks. */
-        private void complete(CounterChoice choice, Document document, ReportedAccount account) {
+        private void complete(
+                CounterChoice choice, NumberedDocument document, ReportedAccount account) {
             boolean ended = document.state() != Account.State.OPEN;
             if (document.hasOtherKeyThan(account)) {
                 conflict(

@@ -1,7 +1,7 @@
 package io.nextval.server.cli.documents.merge;
 
 import io.nextval.server.cli.backup.records.PackedKey;
-import io.nextval.server.cli.documents.Document;
+import io.nextval.server.cli.documents.NumberedDocument;
 import io.nextval.server.cli.documents.Purpose;
 import io.nextval.server.cli.spill.Codec;
 import io.nextval.server.cli.spill.SortedSpill;
@@ -107,7 +107,7 @@ final class KeyMerge implements Closeable {
         byHash.add(new Key(key, counter(key), "", "", "", false));
     }
 
-    void add(Document document, boolean inAccount) {
+    void add(NumberedDocument document, boolean inAccount) {
         if (!document.series().equals(series)) {
             series = document.series();
             seriesHash = CounterKeys.key(series, Days.NONE);

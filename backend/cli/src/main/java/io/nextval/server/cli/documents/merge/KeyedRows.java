@@ -1,10 +1,10 @@
 package io.nextval.server.cli.documents.merge;
 
 import io.nextval.numbering.RowKey;
-import io.nextval.server.cli.documents.Document;
+import io.nextval.server.auditreport.ReportedAccount;
 import io.nextval.server.cli.documents.DocumentJoin;
+import io.nextval.server.cli.documents.NumberedDocument;
 import io.nextval.server.cli.documents.source.UnnumberedRows;
-import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.server.state.view.Account;
 
 import org.jspecify.annotations.Nullable;
@@ -52,13 +52,13 @@ final class KeyedRows implements DocumentJoin.Visitor {
     }
 
     @Override
-    public void document(Document document, @Nullable ReportedAccount account) {
+    public void document(NumberedDocument document, @Nullable ReportedAccount account) {
         if (account == null
-                || document.table() == Document.EXPORT
-                || Document.rowKeyOf(account.key()).isEmpty()) {
+                || document.table() == NumberedDocument.EXPORT
+                || NumberedDocument.rowKeyOf(account.key()).isEmpty()) {
             return;
         }
-        isOnOwnRow = document.rowKey().equals(Document.rowKeyOf(account.key()));
+        isOnOwnRow = document.rowKey().equals(NumberedDocument.rowKeyOf(account.key()));
         if (!tables.get(document.table() - 1).source().hasKeyColumn()) {
             withoutKeyColumn.add(document.table());
         } else if (!isOnOwnRow && otherKeys++ == 0) {
@@ -67,13 +67,13 @@ final class KeyedRows implements DocumentJoin.Visitor {
     }
 
     @Override
-    public void duplicate(Document document, Document first) {
+    public void duplicate(NumberedDocument document, NumberedDocument first) {
         // The merge reports it.
     }
 
     @Override
     public void account(ReportedAccount account, boolean hasDocument) {
-        String rowKey = Document.rowKeyOf(account.key());
+        String rowKey = NumberedDocument.rowKeyOf(account.key());
         if (!rowKey.isEmpty()) {
             boolean isOpen = account.state() == Account.State.OPEN;
             if (account.state() == Account.State.VOID || (isOpen && !isOnOwnRow)) {
@@ -112,11 +112,11 @@ final class KeyedRows implements DocumentJoin.Visitor {
     /** Whether a final row without a number has the key of an account without a document. */
     boolean isAwaited(ReportedAccount account) {
         return waitingRows.contains(
-                new InSeries(account.series(), Document.rowKeyOf(account.key())));
+                new InSeries(account.series(), NumberedDocument.rowKeyOf(account.key())));
     }
 
     /** Returns the first attempt of a row's key that has no other number. */
-    String newKey(Document document) {
+    String newKey(NumberedDocument document) {
         RowKey key = Objects.requireNonNull(RowKey.parse(document.rowKey()));
         while (spentKeys.contains(new InSeries(document.series(), key.text()))) {
             key = key.next();

@@ -1,6 +1,6 @@
 package io.nextval.server.cli.documents.merge;
 
-import io.nextval.server.cli.documents.Document;
+import io.nextval.server.cli.documents.NumberedDocument;
 import io.nextval.server.command.value.CounterChoice;
 import io.nextval.server.instruments.LogText;
 import io.nextval.sql.model.Days;
@@ -19,16 +19,17 @@ import java.util.List;
 final class LastDocuments {
 
     private static final int SHOWN_MAX = 5;
-    private static final Comparator<Document> BY_DAY = Comparator.comparingInt(Document::day);
+    private static final Comparator<NumberedDocument> BY_DAY =
+            Comparator.comparingInt(NumberedDocument::day);
 
     /** That of the current counter is last, and is kept whatever its date. */
-    private final List<Document> documents = new ArrayList<>();
+    private final List<NumberedDocument> documents = new ArrayList<>();
 
     private @Nullable CounterChoice current;
     private long counters;
 
     /** Takes documents counter by counter, in the order of the sequence. */
-    void add(CounterChoice counter, Document document) {
+    void add(CounterChoice counter, NumberedDocument document) {
         if (counter.equals(current)) {
             documents.set(documents.size() - 1, document);
             return;
@@ -68,7 +69,7 @@ final class LastDocuments {
         return lines;
     }
 
-    private static String shown(Document document) {
+    private static String shown(NumberedDocument document) {
         return (document.code().isEmpty()
                         ? "number " + document.number()
                         : LogText.quoted(document.code()))

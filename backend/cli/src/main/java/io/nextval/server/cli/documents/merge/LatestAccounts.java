@@ -2,11 +2,11 @@ package io.nextval.server.cli.documents.merge;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nextval.server.auditreport.ReportedAccount;
 import io.nextval.server.cli.documents.DocumentJoin;
 import io.nextval.server.command.value.AccountEntry;
 import io.nextval.server.command.value.CounterChoice;
 import io.nextval.server.command.value.Summary;
-import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.server.state.value.Grid;
 import io.nextval.server.state.view.Account;
 import io.nextval.sql.model.SequenceDefinition;

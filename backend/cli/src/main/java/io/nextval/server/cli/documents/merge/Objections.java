@@ -2,8 +2,8 @@ package io.nextval.server.cli.documents.merge;
 
 import io.nextval.rules.SqlQuotes;
 import io.nextval.server.cli.documents.Acceptance;
-import io.nextval.server.cli.documents.Document;
 import io.nextval.server.cli.documents.Doubt;
+import io.nextval.server.cli.documents.NumberedDocument;
 import io.nextval.server.cli.documents.Purpose;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.text.PlainText;
@@ -67,7 +67,7 @@ final class Objections {
         }
     }
 
-    /** Adds a doubt about a counter, which {@link Evidence#subject} has named. */
+    /** Adds a doubt about a counter, which {@link ContinuationRule#subject} has named. */
     void add(String counter, @Nullable Doubt doubt) {
         add(doubt == null ? null : doubt.about(counter));
     }
@@ -143,7 +143,7 @@ final class Objections {
     }
 
     /** The conflict of a document that a reconciliation would have to move its counter past. */
-    static String liesAhead(QualifiedName name, Document ahead) {
+    static String liesAhead(QualifiedName name, NumberedDocument ahead) {
         return "lies ahead, so the sequence would issue this number again; if it is right, first run SELECT advance("
                 + literal(name.toSql())
                 + ", "

@@ -1,8 +1,8 @@
 package io.nextval.server.cli.documents.merge;
 
-import io.nextval.server.cli.documents.Document;
 import io.nextval.server.cli.documents.FirstAccounts;
 import io.nextval.server.cli.documents.ForeignRow;
+import io.nextval.server.cli.documents.NumberedDocument;
 import io.nextval.server.cli.documents.source.Documents;
 import io.nextval.sql.model.SequenceDefinition;
 
@@ -18,7 +18,7 @@ final class OldRows implements Documents.Sink {
     private final FirstAccounts first;
     private final SequenceDefinition definition;
     private final boolean moves;
-    private final Consumer<Document> to;
+    private final Consumer<NumberedDocument> to;
     private long count;
     private String example = "";
 
@@ -32,7 +32,7 @@ final class OldRows implements Documents.Sink {
             FirstAccounts first,
             SequenceDefinition definition,
             boolean moves,
-            Consumer<Document> to) {
+            Consumer<NumberedDocument> to) {
         this.first = first;
         this.definition = definition;
         this.moves = moves;
@@ -41,8 +41,10 @@ final class OldRows implements Documents.Sink {
 
     /** The old document of an export passes, because it brings its key back. */
     @Override
-    public void document(Document document) {
-        if (document.table() != Document.EXPORT && definition.accounts() && isOld(document)) {
+    public void document(NumberedDocument document) {
+        if (document.table() != NumberedDocument.EXPORT
+                && definition.accounts()
+                && isOld(document)) {
             add(document.where());
         } else {
             to.accept(document);
@@ -50,7 +52,7 @@ final class OldRows implements Documents.Sink {
     }
 
     /** A restore moves a counter without accounts past a row that merely seems old. */
-    private boolean isOld(Document row) {
+    private boolean isOld(NumberedDocument row) {
         return moves
                 ? first.isOld(row)
                 : first.isTakenOver(row)

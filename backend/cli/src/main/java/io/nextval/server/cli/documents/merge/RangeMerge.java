@@ -1,13 +1,13 @@
 package io.nextval.server.cli.documents.merge;
 
+import io.nextval.server.auditreport.ReportedAccount;
 import io.nextval.server.cli.backup.position.CounterPositions;
-import io.nextval.server.cli.documents.Document;
 import io.nextval.server.cli.documents.Doubt;
 import io.nextval.server.cli.documents.KnownNames;
+import io.nextval.server.cli.documents.NumberedDocument;
 import io.nextval.server.cli.documents.ranges.RangeDates;
 import io.nextval.server.cli.documents.ranges.RangeKeys;
 import io.nextval.server.cli.documents.ranges.SummarizedRange;
-import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.server.state.view.Account;
 import io.nextval.sql.model.Numbering;
 
@@ -24,7 +24,7 @@ final class RangeMerge {
 
     private final SummarizedRange range;
     private final CounterFacts counter;
-    private final Evidence evidence;
+    private final ContinuationRule evidence;
     private final MergeSummary summary;
     private final String name;
     private final @Nullable Long documentBefore;
@@ -33,7 +33,7 @@ final class RangeMerge {
             Numbering numbering,
             ReportedAccount account,
             CounterFacts counter,
-            Evidence evidence,
+            ContinuationRule evidence,
             MergeSummary summary) {
         this.counter = counter;
         this.evidence = evidence;
@@ -49,7 +49,7 @@ final class RangeMerge {
     }
 
     /** Takes a document from within the range, and returns its conflict if it has one. */
-    Optional<String> add(Document document) {
+    Optional<String> add(NumberedDocument document) {
         if (!range.add(document)) {
             return Optional.of("lies between two steps of " + range.name());
         }
@@ -79,7 +79,7 @@ final class RangeMerge {
 
     /** Another id is no reason to stop, because a lost document may have been entered again. */
     private void compareKeys(KnownNames known, Objections objections) {
-        Document last = range.document(range.size() - 1);
+        NumberedDocument last = range.document(range.size() - 1);
         if (range.compareKeys(known) != RangeKeys.Outcome.DIFFERENT
                 && (last == null || !last.hasOtherKeyThan(range.summary().lastKey()))) {
             return;
@@ -96,7 +96,7 @@ final class RangeMerge {
 
     private void compareDates() {
         RangeDates dates = range.compareDates();
-        for (Document document : range.documents().filter(dates::excludes).toList()) {
+        for (NumberedDocument document : range.documents().filter(dates::excludes).toList()) {
             summary.misdated++;
             counter.doubtDate(evidence.misdated(document, range.dates()));
         }

@@ -3,7 +3,7 @@ package io.nextval.server.cli.documents.merge;
 import de.siegmar.fastcsv.writer.CsvWriter;
 
 import io.nextval.server.cli.backup.PrivateFile;
-import io.nextval.server.cli.documents.Document;
+import io.nextval.server.cli.documents.NumberedDocument;
 import io.nextval.server.cli.spill.Codec;
 import io.nextval.server.cli.spill.SpillFile;
 import io.nextval.server.text.CsvText;
@@ -35,7 +35,7 @@ final class UnannouncedFile implements Closeable {
         this.sequence = sequence;
     }
 
-    void add(Document document, String cause) {
+    void add(NumberedDocument document, String cause) {
         List<String> row =
                 List.of(
                         CsvText.inert(document.series()),

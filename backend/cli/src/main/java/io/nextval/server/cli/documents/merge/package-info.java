@@ -1,7 +1,7 @@
 /**
  * Adds documents to the records of a sequence, for a restore, a recovery or a reconciliation.
- * {@code DocumentMerge} is the entry point, {@code Evidence} decides whether a counter continues
- * without a margin, and {@code Verdict} tells the operator what is left to do.
+ * {@code DocumentMerge} is the entry point, {@code ContinuationRule} decides whether a counter
+ * continues without a margin, and {@code RestoreVerdict} tells the operator what is left to do.
  */
 @NullMarked
 package io.nextval.server.cli.documents.merge;

@@ -1,7 +1,7 @@
 package io.nextval.server.cli.documents.ranges;
 
 import io.nextval.rules.SummaryHash;
-import io.nextval.server.cli.documents.Document;
+import io.nextval.server.cli.documents.NumberedDocument;
 import io.nextval.server.command.value.Summary;
 import io.nextval.sql.model.CodeReading;
 import io.nextval.sql.model.Days;
@@ -75,7 +75,7 @@ public final class RangeDates {
     }
 
     private boolean differs(int index) {
-        Document document = range.document(index);
+        NumberedDocument document = range.document(index);
         return document != null
                 && document.statedDay() != Days.NONE
                 && day(index) != Days.NONE
@@ -84,7 +84,7 @@ public final class RangeDates {
     }
 
     /** Whether a document has a date that no number of the range can have. */
-    public boolean excludes(Document document) {
+    public boolean excludes(NumberedDocument document) {
         return summary.hasDates()
                 && document.statedDay() != Days.NONE
                 && !range.spans(document.statedDay())
@@ -131,7 +131,7 @@ public final class RangeDates {
     }
 
     /** The date in a document's row, or else in its text if that names a single day. */
-    private int dayOf(@Nullable Document document) {
+    private int dayOf(@Nullable NumberedDocument document) {
         if (document == null) {
             return Days.NONE;
         } else if (document.statedDay() != Days.NONE || !range.spans(document.day())) {
@@ -143,7 +143,7 @@ public final class RangeDates {
                 : document.day();
     }
 
-    private @Nullable String text(Document document, int day) {
+    private @Nullable String text(NumberedDocument document, int day) {
         return numbering.codeIfKnown(
                 document.series(), range.account().period(), day, document.number());
     }
@@ -229,7 +229,7 @@ public final class RangeDates {
         Map<Long, Integer> starts = new HashMap<>(Map.of(0L, 0));
         long sum = 0;
         for (int i = 0; i < days.length; i++) {
-            Document document = range.document(i);
+            NumberedDocument document = range.document(i);
             int day = document == null ? Days.NONE : restoredDay(document);
             if (day != Days.NONE) {
                 restored[i] = day;
@@ -249,7 +249,7 @@ public final class RangeDates {
      * The date that a document's account had if it was restored from its bare text: the first day
      * that fits. None if the range rules that out.
      */
-    private int restoredDay(Document document) {
+    private int restoredDay(NumberedDocument document) {
         String text =
                 range.account().drawnMillis() != 0
                                 || document.day() == Days.NONE

@@ -2,8 +2,8 @@ package io.nextval.server.cli.documents.ranges;
 
 import io.nextval.numbering.RowKey;
 import io.nextval.rules.SummaryHash;
-import io.nextval.server.cli.documents.Document;
 import io.nextval.server.cli.documents.KnownNames;
+import io.nextval.server.cli.documents.NumberedDocument;
 import io.nextval.server.command.value.Summary;
 
 import java.util.ArrayList;
@@ -71,9 +71,9 @@ public final class RangeKeys {
         if (!summary.lastKey().isEmpty()) {
             rest -= SummaryHash.ofKey(range.number(--count), summary.lastKey());
         }
-        Map<String, List<Document>> bySource = new LinkedHashMap<>();
+        Map<String, List<NumberedDocument>> bySource = new LinkedHashMap<>();
         for (int i = 0; i < count; i++) {
-            Document document = range.document(i);
+            NumberedDocument document = range.document(i);
             if (document == null) {
                 return Outcome.INCOMPLETE;
             } else if (!hasKey(document)) {
@@ -98,7 +98,7 @@ public final class RangeKeys {
         return range.documents()
                 .anyMatch(
                         each ->
-                                each.table() == Document.EXPORT
+                                each.table() == NumberedDocument.EXPORT
                                         ? each.hasSerialIdAsKey()
                                         : each.rowKey().isEmpty());
     }
@@ -111,19 +111,20 @@ public final class RangeKeys {
     }
 
     /** A described table never has the keys that an application has chosen. */
-    private boolean hasKey(Document document) {
+    private boolean hasKey(NumberedDocument document) {
         return !value(document).isEmpty()
-                && (document.table() == Document.EXPORT || known.hasRowKeys(range.account()));
+                && (document.table() == NumberedDocument.EXPORT
+                        || known.hasRowKeys(range.account()));
     }
 
-    private static String value(Document document) {
+    private static String value(NumberedDocument document) {
         return !document.key().isEmpty()
                 ? document.key()
                 : document.id().isEmpty() ? document.rowKey() : document.id();
     }
 
     /** Returns the terms of a source's documents in each spelling. */
-    private List<long[]> spellings(List<Document> documents) {
+    private List<long[]> spellings(List<NumberedDocument> documents) {
         Set<List<String>> spellings = new LinkedHashSet<>();
         spellings.add(documents.stream().map(RangeKeys::ownKey).toList());
         for (String name : names) {
@@ -141,21 +142,21 @@ public final class RangeKeys {
         return terms;
     }
 
-    private static String ownKey(Document document) {
+    private static String ownKey(NumberedDocument document) {
         return document.rowKey().isEmpty() ? value(document) : document.rowKey();
     }
 
-    private static String keyUnder(String name, Document document) {
+    private static String keyUnder(String name, NumberedDocument document) {
         return new RowKey(name, KnownNames.folded(value(document)), 1).text();
     }
 
     /** The key of a row in a table where only the newer rows have a UUID. */
-    private static String rowKeyOr(String name, Document document) {
+    private static String rowKeyOr(String name, NumberedDocument document) {
         if (!document.rowKey().isEmpty()) {
             return document.rowKey();
         }
         boolean hasUuid =
-                document.table() == Document.EXPORT
+                document.table() == NumberedDocument.EXPORT
                         && RowKey.isUuid(KnownNames.folded(value(document)));
         return keyUnder(hasUuid ? RowKey.KEYED : name, document);
     }

@@ -2,10 +2,10 @@ package io.nextval.server.cli.documents.ranges;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nextval.server.cli.documents.Document;
+import io.nextval.server.auditreport.ReportedAccount;
 import io.nextval.server.cli.documents.KnownNames;
+import io.nextval.server.cli.documents.NumberedDocument;
 import io.nextval.server.command.value.Summary;
-import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.sql.model.Days;
 import io.nextval.sql.model.Numbering;
 
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 public final class SummarizedRange {
     private final Numbering numbering;
     private final ReportedAccount account;
-    private final @Nullable Document[] documents;
+    private final @Nullable NumberedDocument[] documents;
 
     /** The sequence's increment when the range was summarized. */
     private final long step;
@@ -33,7 +33,7 @@ public final class SummarizedRange {
     public SummarizedRange(Numbering numbering, ReportedAccount account) {
         this.numbering = numbering;
         this.account = account;
-        documents = new @Nullable Document[Math.toIntExact(account.count())];
+        documents = new @Nullable NumberedDocument[Math.toIntExact(account.count())];
         long distance = account.last() - account.number();
         step =
                 size() == 1
@@ -60,7 +60,7 @@ public final class SummarizedRange {
     }
 
     /** Takes a document from within the range; false if it lies between two of its numbers. */
-    public boolean add(Document document) {
+    public boolean add(NumberedDocument document) {
         long distance = document.number() - account.number();
         int index =
                 (int)
@@ -75,11 +75,11 @@ public final class SummarizedRange {
     }
 
     /** Null if the number has no document. */
-    public @Nullable Document document(int index) {
+    public @Nullable NumberedDocument document(int index) {
         return documents[index];
     }
 
-    public Stream<Document> documents() {
+    public Stream<NumberedDocument> documents() {
         return Arrays.stream(documents).filter(Objects::nonNull);
     }
 

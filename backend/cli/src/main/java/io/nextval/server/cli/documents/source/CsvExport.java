@@ -35,7 +35,7 @@ final class CsvExport {
             Pattern.compile("\"?sep=(.)\"?\\R", Pattern.CASE_INSENSITIVE);
     private static final Pattern QUOTED = Pattern.compile("\"[^\"]*\"");
 
-    private final DocumentTable table;
+    private final SourceRows table;
     private final Export export;
     private long linesBefore;
     private char separator;
@@ -93,7 +93,7 @@ final class CsvExport {
         }
     }
 
-    CsvExport(DocumentTable table) {
+    CsvExport(SourceRows table) {
         this.table = table;
         this.export = new Export(table);
     }

@@ -5,6 +5,7 @@ import io.nextval.numbering.sql.RowQueries;
 import io.nextval.numbering.sql.SqlTable;
 import io.nextval.numbering.sql.columns.TableDescription;
 import io.nextval.numbering.sql.database.QuestionMarks;
+import io.nextval.server.cli.documents.NumberedDocument;
 import io.nextval.server.cli.documents.cells.BadCell;
 import io.nextval.server.cli.documents.cells.Padding;
 import io.nextval.server.cli.spill.Codec;
@@ -37,10 +38,10 @@ final class DescribedRows {
 
     private final TableDescription table;
     private final RowQueries queries;
-    private final DocumentTable into;
+    private final SourceRows into;
     private final UnnumberedRows unnumbered;
 
-    DescribedRows(SqlTable table, DocumentTable into, UnnumberedRows unnumbered) {
+    DescribedRows(SqlTable table, SourceRows into, UnnumberedRows unnumbered) {
         this.table = table.description();
         this.queries = table.queries();
         this.into = into;
@@ -259,6 +260,6 @@ final class DescribedRows {
     }
 
     private static String rowKey(Document row) {
-        return io.nextval.server.cli.documents.Document.rowKeyOf(row.key());
+        return NumberedDocument.rowKeyOf(row.key());
     }
 }

@@ -63,7 +63,7 @@ public final class DescribedTable implements DocumentSource {
     }
 
     @Override
-    public void readInto(DocumentTable into) throws IOException {
+    public void readInto(SourceRows into) throws IOException {
         String name = into.definition().numbering().zone();
         zone = name.isEmpty() ? null : ZoneId.of(name);
         UnnumberedRows unnumbered = into.describeAs(this);

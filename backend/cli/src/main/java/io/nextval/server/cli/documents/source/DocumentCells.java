@@ -1,8 +1,8 @@
 package io.nextval.server.cli.documents.source;
 
-import io.nextval.server.cli.documents.Document;
 import io.nextval.server.cli.documents.ForeignRow;
 import io.nextval.server.cli.documents.KnownNames;
+import io.nextval.server.cli.documents.NumberedDocument;
 import io.nextval.server.cli.documents.RowMarks;
 import io.nextval.server.cli.documents.cells.BadCell;
 import io.nextval.server.cli.documents.cells.Dates;
@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Turns the rows of a {@link DocumentTable} into documents of one sequence. One thread. */
+/** Turns the rows of a {@link SourceRows} into documents of one sequence. One thread. */
 final class DocumentCells {
 
     // The positions in a row.
@@ -78,7 +78,7 @@ final class DocumentCells {
 
     /** The row, as messages name it. */
     String where(List<String> row) {
-        return Document.where(source, Long.parseLong(row.get(LINE)), marks(row).label());
+        return NumberedDocument.where(source, Long.parseLong(row.get(LINE)), marks(row).label());
     }
 
     private RowMarks marks(List<String> row) {
@@ -235,7 +235,7 @@ final class DocumentCells {
                                 ? DEFAULT_REASON
                                 : row.get(REASON).stripTrailing();
         to.document(
-                new Document(
+                new NumberedDocument(
                         limited("key", key, CommandLimits.KEY_BYTES_MAX),
                         reading.number(),
                         Long.parseLong(row.get(LINE)),
@@ -249,7 +249,7 @@ final class DocumentCells {
                         marks(row),
                         "",
                         row.get(ROW_KEY),
-                        Document.EXPORT));
+                        NumberedDocument.EXPORT));
     }
 
     private boolean passForeign(List<String> row, String series, int day, Documents.Sink to) {

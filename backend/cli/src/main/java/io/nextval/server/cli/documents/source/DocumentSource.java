@@ -29,7 +29,7 @@ public interface DocumentSource {
     /** The file or the database, without a password. */
     String name();
 
-    void readInto(DocumentTable table) throws IOException;
+    void readInto(SourceRows table) throws IOException;
 
     /**
      * A CSV file or a workbook.
@@ -48,7 +48,7 @@ public interface DocumentSource {
         }
 
         @Override
-        public void readInto(DocumentTable table) throws IOException {
+        public void readInto(SourceRows table) throws IOException {
             if (!Files.isReadable(path) || Files.isDirectory(path)) {
                 throw new StartupException(
                         StartupException.EXIT_USAGE,
@@ -73,7 +73,7 @@ public interface DocumentSource {
         }
 
         @Override
-        public void readInto(DocumentTable table) throws IOException {
+        public void readInto(SourceRows table) throws IOException {
             new CsvExport(table).read(in);
         }
     }
@@ -101,7 +101,7 @@ public interface DocumentSource {
         }
 
         @Override
-        public void readInto(DocumentTable table) throws IOException {
+        public void readInto(SourceRows table) throws IOException {
             run(
                     database,
                     table.needsAllRows(),
@@ -149,7 +149,7 @@ public interface DocumentSource {
         }
 
         /** The values of a query are exact, so none is taken for a spreadsheet's. */
-        private static void read(ResultSet rows, DocumentTable table) throws SQLException {
+        private static void read(ResultSet rows, SourceRows table) throws SQLException {
             List<String> labels = new ArrayList<>();
             for (int i = 1; i <= rows.getMetaData().getColumnCount(); i++) {
                 labels.add(rows.getMetaData().getColumnLabel(i).strip());

@@ -1,8 +1,8 @@
 package io.nextval.server.cli.documents.source;
 
-import io.nextval.server.cli.documents.Document;
 import io.nextval.server.cli.documents.ForeignRow;
 import io.nextval.server.cli.documents.KnownNames;
+import io.nextval.server.cli.documents.NumberedDocument;
 import io.nextval.server.cli.documents.Purpose;
 import io.nextval.server.config.StartupException;
 import io.nextval.sql.model.SequenceDefinition;
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /** The one reader of a sequence's documents, for all commands. One thread. */
 public final class Documents implements Closeable {
 
-    private final List<DocumentTable> tables = new ArrayList<>();
+    private final List<SourceRows> tables = new ArrayList<>();
 
     private final boolean mayLag;
 
@@ -31,7 +31,7 @@ public final class Documents implements Closeable {
 
     /** Takes the documents. */
     public interface Sink {
-        void document(Document document);
+        void document(NumberedDocument document);
 
         /**
          * Takes a row whose text the sequence gives to no number.
@@ -78,8 +78,8 @@ public final class Documents implements Closeable {
             Runnable progress)
             throws IOException {
         for (DocumentSource source : given.sources()) {
-            DocumentTable table =
-                    new DocumentTable(
+            SourceRows table =
+                    new SourceRows(
                             source.name(),
                             source instanceof DescribedTable
                                     ? DocumentColumns.OF_TABLE
@@ -99,7 +99,7 @@ public final class Documents implements Closeable {
     public void resolve(KnownNames known, Sink to) {
         int described = 0;
         for (int i = 0; i < tables.size(); i++) {
-            DocumentTable table = tables.get(i);
+            SourceRows table = tables.get(i);
             UnnumberedRows others = table.unnumbered();
             table.resolve(i, known, others == null ? to : new RowIds(++described, to));
             if (others != null) {
@@ -108,18 +108,21 @@ public final class Documents implements Closeable {
         }
     }
 
-    /** Returns the rows without a number of each described table, see {@link Document#table}. */
+    /**
+     * Returns the rows without a number of each described table, see {@link
+     * NumberedDocument#table}.
+     */
     public List<UnnumberedRows> unnumbered() {
         return tables.stream().flatMap(table -> Stream.ofNullable(table.unnumbered())).toList();
     }
 
     /** The rows that were left out, and warnings; complete after {@link #resolve}. */
     public List<String> remarks() {
-        return tables.stream().flatMap(DocumentTable::remarks).toList();
+        return tables.stream().flatMap(SourceRows::remarks).toList();
     }
 
     public List<String> cautions() {
-        return tables.stream().flatMap(DocumentTable::cautions).toList();
+        return tables.stream().flatMap(SourceRows::cautions).toList();
     }
 
     /** Whether any source has a column of dates. */
@@ -129,11 +132,11 @@ public final class Documents implements Closeable {
 
     /** Whether every source tells issued documents from others. */
     public boolean haveStates() {
-        return tables.stream().allMatch(DocumentTable::hasStates);
+        return tables.stream().allMatch(SourceRows::hasStates);
     }
 
     public long withoutNumber() {
-        return tables.stream().mapToLong(DocumentTable::withoutNumber).sum();
+        return tables.stream().mapToLong(SourceRows::withoutNumber).sum();
     }
 
     /** What suggests that a source is incomplete, whatever the sequence knows. */
@@ -143,6 +146,6 @@ public final class Documents implements Closeable {
 
     @Override
     public void close() {
-        tables.forEach(DocumentTable::close);
+        tables.forEach(SourceRows::close);
     }
 }

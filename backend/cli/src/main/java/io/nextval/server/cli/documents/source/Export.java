@@ -30,7 +30,7 @@ final class Export {
     /** The search for the header ends early after so much text, which it holds in the heap. */
     private static final int HEAD_CHARS_MAX = 1 << 24;
 
-    private final DocumentTable table;
+    private final SourceRows table;
     private final Padding padding = new Padding();
     private final Set<String> thousands = new HashSet<>();
     private final Map<String, Long> ambiguousLines = new HashMap<>();
@@ -46,7 +46,7 @@ final class Export {
         @Nullable ExportRow next() throws IOException;
     }
 
-    Export(DocumentTable table) {
+    Export(SourceRows table) {
         this.table = table;
     }
 

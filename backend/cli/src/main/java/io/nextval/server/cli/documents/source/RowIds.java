@@ -1,16 +1,16 @@
 package io.nextval.server.cli.documents.source;
 
-import io.nextval.server.cli.documents.Document;
 import io.nextval.server.cli.documents.ForeignRow;
+import io.nextval.server.cli.documents.NumberedDocument;
 
 /**
  * Passes on the documents of a source whose key column has the ids of rows, not idempotency keys.
  *
- * @param table see {@link Document#table}
+ * @param table see {@link NumberedDocument#table}
  */
 record RowIds(int table, Documents.Sink to) implements Documents.Sink {
     @Override
-    public void document(Document document) {
+    public void document(NumberedDocument document) {
         to.document(document.withKeyAsId(table));
     }
 

@@ -2,11 +2,11 @@ package io.nextval.server.cli.documents.source;
 
 import io.nextval.numbering.RowKey;
 import io.nextval.numbering.inferred.TableHistory.Origin;
-import io.nextval.server.cli.documents.Document;
+import io.nextval.server.auditreport.ReportedAccount;
 import io.nextval.server.cli.documents.DocumentJoin;
+import io.nextval.server.cli.documents.NumberedDocument;
 import io.nextval.server.cli.tables.InvoiceTable;
 import io.nextval.server.command.value.Summary;
-import io.nextval.server.monitoring.report.ReportedAccount;
 import io.nextval.server.state.view.Account;
 
 import org.jspecify.annotations.Nullable;
@@ -99,9 +99,9 @@ public final class TableKeys implements DocumentJoin.Visitor {
     }
 
     @Override
-    public void document(Document document, @Nullable ReportedAccount account) {
+    public void document(NumberedDocument document, @Nullable ReportedAccount account) {
         if (account == null
-                || document.table() == Document.EXPORT
+                || document.table() == NumberedDocument.EXPORT
                 || document.number() != account.last()
                 || account.state() == Account.State.VOID) {
             return;
@@ -119,7 +119,7 @@ public final class TableKeys implements DocumentJoin.Visitor {
     }
 
     @Override
-    public void duplicate(Document document, Document first) {
+    public void duplicate(NumberedDocument document, NumberedDocument first) {
         // The merge reports it.
     }
 
@@ -235,12 +235,12 @@ public final class TableKeys implements DocumentJoin.Visitor {
     }
 
     /** Whether {@link #newKey} has a key for a table's row. */
-    public boolean hasKeyFor(Document document) {
+    public boolean hasKeyFor(NumberedDocument document) {
         return !document.id().isEmpty() && tables.get(document.table() - 1).infersKeys();
     }
 
     /** Returns the first key of a table's row that has no other number. */
-    public String newKey(Document document) {
+    public String newKey(NumberedDocument document) {
         String name = tables.get(document.table() - 1).current;
         for (int attempt = 1; ; attempt++) {
             String key = new RowKey(name, document.id(), attempt).text();

@@ -1,7 +1,7 @@
 package io.nextval.server.cli.documents.source;
 
-import io.nextval.server.cli.documents.Document;
 import io.nextval.server.cli.documents.ForeignRow;
+import io.nextval.server.cli.documents.NumberedDocument;
 import io.nextval.server.cli.spill.Codec;
 import io.nextval.server.cli.spill.SpillFile;
 import io.nextval.server.text.PlainText;
@@ -50,7 +50,7 @@ public final class UnnumberedRows implements Closeable {
     /**
      * A row that is no draft. An absent text is empty.
      *
-     * @param rowKey see {@link Document#rowKey}
+     * @param rowKey see {@link NumberedDocument#rowKey}
      * @param day its date, see {@code Days}; {@code Days.NONE} if it has none
      * @param problem what is wrong with it
      */
@@ -138,7 +138,7 @@ public final class UnnumberedRows implements Closeable {
 
     /** Names a row for a message. */
     public String where(Row row) {
-        return Document.where(source.name(), 0, "id=" + PlainText.oneLine(row.id()));
+        return NumberedDocument.where(source.name(), 0, "id=" + PlainText.oneLine(row.id()));
     }
 
     List<String> remarks() {

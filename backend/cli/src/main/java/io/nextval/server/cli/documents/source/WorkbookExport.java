@@ -24,10 +24,10 @@ import java.util.stream.Collectors;
  * may have anything that looks like a document. One thread.
  */
 final class WorkbookExport {
-    private final DocumentTable table;
+    private final SourceRows table;
     private final Workbook workbook;
 
-    private WorkbookExport(DocumentTable table, Workbook workbook) {
+    private WorkbookExport(SourceRows table, Workbook workbook) {
         this.table = table;
         this.workbook = workbook;
     }
@@ -38,7 +38,7 @@ final class WorkbookExport {
      * @param selection null to find the sheet with the documents
      * @throws StartupException naming the row, if it cannot be understood
      */
-    static void read(Path file, @Nullable SheetSelection selection, DocumentTable table)
+    static void read(Path file, @Nullable SheetSelection selection, SourceRows table)
             throws IOException {
         try (Workbook workbook = Workbook.open(file)) {
             WorkbookExport export = new WorkbookExport(table, workbook);

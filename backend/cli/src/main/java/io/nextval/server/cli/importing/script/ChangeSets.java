@@ -1,8 +1,8 @@
 package io.nextval.server.cli.importing.script;
 
 import io.nextval.server.cli.importing.script.lexer.Characters;
-import io.nextval.server.cli.importing.script.lexer.Lexer;
 import io.nextval.server.cli.importing.script.lexer.Line;
+import io.nextval.server.cli.importing.script.lexer.ScriptLexer;
 import io.nextval.server.cli.importing.script.lexer.Spaces;
 import io.nextval.server.cli.importing.script.lexer.Tokens;
 import io.nextval.server.cli.importing.script.lexer.Unknown;
@@ -170,7 +170,7 @@ public final class ChangeSets {
                             contents.because("a changeset runs only under a condition"));
         } else if (!text.isBlank()) {
             Characters characters =
-                    new Characters(new StringReader(text), Lexer.KEPT_CHARS, firstLine);
+                    new Characters(new StringReader(text), ScriptLexer.KEPT_CHARS, firstLine);
             contents.conditional(conditional);
             any |=
                     new Statements(new Tokens(characters, contents.dialect(), file), contents)

@@ -80,8 +80,7 @@ public record ImportFile(Path path, @Nullable Charset encoding, @Nullable Dialec
         Dump dump = folder.read(encoding, dialect, columns);
         streams.warn(folder.summary());
         if (!folder.notices().isEmpty()) {
-            streams.warn(
-                    "No action is needed unless one of the following files defines a sequence.");
+            streams.warn("Check whether one of the following files defines a sequence.");
         }
         folder.notices().forEach(streams::warn);
         return dump;

@@ -71,8 +71,8 @@ final class WorkbookExportTest {
         List<String> remarks = new ArrayList<>();
         for (DocumentSource source :
                 SheetSelection.apply(sheets, List.of(new DocumentSource.File(file, null)))) {
-            try (DocumentTable table =
-                    new DocumentTable(
+            try (SourceRows table =
+                    new SourceRows(
                             source.name(),
                             DocumentColumns.USUAL,
                             definition,

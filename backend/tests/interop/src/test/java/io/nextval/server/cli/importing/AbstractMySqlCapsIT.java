@@ -83,7 +83,7 @@ abstract class AbstractMySqlCapsIT {
             for (int repetition = 0; repetition < 2; repetition++) {
                 run = importFrom("east", second, "--lift-caps");
                 assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
-                assertThat(run.err()).contains("No action is needed for overlapping ids");
+                assertThat(run.err()).contains("The import found no overlapping ids.");
                 long id = insertNew(cluster, east);
                 assertThat(id).isGreaterThan(Collections.max(ids));
                 ids.add(id);

@@ -66,7 +66,8 @@ final class FileImportIT {
         assertThat(first.line("bills"))
                 .isEqualTo("sequence public.bills | bills | 900 | | 911 | created");
         assertThat(first.err())
-                .startsWith("No action is needed unless you switch to @NextvalSequence.")
+                .startsWith(
+                        "These sequences have an INCREMENT greater than 1, which matters only if")
                 .contains("These sequences have an INCREMENT greater than 1: pooled (50).")
                 .contains("ALTER SEQUENCE pooled INCREMENT BY 1");
         ImportRun second = ImportRun.of(dump, TO, "--margin=10", "--schema=PUBLIC");

@@ -95,7 +95,7 @@ final class SeveralSourcesIT {
 
         ImportRun run = ImportRun.of(first, TO, "--from", second, "--margin=0");
 
-        assertThat(run.err()).as(run.out()).contains("No action is needed for overlapping ids");
+        assertThat(run.err()).as(run.out()).contains("The import found no overlapping ids.");
         assertThat(run.line("down")).contains("the widest is MINVALUE -999");
         assertThat(Sql.next(cluster, "mixed_id_seq")).isEqualTo(7);
         assertThat(Sql.next(cluster, "halves")).isEqualTo(91);

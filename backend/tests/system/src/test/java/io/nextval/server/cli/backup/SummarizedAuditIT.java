@@ -5,6 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nextval.server.auditreport.AuditReport;
+import io.nextval.server.auditreport.ReportFormat;
+import io.nextval.server.auditreport.ReportScope;
 import io.nextval.server.cli.audit.Audit;
 import io.nextval.server.cli.audit.KeyOptions;
 import io.nextval.server.cli.backup.live.Definitions;
@@ -12,9 +15,6 @@ import io.nextval.server.cli.documents.source.DocumentColumns;
 import io.nextval.server.cli.documents.source.DocumentSource;
 import io.nextval.server.cli.documents.source.DocumentSources;
 import io.nextval.server.cli.terminal.Streams;
-import io.nextval.server.monitoring.report.AuditReport;
-import io.nextval.server.monitoring.report.ReportFormat;
-import io.nextval.server.monitoring.report.ReportScope;
 import io.nextval.sql.error.SqlState;
 import io.nextval.sql.model.Days;
 import io.nextval.sql.model.QualifiedName;

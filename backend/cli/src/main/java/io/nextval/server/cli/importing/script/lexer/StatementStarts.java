@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Finds the start of a statement within one that has not ended. The {@link Lexer} shows it every
- * token outside of parentheses.
+ * Finds the start of a statement within one that has not ended. The {@link ScriptLexer} shows it
+ * every token outside of parentheses.
  *
  * <p>The reader skips most of a statement, so without this check a missing semicolon would hide the
  * next one. A token is a start if it and the text after it have the shape of a statement that can

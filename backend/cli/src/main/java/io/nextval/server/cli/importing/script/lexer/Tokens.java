@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.Set;
 
 /** The pieces that statements are made of: keywords, names, numbers and lists. */
-public final class Tokens extends Lexer {
+public final class Tokens extends ScriptLexer {
     /** A statement has something else where a name belongs; the message shows what. */
     public static final class NameExpected extends RuntimeException {
         private static final long serialVersionUID = 1L;

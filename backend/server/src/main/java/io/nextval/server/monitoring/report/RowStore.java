@@ -1,8 +1,0 @@
-package io.nextval.server.monitoring.report;
-
-import java.util.List;
-
-/** Keeps the rows of a table until the report is written, in memory or in a file. */
-public interface RowStore extends Iterable<List<String>> {
-    void add(List<String> row);
-}

@@ -1,5 +1,0 @@
-/** Tests of the status that one node collects from all nodes. */
-@NullMarked
-package io.nextval.server.clusterstatus;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.nextval.server.monitoring.metrics;
-
-import org.jspecify.annotations.NullMarked;

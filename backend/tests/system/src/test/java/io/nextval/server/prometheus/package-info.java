@@ -1,0 +1,4 @@
+@NullMarked
+package io.nextval.server.prometheus;
+
+import org.jspecify.annotations.NullMarked;
