@@ -116,6 +116,8 @@
     <jooq.version>3.19.40</jooq.version>
     <spring.version>7.0.11</spring.version>
     <!-- annotations of jOOQ's classes, for javac only -->
+    <byte-buddy.version>1.18.14</byte-buddy.version>
+    <jboss-logging.version>3.6.3.Final</jboss-logging.version>
     <jakarta.xml.bind.version>4.0.6</jakarta.xml.bind.version>
     <felix.version>7.0.5</felix.version>
     <tomcat.version>11.0.30</tomcat.version>

@@ -41,7 +41,7 @@
       <dependency>
         <groupId>net.bytebuddy</groupId>
         <artifactId>byte-buddy</artifactId>
-        <version>1.18.14</version>
+        <version>${byte-buddy.version}</version>
       </dependency>
       <dependency>
         <groupId>jakarta.xml.bind</groupId>
@@ -51,7 +51,7 @@
       <dependency>
         <groupId>org.jboss.logging</groupId>
         <artifactId>jboss-logging</artifactId>
-        <version>3.6.3.Final</version>
+        <version>${jboss-logging.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>

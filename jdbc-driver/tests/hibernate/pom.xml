@@ -40,7 +40,7 @@
       <dependency>
         <groupId>net.bytebuddy</groupId>
         <artifactId>byte-buddy</artifactId>
-        <version>1.18.14</version>
+        <version>${byte-buddy.version}</version>
       </dependency>
       <dependency>
         <groupId>jakarta.activation</groupId>
@@ -55,7 +55,7 @@
       <dependency>
         <groupId>org.jboss.logging</groupId>
         <artifactId>jboss-logging</artifactId>
-        <version>3.6.3.Final</version>
+        <version>${jboss-logging.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
