@@ -256,6 +256,7 @@ tests:
               description: >-
                 At the limit, the cluster refuses whatever would grow its state. Largest consumers:
                 accounts 3MiB; keys 1MiB; sequence public.invoices 4MiB; `nextval status` shows how to free memory.
+                See docs/incidents/memory.md.
 
   - name: the end of the capacity is reported 180 days ahead with its remedy, and does not flap
     interval: 1m
@@ -274,6 +275,7 @@ tests:
               description: &remedy >-
                 Consider: ALTER SEQUENCE public.inv SUMMARIZE AFTER '400 days';
                 `nextval status` names the limit, and says whether the nodes need a larger heap.
+                See docs/incidents/memory.md#months-ahead.
       - eval_time: 40m
         alertname: NextvalCapacityEnds
         exp_alerts:

@@ -58,6 +58,7 @@ groups:
             The node does not replicate new numbers, as if it were down. Check that the Raft port (7651)
             is open in both directions between it and the other nodes. The nodes' logs show refused
             connections.
+            See docs/incidents/README.md#other-symptoms.
 
       - alert: NextvalDiverged
         expr: max by (job, kind) (nextval_consistency_problems{kind=~"replicas_differ|two_leaders"}) > 0
@@ -94,6 +95,7 @@ groups:
           description: >-
             The node that owns the address counts as down. `nextval status` names both. Either move one of
             the two nodes, or remove the owner if it is gone for good.
+            See docs/incidents/consistency.md#wrong_node.
 
       - alert: NextvalSequenceDamaged
         expr: max by (job) (nextval_damaged_sequences) > 0
@@ -129,6 +131,7 @@ groups:
           description: >-
             Each leader change can delay calls for seconds. Check for a node that restarts repeatedly,
             slow disks, paused virtual machines and packet loss.
+            See docs/incidents/README.md#other-symptoms.
 
       # One slow fsync must not fire this alert, although an idle node has few fsyncs.
       - alert: NextvalSlowFsync
@@ -144,6 +147,7 @@ groups:
             One fsync in ten takes {{ $value | humanizeDuration }} or longer, and numbers are returned
             only after an fsync. Check what else uses the disk; `iostat -x 1` shows its load. Nextval
             needs a local SSD or a volume with provisioned IOPS.
+            See docs/incidents/disk.md#disk-faults.
 
       # High enough for nodes on different continents.
       - alert: NextvalSlowCommit
@@ -158,6 +162,7 @@ groups:
           description: >-
             One commit in ten takes {{ $value | humanizeDuration }} or longer. Check the disks of the
             voters, the network between them and the leader's CPU.
+            See docs/incidents/README.md#other-symptoms.
 
       - alert: NextvalOverloaded
         expr: sum by (job, instance) (rate(nextval_calls_total{outcome="overloaded"}[5m])) > 0
@@ -170,6 +175,7 @@ groups:
             The node rejects {{ $value | printf "%.2f" }} calls per second because it is overloaded. Use
             CACHE for sequences that need no strict order, and check whether one application causes most
             of the load.
+            See docs/incidents/README.md#other-symptoms.
 
       # The threshold tolerates an application that tries to create its sequences at every start.
       - alert: NextvalCallsRefused
@@ -185,6 +191,7 @@ groups:
           description: >-
             An application gets errors, for example because a sequence is exhausted or was dropped, or
             because a privilege is missing. The application's log has the error.
+            See docs/reference/sqlstates.md.
 
       - alert: NextvalDiskFilling
         expr: nextval_disk_free_bytes < 0.1 * nextval_disk_size_bytes < 20e9
@@ -196,6 +203,7 @@ groups:
           description: >-
             A node exits when its disk is full. The size of its own files is bounded, so usually
             something else fills the disk; `du -x` shows what.
+            See docs/incidents/disk.md#disk-faults.
 
       - alert: NextvalDiskFilling
         expr: nextval_disk_free_bytes < 0.02 * nextval_disk_size_bytes < 2e9
@@ -208,6 +216,7 @@ groups:
             The node exits when its disk is full, and the cluster is unavailable once it has lost its
             quorum. Free disk space now; `du -x` shows what uses it. Do not delete anything in the
             node's data directory.
+            See docs/incidents/disk.md#disk-faults.
 
       - alert: NextvalMemoryFilling
         expr: max by (job, limit) (nextval_memory_used_ratio) >= 0.8
@@ -225,6 +234,7 @@ groups:
             {{ range printf "sort_desc(topk(3, max by (schema, sequence) (nextval_sequence_memory_bytes{job=%q})))" $labels.job | query -}}
             sequence {{ .Labels.schema }}.{{ .Labels.sequence }} {{ .Value | humanize1024 }}B; {{ end -}}
             `nextval status` shows how to free memory.
+            See docs/incidents/memory.md.
 
       # Once it fires, the alert lasts until 210 days are left, so that it does not flap.
       - alert: NextvalCapacityEnds
@@ -245,6 +255,7 @@ groups:
             {{ range printf "min by (statement) (nextval_sequence_capacity_days_left{job=%q, statement!=''})" $labels.job | query -}}
             Consider: {{ .Labels.statement }}; {{ end -}}
             `nextval status` names the limit, and says whether the nodes need a larger heap.
+            See docs/incidents/memory.md#months-ahead.
 
       # Lower this threshold for short-lived certificates, which are renewed closer to their expiry.
       - alert: NextvalCertificateExpires
@@ -257,6 +268,7 @@ groups:
           description: >-
             Replace the files of tls_cert and tls_key; the node reloads them without a restart. If you
             have already replaced them, the node's log shows why it cannot use them.
+            See docs/operate/tls.md#renewing.
 
       - alert: NextvalCertificateExpires
         expr: nextval_certificate_expiry_timestamp_seconds - time() < 86400
@@ -268,6 +280,7 @@ groups:
           description: >-
             Clients and other nodes reject an expired certificate. Replace the files of tls_cert and
             tls_key; the node reloads them without a restart.
+            See docs/operate/tls.md#renewing.
 
       # Applications settle a number within seconds, and Hibernate catches up within a minute.
       - alert: NextvalOldOpenNumbers
@@ -282,6 +295,7 @@ groups:
           description: >-
             An application drew a number, and has neither settled nor voided it. `nextval audit --documents`
             shows whether its document exists. Repeat the request, or void the number.
+            See docs/operate/audit.md.
 
       # The condition on the used range keeps a single bulk load from firing this alert.
       - alert: NextvalSequenceEnds
@@ -299,6 +313,7 @@ groups:
             The estimate uses the rate of the last day. Calls to an exhausted sequence fail. Raise the
             limit with `ALTER SEQUENCE … MAXVALUE …`, and check that the column that stores the numbers
             can hold larger values.
+            See docs/incidents/README.md#other-symptoms.
 
       - alert: NextvalSequenceEnds
         expr: >-
@@ -314,6 +329,7 @@ groups:
           description: >-
             Calls to an exhausted sequence fail. Raise the limit with `ALTER SEQUENCE … MAXVALUE …`, and
             check that the column that stores the numbers can hold larger values.
+            See docs/incidents/README.md#other-symptoms.
 
   # Numbering after the commit, by `nextval number` or by the driver in an application. The driver's
   # meters add up all tables of a JVM, so they have no labels for database, table and sequence.
@@ -335,6 +351,7 @@ groups:
           description: >-
             New documents wait without a number. Start the process if it is gone; otherwise its log
             has the cause. If you have stopped this numbering for good, silence the alert for a day.
+            See docs/operate/number-service.md#alerts.
 
       # Held and refused rows grow old too, and have their own alerts.
       - alert: NextvalNumberingBehind
@@ -352,6 +369,7 @@ groups:
           description: >-
             The numbering is slower than the commits, a long transaction locks the row, or the
             sequence's quota is full. The log of the numbering says which.
+            See docs/operate/number-service.md#alerts.
 
       - alert: NextvalDocumentsHeld
         expr: max by (job, database, table, sequence) (nextval_documents_held) > 0

@@ -31,19 +31,8 @@ final class ReadmeTest {
 
     @Test
     void showsTheProgramOfThisExample() throws IOException {
-        assertThat(blocks("java")).hasSize(2).startsWith(Files.readString(PROGRAM));
+        assertThat(blocks("java")).containsExactly(Files.readString(PROGRAM));
         assertThat(PROGRAM).content().hasLineCount(20);
-    }
-
-    @Test
-    void showsTheFieldsOfTheInvoicesExample() throws IOException {
-        String entity = blocks("java").get(1);
-        assertThat(
-                        Files.readString(
-                                ROOT.resolve(
-                                        "examples/invoices/src/main/java/io/nextval/examples/invoices/Invoice.java")))
-                .containsIgnoringWhitespaces(
-                        entity.substring(entity.indexOf("class"), entity.lastIndexOf('}')));
     }
 
     @Test

@@ -37,7 +37,7 @@ public final class Advice {
                         + " has that increment; @NextvalSequence allocates blocks from a"
                         + " sequence with increment 1. To get there with ALTER SEQUENCE "
                         + sequence.readable()
-                        + " INCREMENT BY 1, follow docs/develop/hibernate.md#change-the-optimizer."
+                        + " INCREMENT BY 1, follow docs/reference/hibernate.md#change-the-optimizer."
                         + " If the increment is intended, set incrementBy = "
                         + step);
     }

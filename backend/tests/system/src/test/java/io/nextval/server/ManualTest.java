@@ -51,26 +51,10 @@ final class ManualTest {
                     "backend/tests/interop",
                     "jdbc-driver/tests/frameworks");
 
-    /** The addresses that released messages and configuration files cite. */
-    private static final List<Path> POINTERS =
-            Stream.of(
-                            "backup",
-                            "dates",
-                            "develop/number",
-                            "incidents/database-restored",
-                            "incidents/margin",
-                            "incidents/reconcile",
-                            "incidents/restore-refusals",
-                            "jdbc",
-                            "operating",
-                            "recovery",
-                            "reference/protocol",
-                            "security",
-                            "sizing",
-                            "sql",
-                            "upgrading")
-                    .map(name -> DOCS.resolve(name + ".md"))
-                    .toList();
+    private static final Pattern ALERT = Pattern.compile("(?m)- alert: (\\w+\\n(?: {8}.*\\n)+)");
+    private static final Path RULES =
+            ROOT.resolve(
+                    "backend/distribution/src/main/assembly/conf/prometheus/nextval.rules.yml");
 
     @Test
     void everyLinkLeadsToAFileAndAHeading() throws IOException {
@@ -96,13 +80,26 @@ final class ManualTest {
 
     @Test
     void theIndexListsEveryPage() throws IOException {
-        List<Path> listed = new ArrayList<>(POINTERS);
+        List<Path> listed = new ArrayList<>();
         for (Path index : List.of(DOCS.resolve("README.md"), DOCS.resolve("internals/README.md"))) {
             listed.add(index);
             matches(LINK, prose(index)).forEach(link -> listed.add(index.resolveSibling(link)));
         }
 
-        assertThat(files(DOCS, ".md")).isSubsetOf(listed).containsAll(POINTERS);
+        assertThat(files(DOCS, ".md")).isSubsetOf(listed);
+    }
+
+    @Test
+    void eachAlertCitesAPageAndIsInTheIndexOfIncidents() throws IOException {
+        String index = Files.readString(DOCS.resolve("incidents/README.md"));
+        assertThat(matches(ALERT, Files.readString(RULES)))
+                .hasSizeGreaterThan(20)
+                .allSatisfy(
+                        alert -> {
+                            assertThat(citations(alert)).as(alert).isNotEmpty();
+                            assertThat(index)
+                                    .contains("`" + alert.lines().findFirst().orElseThrow() + "`");
+                        });
     }
 
     @Test
@@ -122,30 +119,29 @@ final class ManualTest {
     }
 
     @Test
-    void theCheckOfCitationsFindsAMovedPageAMissingPageAndAMissingHeading() throws IOException {
+    void theCheckOfCitationsFindsAMissingPageAndAMissingHeading() throws IOException {
         String source =
                 """
-                "see docs/sql.md, docs/none.md and docs/changelog.md#releases. See docs/"
+                "see docs/none.md and docs/changelog.md#releases. See docs/"
                         + "changelog.md#none."
                 """;
 
         assertThat(outdated(citations(source)))
-                .containsExactly("docs/sql.md", "docs/none.md", "docs/changelog.md#none");
+                .containsExactly("docs/none.md", "docs/changelog.md#none");
     }
 
     private static List<String> citations(String source) {
         return matches(CITATION, CONCATENATION.matcher(source).replaceAll(""));
     }
 
-    /** The citations whose page is missing, has moved, or lacks the heading. */
+    /** The citations whose page is missing, or lacks the heading. */
     private static List<String> outdated(List<String> citations) throws IOException {
         List<String> outdated = new ArrayList<>();
         for (String citation : citations) {
             String[] parts = citation.split("#", -1);
             Path page = ROOT.resolve(parts[0]);
-            if (!Files.exists(page)
-                    || Files.readString(page).startsWith("# Moved\n")
-                    || (parts.length > 1 && !anchors(page).contains(parts[1]))) {
+            if (!Files.exists(page) || (parts.length > 1 && !anchors(page).contains(parts[1]))) {
+
                 outdated.add(citation);
             }
         }

@@ -371,7 +371,7 @@ public final class CounterComparison implements AutoCloseable {
                 "counters of "
                         + counters.sequence().readable()
                         + " that are ahead of the table, without accounts that explain it",
-                "Unless another table has these numbers, they are a gap. Move a counter that has no accounts back with setval, and otherwise record each number with void; see docs/reference/attach.md#existing-numbers");
+                "Unless another table has these numbers, they are a gap. Move a counter that has no accounts back with setval, and otherwise record each number with void. If they are the margin of a restore, run nextval reconcile instead; see docs/reference/attach.md#existing-numbers");
     }
 
     /** The faults of the old numbers, which no run of the command can remove. */

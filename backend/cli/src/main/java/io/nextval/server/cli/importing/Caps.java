@@ -203,7 +203,7 @@ public final class Caps {
         List<String> lines = new ArrayList<>();
         if (!leftOut.isEmpty()) {
             lines.add(
-                    "Action is needed unless these sequences have their caps already: the import cannot write them. See docs/operate/migrate.md#cut-over-without-downtime.");
+                    "Action is needed unless these sequences have their caps already: the import cannot write them. See docs/reference/import.md#caps.");
             leftOut.stream().limit(SHOWN_MAX).forEach(lines::add);
         }
         if (leftOut.size() > SHOWN_MAX) {

@@ -29,7 +29,8 @@ import java.util.Map;
  */
 public final class SeveralSources implements AutoCloseable {
     private static final int WARNINGS_MAX = 20;
-    private static final String PAGE = "See docs/operate/migrate.md#ids-that-already-overlap.";
+    private static final String PAGE =
+            "See docs/start/existing-application.md#ids-that-already-overlap.";
 
     private final List<String> schemas;
     private final ReadOptions reading;

@@ -67,7 +67,7 @@ public final class CapsOption {
         } else if (!mySql
                 && !sources.stream().allMatch(source -> source.startsWith("jdbc:postgresql:"))) {
             throw usage(
-                    "--caps applies only if every --from is a jdbc:postgresql: URL, or if every one is a jdbc:mariadb: or jdbc:mysql: URL; for other sources, see docs/operate/migrate.md#cut-over-without-downtime");
+                    "--caps applies only if every --from is a jdbc:postgresql: URL, or if every one is a jdbc:mariadb: or jdbc:mysql: URL; for other sources, see docs/reference/import.md#caps");
         } else if (margin != null && margin < Caps.DISTANCE_IN_INCREMENTS) {
             throw usage(
                     "--caps needs a --margin of at least %d, because a cap must not lie before the source's next value"

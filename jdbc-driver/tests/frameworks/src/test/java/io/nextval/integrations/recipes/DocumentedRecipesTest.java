@@ -34,9 +34,8 @@ final class DocumentedRecipesTest {
     }
 
     private static String jdbcSection() throws IOException {
-        String page = read(PAGES.resolve("gap-free.md"));
-        int start = page.indexOf("## With JDBC, jOOQ or MyBatis");
-        return page.substring(start, page.indexOf("\n## ", start));
+        String page = read(PAGES.resolve("../reference/java-numbering.md"));
+        return page.substring(page.indexOf("## With JDBC, jOOQ or MyBatis"));
     }
 
     private static List<String> recipes() throws IOException {

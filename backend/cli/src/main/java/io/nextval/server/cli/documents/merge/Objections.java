@@ -85,7 +85,7 @@ final class Objections {
                     .append(conflicts.count)
                     .append(conflicts.text())
                     .append(
-                            "\nKeep every row that has a number, or that number can be issued again. See docs/reference/disasters.md#conflicts");
+                            "\nKeep every row that has a number, or that number can be issued again. See docs/reference/documents.md#conflicts");
         }
         doubts.forEach(
                 (kind, all) -> {
@@ -129,7 +129,7 @@ final class Objections {
             // Accepting this doubt would repeat the numbers of all rows that are newer than the
             // records.
             return finding
-                    + ".\nIf these documents were deleted on purpose, see docs/reference/disasters.md#missing";
+                    + ".\nIf these documents were deleted on purpose, see docs/reference/documents.md#missing";
         }
         return finding
                 + ".\nOnly if "

@@ -30,7 +30,7 @@ import java.util.regex.Pattern;
 @Timeout(240)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class PostgresShapesIT {
-    private static final Path PAGE = SourceTree.DOCS.resolve("operate/migrate.md");
+    private static final Path PAGE = SourceTree.DOCS.resolve("reference/import.md");
 
     private static final HostPort ANY = new HostPort("127.0.0.1", 0);
 

@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
 @Timeout(120)
 final class WrongInputIT {
     private static final String TO = "jdbc:nextval:mem:import-wrong";
-    private static final Path PAGE = SourceTree.DOCS.resolve("operate/migrate.md");
+    private static final Path PAGE = SourceTree.DOCS.resolve("reference/import.md");
 
     @ParameterizedTest
     @CsvSource(
