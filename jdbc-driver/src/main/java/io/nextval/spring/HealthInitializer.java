@@ -18,11 +18,12 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Properties;
+import java.util.logging.Logger;
 
 /**
  * Adds the health indicator {@code nextval} to an application that has Actuator, and gives
- * Hibernate a {@code nextval.url} or its data source a wrapping URL. Called by the thread that
- * starts the application.
+ * Hibernate a {@code nextval.url} or its data source a wrapping URL. It also reports a wrapping URL
+ * that lacks its prefix. Called by the thread that starts the application.
  *
  * <p>Spring Boot 4 has moved the health classes to another package, so one jar can implement both
  * only by reflection.
@@ -60,6 +61,11 @@ public final class HealthInitializer
                                             .orElse(true));
             String wrapping =
                     settings.bind("spring.datasource.url", String.class).orElse("").strip();
+            if (wrapping.contains("nextval.cluster=") && !wrapping.contains(":nextval:")) {
+                Logger.getLogger("io.nextval.spring")
+                        .severe(
+                                "spring.datasource.url has the parameter nextval.cluster, but does not begin with jdbc:nextval:, so the database ignores it and issues its own ids. Insert nextval: after jdbc:");
+            }
             for (String classes : PACKAGES) {
                 if (enabled
                         && (!url.isBlank() || RoutingUrl.isOurs(wrapping))

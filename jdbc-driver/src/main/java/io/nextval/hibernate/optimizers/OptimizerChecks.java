@@ -103,6 +103,7 @@ public final class OptimizerChecks implements SessionFactoryObserver {
             boolean reaches = GeneratorGuard.reachesCluster(connection);
             if (reaches) {
                 check(connection, guards, install(guards));
+                GlobalStart.warnOfIdentities(factory);
             }
             return reaches || !settings.containsKey("hibernate.multi_tenant_connection_provider");
         } finally {

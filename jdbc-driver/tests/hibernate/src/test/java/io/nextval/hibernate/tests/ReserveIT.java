@@ -12,6 +12,7 @@ import io.nextval.testkit.Seed;
 
 import jakarta.persistence.Entity;
 import jakarta.persistence.GeneratedValue;
+import jakarta.persistence.GenerationType;
 import jakarta.persistence.Id;
 
 import org.hibernate.envers.RevisionNumber;
@@ -300,13 +301,21 @@ final class ReserveIT {
         @Id @GeneratedValue @Nullable Long id;
     }
 
+    @Entity(name = "Counted")
+    static class Counted {
+        @Id
+        @GeneratedValue(strategy = GenerationType.IDENTITY)
+        @Nullable Long id;
+    }
+
     @Test
     @Tag("every-version")
     void theStartNamesTheGlobalSequencesAndWarnsOfTheOthers() throws SQLException {
         ids.create(Way.WRAPPING_URL, "");
-        ids.start(Way.WRAPPING_URL, List.of(LocalRow.class, Forgotten.class));
+        ids.start(Way.WRAPPING_URL, List.of(LocalRow.class, Forgotten.class, Counted.class));
 
         assertThat(ids.log)
+                .anyMatch(line -> line.matches("WARNING .* IDENTITY, .*: \\S+Counted\\. .*"))
                 .anyMatch(line -> line.matches("INFO .* are global.*: local_seq"))
                 .anyMatch(line -> line.matches("WARNING .* does not list .*: Forgotten_SEQ\\. .*"));
     }
