@@ -175,8 +175,11 @@ public final class CounterComparison implements AutoCloseable {
                             ? before.rank()
                             : Math.max(counters.origin(), position.forgotten());
             if (before != null && previous == row.rank()) {
-                duplicates.add(
-                        () -> name() + row.text() + " on ids " + id(before) + " and " + id(row));
+                String texts =
+                        before.text().equals(row.text())
+                                ? row.text()
+                                : before.text() + " and " + row.text();
+                duplicates.add(() -> name() + texts + " on ids " + id(before) + " and " + id(row));
             } else if (row.rank() > previous && row.rank() - previous > counters.step()) {
                 String missing =
                         unexplained(previous + counters.step(), row.rank() - counters.step());
@@ -382,7 +385,9 @@ public final class CounterComparison implements AutoCloseable {
                                 "gaps in the old numbers",
                                 "Find out what became of them. If another table has them, give its table file too"));
         lines.addAll(
-                duplicates.report("old duplicates", "Correct one row of each pair if you may"));
+                duplicates.report(
+                        "old duplicates",
+                        "Correct one row of each pair if you may. If the texts differ, check the sequence's PER and SERIES"));
         lines.addAll(unfit());
         return lines;
     }

@@ -25,6 +25,14 @@ record OldFaults(Request request, CounterComparison comparison, Findings finding
         }
         for (TablePlan table : tables) {
             refuseWrongDescription(table.subject(), table.counts());
+            if (table.counts().misdated > 0) {
+                table.findings()
+                        .notes
+                        .add(
+                                "old numbers of another period than their rows' dates: %d of %d. Check date-column, because it decides the period of each new number"
+                                        .formatted(
+                                                table.counts().misdated, table.counts().fitting));
+            }
             States.leftOut(table.subject()).forEach(fault -> acceptable(table.findings(), fault));
             table.reportIssuedElsewhere(table.counts());
             if (!table.isTakenOver()) {

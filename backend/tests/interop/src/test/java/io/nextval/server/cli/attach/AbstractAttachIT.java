@@ -53,6 +53,20 @@ abstract class AbstractAttachIT extends AttachFixture {
     }
 
     @Test
+    void pointsToAWrongDateColumnAndAMissingPeriod() throws Exception {
+        Site site = site("hints");
+        site.execute(
+                INSERT + "(1, 'acme', 'paid', '2026-06-02', 'INV-2025-1')",
+                INSERT + "(2, 'acme', 'paid', '2026-06-02', 'INV-2026-1')");
+        String format = "FORMAT 'INV-{YYYY}-{N}'";
+
+        assertThat(site.run(0, "attach", site.invoice("--sequence-options=PER YEAR " + format)))
+                .contains("rows' dates: 1 of 2. Check date-column");
+        assertThat(site.run(1, "attach", site.invoice("--sequence-options=" + format)))
+                .contains("INV-2025-1 and INV-2026-1 on ids", "check the sequence's PER");
+    }
+
+    @Test
     void refusesAWrongPlaceholderOrDateAndNamesAnUnusedKey() throws Exception {
         Site site = site("slips", "code varchar(40) DEFAULT 'DRAFT' NOT NULL");
         site.execute(INSERT + "(1, 'acme', 'paid', '2025-06-02', 'INV-2026-1')");
