@@ -22,7 +22,7 @@ final class AnnouncementReportTest {
 
         summary.announcements = report.lines(false, List.of());
 
-        assertThat(summary.notes()).hasSize(3).allMatch(line -> line.contains("No action"));
+        assertThat(summary.notes()).hasSize(3).allMatch(line -> line.contains("at its start"));
         assertThat(summary.actions()).isEmpty();
     }
 
@@ -35,7 +35,7 @@ final class AnnouncementReportTest {
 
         summary.announcements = report.lines(true, List.of("add key-column"));
 
-        assertThat(summary.actions()).hasSize(5).noneMatch(line -> line.contains("No action"));
+        assertThat(summary.actions()).hasSize(5).noneMatch(line -> line.contains("at its start"));
         assertThat(summary.notes()).isEmpty();
     }
 

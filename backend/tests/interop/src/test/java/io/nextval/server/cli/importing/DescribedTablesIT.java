@@ -99,7 +99,8 @@ final class DescribedTablesIT {
         assertThat(draw(NAME + ":3", "beta", DAY)).isEqualTo("2026-1");
         dump();
 
-        assertThat(done(restore(table("invoice"))).out()).contains("the numbering stores them: 2");
+        assertThat(done(restore(table("invoice"))).out())
+                .contains("rows still wait: 2. The numbering stores them");
 
         assertThat(accounts()).endsWith("acme|2|open|" + NAME + ":2", "beta|1|open|" + NAME + ":3");
     }

@@ -68,7 +68,7 @@ final class FileImportIT {
         assertThat(first.err())
                 .startsWith(
                         "These sequences have an INCREMENT greater than 1, which matters only if")
-                .contains("These sequences have an INCREMENT greater than 1: pooled (50).")
+                .contains("@NextvalSequence: pooled (50).")
                 .contains("ALTER SEQUENCE pooled INCREMENT BY 1");
         ImportRun second = ImportRun.of(dump, TO, "--margin=10", "--schema=PUBLIC");
         assertThat(second.out()).contains("1 sequence: 1 left alone");

@@ -125,7 +125,9 @@ final class KeyedDocumentsIT extends InvoiceDrill {
         db("UPDATE invoice SET code = NULL WHERE id = 2");
 
         assertThat(drill.restore(0))
-                .contains("stores these again: 1", "the numbering stores them: 1");
+                .contains(
+                        "lost their numbers: 1. The numbering stores these",
+                        "rows still wait: 1. The numbering stores them");
 
         drill.number();
         assertThat(codes()).containsExactly("INV-2026-1", "INV-2026-2", "INV-2026-3", "INV-2026-4");

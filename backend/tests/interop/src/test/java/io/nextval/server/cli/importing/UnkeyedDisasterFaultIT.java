@@ -151,7 +151,7 @@ final class UnkeyedDisasterFaultIT {
                 run(second.url(), withTables("restore", "--dump", "nextval.sql", "--dry-run"));
         closeGapsIfTold(plan);
         assertThat(run(second.url(), withTables("restore", "--dump", "nextval.sql")))
-                .contains("announces and settles them", "because the numbering stores them")
+                .contains("announces and settles them", "The numbering stores them at its start")
                 .doesNotContain("listed in");
         finish(second.url());
 
@@ -162,7 +162,7 @@ final class UnkeyedDisasterFaultIT {
 
         String url = "jdbc:nextval://" + survivor.client() + "/public";
         assertThat(run(url, withTables("recover", "--data", survivor.data().toString(), "--yes")))
-                .contains("because the numbering stores them");
+                .contains("The numbering stores them at its start");
         NodeProcess recovered = clusters.launch(survivor, survivor.arguments());
         second.awaitAnswering(recovered);
         finish(url);
