@@ -291,11 +291,15 @@ class DiskFaultIT {
         TestCluster cluster = start(3);
         cluster.awaitLeadersWhereTheyBelong();
         NodeProcess leader = cluster.leaderOf(cluster.groupOf("orders"));
-        try (DiskCallers callers = new DiskCallers("orders")) {
-            callers.jdbc(cluster.url());
-            callers.awaitAnswers(20);
+        try (Connection warm = DriverManager.getConnection(cluster.url());
+                Statement statement = warm.createStatement();
+                DiskCallers callers = new DiskCallers("orders")) {
+            statement.execute("SELECT nextval('orders')");
 
+            // No call is in flight. Otherwise one follower could fsync it just before its disk
+            // slows down, and the leader would rightly step down for that follower.
             machines.values().forEach(machine -> machine.disk(Disk.VERY_SLOW));
+            callers.jdbc(cluster.url());
             // When a call follows a disk check closely, a spare follower fsyncs both entries at
             // once, and is ahead of the leader for a whole fsync.
             callers.awaitAnswers(6);
