@@ -14,7 +14,7 @@
 name: nextval-laptop
 
 x-nextval: &nextval
-  image: nextval/nextval:0.7.0
+  image: nextval/nextval:0.8.0
   pull_policy: never
   read_only: true
   tmpfs: /tmp

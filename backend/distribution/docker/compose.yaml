@@ -15,7 +15,7 @@
 # docs/operate/tls.md explains how to create certificates; mount them and set
 # NEXTVAL_TLS_CERT, NEXTVAL_TLS_KEY and NEXTVAL_TLS_CA instead of NEXTVAL_INSECURE.
 x-node: &node
-  image: nextval/nextval:0.7.0
+  image: nextval/nextval:0.8.0
   pull_policy: never
   restart: unless-stopped
   # The image has its own health check, which passes once every group has a leader.
