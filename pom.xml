@@ -901,6 +901,7 @@
         <module>backend/tests/interop</module>
         <module>jdbc-driver/tests/compatibility</module>
         <module>jdbc-driver/tests/frameworks</module>
+        <module>backend/tests/invoices</module>
         <module>jdbc-driver/tests/wrapping-driver</module>
         <module>jdbc-driver/tests/spring/boot-4.0</module>
         <module>jdbc-driver/tests/hibernate</module>

@@ -84,11 +84,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>com.zaxxer</groupId>
-      <artifactId>HikariCP</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.postgresql</groupId>
       <artifactId>r2dbc-postgresql</artifactId>
       <version>${r2dbc-postgresql.version}</version>
@@ -184,12 +179,29 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- There is nothing to pack. -->
+        <!-- Only the fixtures that backend/tests/invoices shares are packed. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <skipIfEmpty>true</skipIfEmpty>
         </configuration>
+        <executions>
+          <execution>
+            <id>fixtures</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <includes>
+                <include>io/nextval/server/cli/importing/ImportProcess*</include>
+                <include>io/nextval/server/cli/importing/ImportRun*</include>
+                <include>io/nextval/server/cli/importing/Sql.class</include>
+                <include>io/nextval/server/mysql/**</include>
+                <include>io/nextval/server/postgres/**</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

@@ -141,7 +141,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- For backend/tests/interop: fixtures that run nodes inside the test's JVM. -->
+        <!-- For interop and invoices: fixtures that run nodes and commands inside the test's JVM. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
@@ -153,6 +153,8 @@
             <configuration>
               <includes>
                 <include>io/nextval/server/fixtures/**</include>
+                <include>io/nextval/server/cli/backup/Run.class</include>
+                <include>io/nextval/server/cli/backup/Stored*</include>
                 <include>io/nextval/server/endpoint/postgres/PostgresNode.class</include>
               </includes>
             </configuration>

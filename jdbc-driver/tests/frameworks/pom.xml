@@ -339,12 +339,32 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- There is nothing to pack. -->
+        <!-- Only the fixtures that backend/tests/invoices shares are packed. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <skipIfEmpty>true</skipIfEmpty>
         </configuration>
+        <executions>
+          <execution>
+            <id>fixtures</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <includes>
+                <include>io/nextval/integrations/Interruptions*</include>
+                <include>io/nextval/integrations/Pools*</include>
+                <include>io/nextval/integrations/Postgres.class</include>
+                <include>io/nextval/integrations/Postgres$*</include>
+                <include>io/nextval/integrations/Sql.class</include>
+                <include>io/nextval/mariadb/**</include>
+                <include>io/nextval/postgres/PostgresServer.class</include>
+                <include>io/nextval/postgres/PostgresServer$*</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

@@ -49,6 +49,7 @@ final class ManualTest {
                     "backend/cli",
                     "backend/tests/testkit",
                     "backend/tests/interop",
+                    "backend/tests/invoices",
                     "jdbc-driver/tests/frameworks");
 
     private static final Pattern ALERT = Pattern.compile("(?m)- alert: (\\w+\\n(?: {8}.*\\n)+)");

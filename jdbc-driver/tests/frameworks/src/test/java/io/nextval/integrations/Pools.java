@@ -4,12 +4,12 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 
 /** HikariCP over a URL, as applications have it. */
-final class Pools {
+public final class Pools {
     private static final int CONNECTIONS = 4;
 
     private Pools() {}
 
-    static HikariDataSource open(String url) {
+    public static HikariDataSource open(String url) {
         HikariConfig config = new HikariConfig();
         config.setJdbcUrl(url);
         config.setMaximumPoolSize(CONNECTIONS);

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** {@code nextval import}, or another command, as a process of the built distribution. */
-final class ImportProcess implements AutoCloseable {
+public final class ImportProcess implements AutoCloseable {
     private final Process process;
     private final Path out;
     private final Path err;
@@ -47,7 +47,7 @@ final class ImportProcess implements AutoCloseable {
     }
 
     /** Starts any command, with the directory as its working directory. */
-    static ImportProcess startCommand(
+    public static ImportProcess startCommand(
             Path directory, Map<String, String> environment, String... args) throws IOException {
         return start(
                 new ProcessBuilder(launcher(args)).directory(directory.toFile()),
@@ -86,7 +86,7 @@ final class ImportProcess implements AutoCloseable {
         }
     }
 
-    ImportRun awaitEnd() throws IOException, InterruptedException {
+    public ImportRun awaitEnd() throws IOException, InterruptedException {
         if (!process.waitFor(Timeouts.seconds(120), TimeUnit.SECONDS)) {
             throw new IllegalStateException("the import still runs");
         }

@@ -10,7 +10,7 @@ import java.io.StringWriter;
 import java.util.stream.Stream;
 
 /** One run of {@code nextval import} in this JVM: its exit code and what it printed. */
-record ImportRun(int exitCode, String out, String err) {
+public record ImportRun(int exitCode, String out, String err) {
     static ImportRun of(String from, String to, String... more) {
         return command(
                 Stream.concat(Stream.of("import", "--from", from, "--to", to), Stream.of(more))
@@ -18,7 +18,7 @@ record ImportRun(int exitCode, String out, String err) {
     }
 
     /** Any other command. */
-    static ImportRun command(String... args) {
+    public static ImportRun command(String... args) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         Streams streams =

@@ -6,7 +6,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 
 /** SQL helpers for tests. */
-final class Sql {
+public final class Sql {
     private Sql() {}
 
     static void run(Connection connection, String... statements) throws SQLException {
@@ -17,7 +17,7 @@ final class Sql {
         }
     }
 
-    static long number(Connection connection, String query) throws SQLException {
+    public static long number(Connection connection, String query) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(query)) {
             row.next();

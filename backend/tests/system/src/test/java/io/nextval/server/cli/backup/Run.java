@@ -11,8 +11,8 @@ import java.io.StringReader;
 import java.io.StringWriter;
 
 /** One run of a command in this JVM: its exit code and what it printed. */
-record Run(int exitCode, String out, String err) {
-    static Run of(String... args) {
+public record Run(int exitCode, String out, String err) {
+    public static Run of(String... args) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         Streams streams =
@@ -25,7 +25,7 @@ record Run(int exitCode, String out, String err) {
     }
 
     /** The same run, which must have ended well. */
-    Run done() {
+    public Run done() {
         assertThat(exitCode).as(out + err).isZero();
         return this;
     }

@@ -21,7 +21,7 @@ import java.util.Optional;
  * One example of each kind of state that users store, and what must be seen of it after an event.
  * The expected values are written here; none is read from a node.
  */
-final class StoredState {
+public final class StoredState {
     /** What the release could store that wrote the state. */
     enum Written {
         WITHOUT_KEYS,
@@ -68,7 +68,7 @@ final class StoredState {
         until = Instant.now();
     }
 
-    static void run(String url, String... statements) {
+    public static void run(String url, String... statements) {
         for (String sql : statements) {
             TestCluster.onceAllAreSeen(
                     () -> {

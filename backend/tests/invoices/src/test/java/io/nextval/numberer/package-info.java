@@ -1,0 +1,8 @@
+/**
+ * Numbering after the commit on real databases: its evidence, its order and its listener. {@code
+ * NumberingSimulationTest} combines the same events at random.
+ */
+@NullMarked
+package io.nextval.numberer;
+
+import org.jspecify.annotations.NullMarked;

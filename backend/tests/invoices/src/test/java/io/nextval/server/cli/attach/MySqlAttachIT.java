@@ -1,0 +1,89 @@
+package io.nextval.server.cli.attach;
+
+import static io.nextval.server.cli.attach.Site.YEARLY;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nextval.server.mysql.MySqlServers;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * {@code nextval attach} on the MySQL server in the system property {@code nextval.mysqld}. It has
+ * a binary log, with which MySQL refuses some ways to add a default.
+ */
+@Tag("nightly")
+final class MySqlAttachIT extends AbstractMySqlAttachIT {
+    @Override
+    AutoCloseable startServer(Path in) throws Exception {
+        return MySqlServers.mySql(in, port);
+    }
+
+    @Override
+    String url(String database, String user) {
+        return MySqlServers.mySqlUrl(port, database, user);
+    }
+
+    @Test
+    void theWarningNamesThePrivilegeThatShowsTheGuard() throws Exception {
+        Site site = site("hidden");
+        site.apply(YEARLY);
+        site.execute("CREATE USER clerk", "GRANT SELECT, UPDATE ON invoice TO clerk");
+        Site clerk =
+                new Site(site.name(), url("hidden", "clerk"), site.cluster(), site.directory());
+        String[] dryRun = clerk.invoice("--dry-run", "--key-column=nextval_key");
+        assertThat(clerk.run(0, "number", dryRun)).contains("TRIGGER privilege");
+        site.execute("GRANT TRIGGER ON invoice TO clerk");
+        assertThat(clerk.run(0, "number", dryRun)).doesNotContain("WARNING");
+    }
+
+    @Test
+    void namesTheSettingWithoutWhichAUserCreatesNoTrigger() throws Exception {
+        Site site = site("binlog");
+        site.execute("CREATE USER app IDENTIFIED BY 'made;up7'", "GRANT ALL ON binlog.* TO app");
+        String url = url("binlog", "app").replace("//", "//app:made;up7@");
+        Site app = new Site(site.name(), url, site.cluster(), site.directory());
+        String remedy = "log_bin_trust_function_creators = 1";
+        assertThat(app.run(1, "attach", app.invoice(YEARLY))).contains(remedy);
+        assertThat(app.run(1, "attach", app.invoice(YEARLY, "--apply")))
+                .contains(remedy)
+                .doesNotContain("up7");
+        assertUnchanged(site);
+
+        site.execute("SET GLOBAL " + remedy);
+        assertThat(app.apply(YEARLY) + Files.readString(app.file())).doesNotContain("up7");
+        app.run(0, "audit", app.invoice("--key-column=nextval_key"));
+    }
+
+    @Test
+    void refusesABinaryLogOfStatements() throws Exception {
+        Site site = site("statements");
+        site.execute("SET GLOBAL binlog_format = STATEMENT");
+        try {
+            assertThat(site.run(1, "attach", site.invoice(YEARLY, "--apply")))
+                    .contains("Set binlog_format to ROW");
+            assertUnchanged(site);
+        } finally {
+            site.execute("SET GLOBAL binlog_format = ROW");
+        }
+        site.apply(YEARLY);
+        site.audit(0);
+    }
+
+    @Test
+    void aUserWhoMayOnlyReadCanInspect() throws Exception {
+        Site site = site("glance");
+        site.execute("CREATE USER reader@localhost", "GRANT SELECT ON invoice TO reader@localhost");
+        Site reader =
+                new Site(site.name(), url("glance", "reader"), site.cluster(), site.directory());
+        assertThat(reader.run(0, "attach", reader.invoice(YEARLY)))
+                .contains("ADD COLUMN", "Not tried: the migration and the writes");
+        assertThat(reader.run(1, "attach", reader.invoice(YEARLY, "--apply")))
+                .contains("as the table's owner");
+        assertUnchanged(site);
+    }
+}

@@ -1,8 +1,0 @@
-/**
- * Numbering after the commit on real databases: its evidence, its order and its listener. {@code
- * NumberingSimulationTest} combines the same events at random.
- */
-@NullMarked
-package io.nextval.integrations.numbering;
-
-import org.jspecify.annotations.NullMarked;
