@@ -224,8 +224,6 @@
               <sources>
                 <source>src/postgres/java</source>
                 <source>src/mariadb/java</source>
-                <!-- the classes that docs/develop/frameworks.md tells users to copy -->
-                <source>${maven.multiModuleProjectDirectory}/examples/recipes/src/main/java</source>
               </sources>
             </configuration>
           </execution>

@@ -5,8 +5,6 @@
     <class>io.nextval.integrations.recipes.EclipseLinkRecipe$Order</class>
     <exclude-unlisted-classes>true</exclude-unlisted-classes>
     <properties>
-      <property name="eclipselink.session.customizer"
-                value="io.nextval.integrations.recipes.EclipseLinkRecipe$NextvalSequences"/>
       <property name="eclipselink.logging.level" value="WARNING"/>
     </properties>
   </persistence-unit>

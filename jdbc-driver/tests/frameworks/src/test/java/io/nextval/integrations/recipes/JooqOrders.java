@@ -2,15 +2,11 @@ package io.nextval.integrations.recipes;
 
 import org.jooq.DSLContext;
 import org.jooq.Field;
-import org.jooq.InsertValuesStep2;
 import org.jooq.SQLDialect;
 import org.jooq.Sequence;
 import org.jooq.Table;
 import org.jooq.impl.DSL;
 import org.jooq.impl.SQLDataType;
-
-import java.util.Iterator;
-import java.util.List;
 
 import javax.sql.DataSource;
 
@@ -23,30 +19,16 @@ final class JooqOrders {
     private static final Field<Long> ID = DSL.field("id", SQLDataType.BIGINT);
     private static final Field<String> ITEM = DSL.field("item", SQLDataType.VARCHAR);
 
-    private final DSLContext application;
-    private final DSLContext nextval;
+    private final DSLContext jooq;
 
-    JooqOrders(DataSource application, DataSource nextval) {
-        this.application = DSL.using(application, SQLDialect.POSTGRES);
-        this.nextval = DSL.using(nextval, SQLDialect.POSTGRES);
+    JooqOrders(DataSource application) {
+        this.jooq = DSL.using(application, SQLDialect.POSTGRES);
     }
 
     long insert(String item) {
-        long id = nextval.nextval(ORDER_IDS);
-        application.insertInto(ORDERS, ID, ITEM).values(id, item).execute();
+        long id = jooq.nextval(ORDER_IDS);
+        jooq.insertInto(ORDERS, ID, ITEM).values(id, item).execute();
         return id;
-    }
-
-    /** All ids in one round trip, all rows in one statement. */
-    List<Long> insertAll(List<String> items) {
-        List<Long> ids = nextval.nextvals(ORDER_IDS, items.size());
-        Iterator<Long> next = ids.iterator();
-        InsertValuesStep2<?, Long, String> insert = application.insertInto(ORDERS, ID, ITEM);
-        for (String item : items) {
-            insert = insert.values(next.next(), item);
-        }
-        insert.execute();
-        return ids;
     }
 }
 // end of recipe

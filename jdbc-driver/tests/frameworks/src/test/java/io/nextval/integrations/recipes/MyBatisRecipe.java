@@ -5,22 +5,19 @@ import org.apache.ibatis.annotations.Options;
 import org.apache.ibatis.annotations.Options.FlushCachePolicy;
 import org.apache.ibatis.annotations.Select;
 
-import java.util.List;
-
-/** Recipes: mappers of the application's database, and one of Nextval. */
+/** Recipe: a mapper of MyBatis with global ids. */
 final class MyBatisRecipe {
     private MyBatisRecipe() {}
 
     // recipe
-    /** A mapper of a second SqlSessionFactory, whose data source is Nextval. */
-    interface Numbers {
+    interface Orders {
+        @Insert("INSERT INTO orders (id, item) VALUES (nextval('orders'), #{item})")
+        @Options(useGeneratedKeys = true, keyProperty = "id", keyColumn = "id")
+        void insert(Order order);
+
         @Select("SELECT nextval('orders')")
         @Options(flushCache = FlushCachePolicy.TRUE, useCache = false)
-        long nextOrder();
-
-        @Select("SELECT nextval('orders') FROM generate_series(1, #{count})")
-        @Options(flushCache = FlushCachePolicy.TRUE, useCache = false)
-        List<Long> nextOrders(int count);
+        long nextId();
     }
 
     // end of recipe
@@ -48,15 +45,5 @@ final class MyBatisRecipe {
         public void setItem(String item) {
             this.item = item;
         }
-    }
-
-    interface OrderMapper {
-        @Insert("INSERT INTO orders (id, item) VALUES (#{id}, #{item})")
-        void insert(Order order);
-    }
-
-    /** Described by OrderXmlMapper.xml. */
-    interface OrderXmlMapper {
-        void insert(Order order);
     }
 }

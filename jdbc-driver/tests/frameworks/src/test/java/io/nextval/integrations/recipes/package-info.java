@@ -1,7 +1,4 @@
-/**
- * The recipes of docs/develop/frameworks.md, and their tests: ids of an application's own database
- * that are drawn over a connection to Nextval beside it.
- */
+/** The recipes of docs/develop/frameworks.md and for numbering with JDBC, and their tests. */
 @NullMarked
 package io.nextval.integrations.recipes;
 
