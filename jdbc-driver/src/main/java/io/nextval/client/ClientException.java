@@ -4,6 +4,8 @@ import io.nextval.wire.Failure;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Retry;
 
+import org.jspecify.annotations.Nullable;
+
 /** The failure of a call: its SQLSTATE, its message, and whether a retry is safe. */
 public final class ClientException extends Exception {
     private static final long serialVersionUID = 1L;
@@ -160,6 +162,21 @@ public final class ClientException extends Exception {
     /** 1-based character offset into the SQL text, 0 for none. */
     public int position() {
         return position;
+    }
+
+    /** Returns whether a SQLSTATE means that the cluster has not answered. */
+    public static boolean isNoAnswer(String sqlState) {
+        return sqlState.matches("NV001|0800[167]|57P03");
+    }
+
+    /** Returns the error or its cause that says that the cluster has not answered; else null. */
+    public static @Nullable ClientException unanswered(Throwable error) {
+        for (Throwable each = error; each != null; each = each.getCause()) {
+            if (each instanceof ClientException own && isNoAnswer(own.sqlState)) {
+                return own;
+            }
+        }
+        return null;
     }
 
     public static ClientException noAnswer(Deadline deadline, String reason, String outcome) {

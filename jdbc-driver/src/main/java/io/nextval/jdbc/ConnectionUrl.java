@@ -203,11 +203,13 @@ record ConnectionUrl(
     private ReserveSettings reserve() {
         String list = DriverProperty.RESERVE_SEQUENCES.text(values);
         ListedNames names = list.isEmpty() ? null : ListedNames.parse(list, path().get(0));
+        ListedNames exact = names == null ? null : names.withoutWildcards();
         return new ReserveSettings(
                 TimeUnit.SECONDS.toNanos(DriverProperty.RESERVE_TIME.number(values)),
                 DriverProperty.RESERVE_MAX.number(values),
+                sequence -> names != null && names.find(sequence.schema(), sequence.name()) != null,
                 sequence ->
-                        names != null && names.find(sequence.schema(), sequence.name()) != null);
+                        exact != null && exact.find(sequence.schema(), sequence.name()) != null);
     }
 
     private Password password() {

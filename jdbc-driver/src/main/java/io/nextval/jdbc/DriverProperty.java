@@ -191,7 +191,7 @@ public enum DriverProperty {
             "Time in milliseconds for which the cluster or a group must be unavailable before"
                     + " calls to it fail immediately, until it responds again. Choose more than a"
                     + " failover takes, such as 5000. 0 disables this circuit breaker. Unless it is"
-                    + " set, the threads that wait for ids during an outage are limited to three."),
+                    + " set, only three threads keep waiting for ids after 20 seconds without an answer."),
 
     /** For how many seconds the reserve of ids should last; 0 for no reserve. */
     RESERVE_TIME(
@@ -210,7 +210,7 @@ public enum DriverProperty {
             Kind.NUMBER,
             1,
             1_000_000_000,
-            "The most ids in the reserve of a sequence, counted as values times the increment."
+            "The distance that the reserve of a sequence may span: its values times the increment."
                     + " With the default, the margin of a restore covers the reserves of 100 JVMs."),
 
     /** The sequences whose values every statement takes from a reserve. */
@@ -221,7 +221,7 @@ public enum DriverProperty {
             0,
             4_096,
             "Comma-separated names of sequences whose nextval calls use a reserve of ids, and so"
-                    + " lose their order across JVMs; * matches any characters. Hibernate does not"
+                    + " lose their order across JVMs; * matches any characters, but not for an allocation size of 1. Hibernate does not"
                     + " need this.");
 
     static final int LOGIN_SECONDS_MAX = 600;

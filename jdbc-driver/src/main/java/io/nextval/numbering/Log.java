@@ -1,5 +1,7 @@
 package io.nextval.numbering;
 
+import io.nextval.client.LogText;
+
 import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
@@ -46,7 +48,7 @@ public final class Log {
 
     /** User text must not start a log line of its own. */
     public static String oneLine(@Nullable Object text) {
-        return String.valueOf(text).replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", " ");
+        return LogText.oneLine(String.valueOf(text));
     }
 
     public void write(Level level, String message) {

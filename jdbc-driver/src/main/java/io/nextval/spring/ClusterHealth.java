@@ -1,6 +1,7 @@
 package io.nextval.spring;
 
 import io.nextval.client.Threads;
+import io.nextval.client.WrongSetting;
 import io.nextval.jdbc.NextvalDriver;
 import io.nextval.routing.url.RoutingUrl;
 
@@ -35,6 +36,8 @@ final class ClusterHealth {
     private final Properties properties;
     private final NextvalDriver driver = new NextvalDriver();
     private @Nullable Future<@Nullable String> latest;
+    private volatile boolean hasConnected;
+    private volatile boolean wrongSetting;
 
     /** Checks the cluster of a wrapping URL. The data source reports it if the URL is invalid. */
     static ClusterHealth ofWrapping(String url, Properties info) {
@@ -85,6 +88,11 @@ final class ClusterHealth {
         }
     }
 
+    /** Returns whether a wrong setting has kept this instance from the cluster since its start. */
+    boolean isMisconfigured() {
+        return wrongSetting && !hasConnected;
+    }
+
     private synchronized Future<@Nullable String> runningCheck() {
         if (latest == null || latest.isDone()) {
             FutureTask<@Nullable String> task = new FutureTask<>(this::check);
@@ -99,6 +107,7 @@ final class ClusterHealth {
             if (connection == null) {
                 return "nextval.url is not the URL of a cluster";
             }
+            hasConnected = true;
             try (Statement statement = connection.createStatement()) {
                 statement.setQueryTimeout(TIMEOUT_SECONDS);
                 try (ResultSet row = statement.executeQuery(LEADERLESS)) {
@@ -106,6 +115,7 @@ final class ClusterHealth {
                 }
             }
         } catch (SQLException e) {
+            wrongSetting = WrongSetting.hasCaused(e);
             return e.getMessage() + " (" + e.getSQLState() + ")";
         }
     }

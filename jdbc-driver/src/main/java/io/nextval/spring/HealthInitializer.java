@@ -114,25 +114,22 @@ public final class HealthInitializer
                                     case "equals" -> proxy == arguments[0];
                                     case "hashCode" -> System.identityHashCode(proxy);
                                     case "toString" -> BEAN;
-                                    default ->
-                                            health(
-                                                    method.getReturnType(),
-                                                    cluster.problem(),
-                                                    wrapping);
+                                    default -> health(method.getReturnType(), cluster, wrapping);
                                 };
         return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler);
     }
 
     /**
      * Actuator leaves the status DEGRADED out of the overall one. So an instance stays in service
-     * while it has ids in reserve, and a wrapping URL never takes one out.
+     * while it has ids in reserve, and only a wrong setting takes one with a wrapping URL out.
      */
-    private static Object health(Class<?> health, @Nullable String ofCluster, boolean wrapping)
+    private static Object health(Class<?> health, ClusterHealth cluster, boolean wrapping)
             throws ReflectiveOperationException {
+        String ofCluster = cluster.problem();
         Backlog.Summary documents = Backlog.ofJvm();
         String problem = ofCluster != null || documents == null ? ofCluster : documents.error();
         double reserve = IdReserves.shortestSeconds();
-        boolean serves = wrapping || (reserve > 0 && documents == null);
+        boolean serves = wrapping ? !cluster.isMisconfigured() : reserve > 0 && documents == null;
         Object builder =
                 health.getMethod("status", String.class)
                         .invoke(null, problem == null ? "UP" : serves ? "DEGRADED" : "DOWN");

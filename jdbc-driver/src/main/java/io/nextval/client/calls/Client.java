@@ -80,6 +80,10 @@ public final class Client {
         this.identities = new IdentityLookup(cluster);
     }
 
+    public Cluster cluster() {
+        return cluster;
+    }
+
     public IdentityLookup identities() {
         return identities;
     }

@@ -2,7 +2,7 @@ package io.nextval.client.calls;
 
 import io.nextval.client.ClientException;
 import io.nextval.client.Deadline;
-import io.nextval.client.Threads;
+import io.nextval.client.TaskQueue;
 import io.nextval.client.sequences.SequenceHandle;
 import io.nextval.client.sequences.SequenceIdentity;
 import io.nextval.client.sequences.SetOutcome;
@@ -27,7 +27,7 @@ import java.util.logging.Logger;
  * they are created, altered and dropped. The cluster can then protect sequences that other
  * databases need. All connections of the JVM for one database share an instance. Thread-safe.
  *
- * <p>A sequence is announced before its first draw and again each day, because the cluster forgets
+ * <p>A sequence is announced at its first draw and again each day, because the cluster forgets
  * inactive databases. While older nodes prevent the cluster from tracking databases, draws still
  * work, but changes that could harm other databases are rejected.
  */
@@ -49,6 +49,7 @@ public final class DatabaseUse {
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final int REMEMBERED_MAX = 10_000;
     private static final Logger LOG = Logger.getLogger("io.nextval.routing");
+    private static final TaskQueue BACKGROUND = new TaskQueue("nextval-announce", 2);
 
     private final Client client;
     private final String prefix;
@@ -69,25 +70,25 @@ public final class DatabaseUse {
     /**
      * Announces that the database uses these sequences, unless that was done recently.
      *
-     * @param reserved whether the draw can do without the cluster, so that a repetition must not
-     *     wait for it
+     * @param reserved whether the draw can do without the cluster, so that it must not wait for it
      */
     public void announce(List<SequenceRef> sequences, boolean reserved, Deadline deadline)
             throws ClientException {
         for (SequenceRef sequence : sequences) {
             Long until = announcedUntilNanos.get(sequence);
-            boolean expired = until != null && until - System.nanoTime() < 0;
-            if (until == null || (expired && !reserved)) {
+            if (until != null && until - System.nanoTime() >= 0) {
+                continue;
+            }
+            if (reserved) {
+                remember(sequence, RETRY_NANOS);
+                BACKGROUND.add(List.of(this, sequence), () -> sendUseQuietly(sequence));
+            } else {
                 sendUse(sequence, deadline);
-            } else if (expired
-                    && announcedUntilNanos.replace(
-                            sequence, until, System.nanoTime() + RETRY_NANOS)) {
-                Threads.execute("nextval-announce", () -> repeatUse(sequence));
             }
         }
     }
 
-    private void repeatUse(SequenceRef sequence) {
+    private void sendUseQuietly(SequenceRef sequence) {
         try {
             sendUse(sequence, Deadline.after(RETRY_NANOS));
         } catch (ClientException e) {
@@ -106,10 +107,14 @@ public final class DatabaseUse {
             LOG.fine(() -> "drawing without naming the database: " + e.getMessage());
             again = RETRY_NANOS;
         }
+        remember(sequence, again);
+    }
+
+    private void remember(SequenceRef sequence, long nanos) {
         if (announcedUntilNanos.size() >= REMEMBERED_MAX) {
             announcedUntilNanos.clear();
         }
-        announcedUntilNanos.put(sequence, System.nanoTime() + again);
+        announcedUntilNanos.put(sequence, System.nanoTime() + nanos);
     }
 
     /** Executes a command on behalf of the database. */

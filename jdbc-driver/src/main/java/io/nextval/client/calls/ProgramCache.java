@@ -19,8 +19,9 @@ import java.util.concurrent.locks.ReentrantLock;
  * does not keep long texts, or statements about users, which may contain a password. A lookup takes
  * no lock.
  *
- * <p>A statement such as {@code SELECT nextval(?)} has a plan for each sequence. Those plans have
- * their own, larger queue, so texts that are used only once do not evict them.
+ * <p>A statement such as {@code SELECT nextval(?)} or {@code SELECT nextval('s')} has a plan for
+ * each sequence. Those plans have their own, larger queue, so texts that are used only once do not
+ * evict them. A draw from a reserve needs its plan during an outage.
  */
 final class ProgramCache {
     /** The kinds of statements whose texts may hold a password. */
@@ -71,7 +72,7 @@ final class ProgramCache {
             Entry known = entries.putIfAbsent(entry.key, entry);
             if (known != null) {
                 known.program = program;
-            } else if (!program.names().isEmpty() && chars <= ClientLimits.CACHED_BOUND_CHARS_MAX) {
+            } else if (isOfOneSequence(program) && chars <= ClientLimits.CACHED_BOUND_CHARS_MAX) {
                 enqueue(entry, boundNames, ClientLimits.CACHED_BOUND_PROGRAMS_MAX);
             } else {
                 enqueue(entry, texts, ClientLimits.CACHED_PROGRAMS_MAX);
@@ -79,6 +80,10 @@ final class ProgramCache {
         } finally {
             lock.unlock();
         }
+    }
+
+    private static boolean isOfOneSequence(PreparedProgram program) {
+        return !program.names().isEmpty() || program.shape() == PreparedProgram.Shape.ONE_VALUE;
     }
 
     /** Evicts the oldest entry if the queue is full. One that was used gets a second chance. */

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.nextval.client.ClientException;
 import io.nextval.client.Deadline;
 import io.nextval.client.EmbeddedNodes;
+import io.nextval.client.StartupProbe;
 import io.nextval.client.cluster.CircuitBreaker;
 import io.nextval.client.connection.FairLock;
 import io.nextval.client.settings.ClientSettings;
@@ -28,6 +29,10 @@ final class SharedClient {
     private final ClientSettings settings;
     private final FairLock opening = new FairLock();
     private volatile @Nullable Client client;
+
+    /** The client of the latest attempt to connect. */
+    private volatile @Nullable Client attempted;
+
     private EmbeddedNodes.@Nullable Handle node;
     private @Nullable ClientException failure;
     private long failedNanos;
@@ -56,6 +61,7 @@ final class SharedClient {
      * attempt, and the others fail immediately.
      */
     void connect(long deadlineNanos) throws ClientException {
+        StartupProbe.connecting(this::hasMetWrongSetting);
         if (isConnected()) {
             return;
         }
@@ -79,6 +85,11 @@ final class SharedClient {
         } finally {
             opening.unlock();
         }
+    }
+
+    private boolean hasMetWrongSetting() {
+        Client latest = attempted;
+        return latest != null && latest.cluster().wrongSetting() != null;
     }
 
     void cancelLinger() {
@@ -105,6 +116,7 @@ final class SharedClient {
 
     private void open(long deadlineNanos) throws ClientException {
         Client fresh = new Client(withNode());
+        attempted = fresh;
         boolean connected = false;
         try {
             fresh.connect(deadlineNanos);

@@ -3,6 +3,7 @@ package io.nextval.client.cluster;
 import io.nextval.client.ClientException;
 import io.nextval.client.ClientLimits;
 import io.nextval.client.Deadline;
+import io.nextval.client.WrongSetting;
 import io.nextval.client.blocks.AheadThreads;
 import io.nextval.client.blocks.BlockServer;
 import io.nextval.client.connection.ConnectAttempt;
@@ -70,6 +71,7 @@ public final class Cluster {
     private volatile List<Node> order = List.of();
     private volatile boolean closed;
     private volatile @Nullable String unreachable;
+    private volatile @Nullable WrongSetting wrongSetting;
     private volatile @Nullable Long foreignNanos;
     private long version = -1;
 
@@ -183,7 +185,13 @@ public final class Cluster {
             long deadlineNanos)
             throws IOException, ClientException {
         checkOpen();
-        Link link = Handshake.open(endpoint, address, target, settings, attempt, deadlineNanos);
+        Link link;
+        try {
+            link = Handshake.open(endpoint, address, target, settings, attempt, deadlineNanos);
+        } catch (WrongSetting e) {
+            wrongSetting = e;
+            throw e;
+        }
         if (closed) {
             link.close(new IOException("the client was closed"));
         }
@@ -191,12 +199,14 @@ public final class Cluster {
         if (!found.equals(UNKNOWN)
                 && !clusterId.compareAndSet(null, found)
                 && !found.equals(clusterId.get())) {
-            IOException foreign = new IOException("belongs to another cluster, " + found);
+            WrongSetting foreign = new WrongSetting("belongs to another cluster, " + found);
+            wrongSetting = foreign;
             foreignNanos = System.nanoTime();
             link.close(foreign);
             throw foreign;
         }
         unreachable = null;
+        wrongSetting = null;
         return link;
     }
 
@@ -268,6 +278,11 @@ public final class Cluster {
      */
     public @Nullable String unreachable() {
         return anyOpenLink() == null ? unreachable : null;
+    }
+
+    /** Returns why a host has not fitted the settings; null if a link has been opened since. */
+    public @Nullable WrongSetting wrongSetting() {
+        return anyOpenLink() == null ? wrongSetting : null;
     }
 
     /** Returns the deadline of a race that starts now. It allows time for DNS lookups. */

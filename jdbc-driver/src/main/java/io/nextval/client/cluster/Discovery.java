@@ -10,6 +10,7 @@ import io.nextval.client.connection.Race;
 import io.nextval.client.connection.Unreachable;
 import io.nextval.client.settings.ClientSettings;
 import io.nextval.client.settings.Endpoint;
+import io.nextval.client.tls.Tls;
 import io.nextval.wire.Frame;
 import io.nextval.wire.GetTopology;
 import io.nextval.wire.Retry;
@@ -70,13 +71,29 @@ public final class Discovery {
             cluster.requireOneCluster(first, deadlineNanos);
         } catch (IOException e) {
             boolean mismatch = e instanceof Unreachable all && all.isMismatch();
+            String message = "cannot connect to any node: " + e.getMessage();
+            IOException wrong = cluster.wrongSetting();
+            if (wrong == null) {
+                wrong = unusableFile();
+                if (wrong != null && !message.contains(String.valueOf(wrong.getMessage()))) {
+                    message += "; in any case, the cluster " + wrong.getMessage();
+                }
+            }
             throw new ClientException(
-                    mismatch ? "08P01" : "08001",
-                    Retry.SAFE,
-                    "cannot connect to any node: " + e.getMessage(),
-                    e);
+                    mismatch ? "08P01" : "08001", Retry.SAFE, message, wrong != null ? wrong : e);
         } finally {
             races.remove(race);
+        }
+    }
+
+    /** Finds the faults of files that no attempt has read, because no host was reachable. */
+    private @Nullable IOException unusableFile() {
+        try {
+            var unused = settings.password().candidates();
+            Tls.checkFiles(settings.tls());
+            return null;
+        } catch (IOException e) {
+            return e;
         }
     }
 

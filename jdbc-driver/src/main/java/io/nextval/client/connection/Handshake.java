@@ -2,6 +2,7 @@ package io.nextval.client.connection;
 
 import io.nextval.client.ClientException;
 import io.nextval.client.DriverVersion;
+import io.nextval.client.WrongSetting;
 import io.nextval.client.settings.ClientSettings;
 import io.nextval.client.settings.Endpoint;
 import io.nextval.client.settings.Password;
@@ -35,7 +36,7 @@ public final class Handshake {
     private static final String WRONG_PASSWORD = "28P01";
 
     /** The peer answered, but is not the expected Nextval server. */
-    static final class Mismatch extends IOException {
+    static final class Mismatch extends WrongSetting {
         private static final long serialVersionUID = 1L;
 
         Mismatch(String message) {

@@ -1,5 +1,6 @@
 package io.nextval.client.connection;
 
+import io.nextval.client.WrongSetting;
 import io.nextval.wire.Envelope;
 import io.nextval.wire.Goodbye;
 import io.nextval.wire.WireException;
@@ -41,16 +42,16 @@ final class Refusals {
             input.fill();
             Envelope envelope = input.next();
             if (envelope == null || !(envelope.frame() instanceof Goodbye goodbye)) {
-                return new IOException(wrongPort(answer, "it answered without TLS"));
+                return new WrongSetting(wrongPort(answer, "it answered without TLS"));
             }
             return goodbye.reason().contains(NO_TLS)
-                    ? new IOException(
+                    ? new WrongSetting(
                             "does not support TLS; give the server a certificate (tls_cert and"
                                     + " tls_key), or set tls=disable in the URL to send everything"
                                     + " unencrypted")
                     : of(goodbye);
         } catch (WireException e) {
-            return new IOException(wrongPort(answer, "it answered without TLS"), e);
+            return new WrongSetting(wrongPort(answer, "it answered without TLS"), e);
         }
     }
 

@@ -21,24 +21,33 @@ public final class GeneratorDraw implements AutoCloseable {
     private static boolean used;
 
     private final @Nullable ReserveUser user;
+    private final boolean obeysUrl;
     private @Nullable Granted value;
 
-    private GeneratorDraw(@Nullable ReserveUser user) {
+    private GeneratorDraw(@Nullable ReserveUser user, boolean obeysUrl) {
         this.user = user;
+        this.obeysUrl = obeysUrl;
     }
 
     /** Until it is closed, this thread's draws of one value use the generator's reserve. */
     public static GeneratorDraw of(ReserveUser user) {
-        return open(user);
+        return open(new GeneratorDraw(user, false));
+    }
+
+    /**
+     * For a generator with an allocation size of 1. Until it is closed, this thread's draws use a
+     * reserve only if the URL names the sequence without a wildcard.
+     */
+    public static GeneratorDraw ordered() {
+        return open(new GeneratorDraw(null, true));
     }
 
     /** Until it is closed, this thread's statements neither use nor discard any reserve. */
     public static GeneratorDraw withoutReserve() {
-        return open(null);
+        return open(new GeneratorDraw(null, false));
     }
 
-    private static GeneratorDraw open(@Nullable ReserveUser user) {
-        GeneratorDraw draw = new GeneratorDraw(user);
+    private static GeneratorDraw open(GeneratorDraw draw) {
         used = true;
         OPEN.set(draw);
         return draw;
@@ -49,20 +58,32 @@ public final class GeneratorDraw implements AutoCloseable {
         return used ? OPEN.get() : null;
     }
 
-    /** Returns whether the value may come from a reserve. */
-    public boolean usesReserve() {
-        return user != null;
+    /** Returns whether the value comes from a reserve that is drawn ahead. */
+    public boolean usesReserve(Client client, SequenceHandle sequence, ReserveSettings settings) {
+        IdReserve named = named(client, sequence, settings);
+        return user != null
+                ? user.hasReserve(sequence, settings)
+                : named != null && named.isActive();
     }
 
     /** Gets the value for the statement. */
     public Granted take(
             Client client, SequenceHandle sequence, ReserveSettings settings, Deadline deadline)
             throws ClientException {
-        value =
-                user == null
-                        ? sequence.nextOne(deadline)
-                        : user.take(client, sequence, settings, deadline);
+        IdReserve named = named(client, sequence, settings);
+        if (user != null) {
+            value = user.take(client, sequence, settings, deadline);
+        } else {
+            value = named != null ? named.take(1, deadline) : sequence.nextOne(deadline);
+        }
         return value;
+    }
+
+    private @Nullable IdReserve named(
+            Client client, SequenceHandle sequence, ReserveSettings settings) {
+        return obeysUrl && settings.names(sequence) && settings.namedExactly().test(sequence)
+                ? IdReserves.named(client, sequence, settings)
+                : null;
     }
 
     /** Returns the last value; null if the thread has not drawn from a cluster. */

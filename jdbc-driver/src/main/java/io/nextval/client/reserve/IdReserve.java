@@ -3,9 +3,7 @@ package io.nextval.client.reserve;
 import io.nextval.client.ClientException;
 import io.nextval.client.Deadline;
 import io.nextval.client.IdWait;
-import io.nextval.client.Threads;
 import io.nextval.client.blocks.Restores;
-import io.nextval.client.calls.Client;
 import io.nextval.client.connection.Checkpoints;
 import io.nextval.client.sequences.SequenceHandle;
 import io.nextval.wire.Granted;
@@ -15,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.logging.Level;
 
 /**
  * The values of one sequence that the JVM has drawn ahead. Thread-safe; no call to the cluster is
@@ -25,18 +24,18 @@ import java.util.concurrent.locks.ReentrantLock;
  * starts a new generation, and drops the values of a draw that began in an earlier one, because
  * they may be from before the change that caused the discard.
  *
- * <p>Only a take starts background work, so an idle JVM draws nothing. That work also reads the
- * catalog, and nothing is drawn ahead until the catalog has shown a plain sequence. Other sequences
- * get one allocation at a time, on demand.
+ * <p>Only a take starts a refill, so an idle JVM draws nothing. A refill is repeated until the
+ * cluster answers. Nothing is drawn ahead until the catalog has shown a plain sequence. Other
+ * sequences get one allocation at a time, on demand.
  */
 public final class IdReserve {
+    /** The timeout of a call in the background. A failover takes less. */
+    static final long FAILOVER_NANOS = TimeUnit.SECONDS.toNanos(5);
+
     /**
      * A reserve that is in use draws at least this often, to notice that its sequence went back.
      */
     private static final long DRAW_NANOS = TimeUnit.SECONDS.toNanos(10);
-
-    /** It reads the catalog this often, to notice any other change. */
-    private static final long FACTS_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     /** How long the last generator waits for a running refill when it closes. */
     private static final long RETIRE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
@@ -44,28 +43,31 @@ public final class IdReserve {
     private static final String EXHAUSTED = "2200H";
 
     /** One draw, for which other threads may wait. */
-    private record Refill(long generation, long begunNanos, CompletableFuture<Void> done) {}
+    private record Refill(
+            long count, long generation, long begunNanos, CompletableFuture<Void> done) {}
 
-    private final Client client;
     private final SequenceHandle sequence;
     private final ReserveSettings settings;
+    private final ReserveGroup group;
     private final boolean ofGenerator;
-    private final IdWait.Subject subject;
+    private final Runnable background = this::refillInBackground;
     private final ReentrantLock lock = new ReentrantLock();
 
     // The lock guards what follows.
     private final Stock stock;
-    private final OutageLog log;
     private @Nullable Refill refill;
     private SequenceFacts facts = SequenceFacts.UNKNOWN;
-    private long factsDueNanos;
+    private boolean needsFacts = true;
+    private boolean inNextCatalogRead;
+    private int allocation = 1;
     private long refilledNanos;
     private long position;
+    private long largestIncrement;
     private long generation;
     private long restores = Restores.OF_THE_JVM.count();
     private int changes;
-    private boolean retired;
     private String failure = "another thread is drawing";
+    private volatile boolean retired;
 
     /** The most values to hold; 0 if the sequence gets no reserve. Written under the lock. */
     private volatile long most;
@@ -73,19 +75,21 @@ public final class IdReserve {
     /**
      * @param ofGenerator false if any threads may draw at once, which must then not take turns at a
      *     sequence that gets no reserve
+     * @param sinceNanos when the client began to use ids
      */
     IdReserve(
-            Client client, SequenceHandle sequence, ReserveSettings settings, boolean ofGenerator) {
-        this.ofGenerator = ofGenerator;
-        this.client = client;
+            SequenceHandle sequence,
+            ReserveSettings settings,
+            ReserveGroup group,
+            boolean ofGenerator,
+            long sinceNanos) {
         this.sequence = sequence;
         this.settings = settings;
-        this.subject = new IdWait.Subject(OutageLog.oneLine("sequence " + sequence));
-        this.log = new OutageLog(sequence.toString());
+        this.group = group;
+        this.ofGenerator = ofGenerator;
         this.changes = sequence.cluster().changes(sequence.slot());
         this.refilledNanos = System.nanoTime();
-        this.factsDueNanos = refilledNanos;
-        this.stock = new Stock(settings.timeNanos(), refilledNanos);
+        this.stock = new Stock(settings.timeNanos(), sinceNanos);
     }
 
     /** Returns whether values are drawn ahead. */
@@ -98,11 +102,14 @@ public final class IdReserve {
         lock.lock();
         try {
             noticeChanges();
+            this.allocation = Math.max(this.allocation, allocation);
             long now = System.nanoTime();
             Granted value = stock.take(now);
             if (value != null) {
-                log.taken(stock, now);
-                refillIfDue(allocation, now);
+                if (group.log().isReported() && stock.isLow(most)) {
+                    group.log().runsLow(this, () -> level(now));
+                }
+                used(now);
             }
             return value;
         } finally {
@@ -117,12 +124,12 @@ public final class IdReserve {
      */
     public Granted take(int allocation, Deadline deadline) throws ClientException {
         Granted value = poll(allocation);
-        return value != null ? value : IdWait.run(subject, () -> await(allocation, deadline));
+        return value != null ? value : IdWait.run(this, () -> await(allocation, deadline));
     }
 
     private Granted await(int allocation, Deadline deadline) throws ClientException {
         while (allocation > 1 || isActive() || (ofGenerator && settings.timeNanos() > 0)) {
-            refillNow(allocation, true, deadline);
+            refillNow(true, deadline);
             Granted value = poll(allocation);
             if (value != null) {
                 return value;
@@ -137,29 +144,42 @@ public final class IdReserve {
     public void drewDirectly(Granted values) {
         lock.lock();
         try {
+            long now = System.nanoTime();
             if (most > 0 || stock.size() > 0) {
                 generation++;
-                stock.clear();
             }
-            long now = System.nanoTime();
+            if (stock.size() > 0) {
+                stock.discard(now);
+            }
             stock.countUse(values.count(), now);
             moveTo(values);
-            refillIfDue(1, now);
+            used(now);
         } finally {
             lock.unlock();
         }
     }
 
-    /** Draws once, so that a new generator gets no value of a sequence that has changed since. */
-    void verify(int allocation, Deadline deadline) throws ClientException {
-        refillNow(allocation, false, deadline);
+    /**
+     * Draws once for a new generator, to find out whether the sequence has changed. A reserve that
+     * outlasts an outage does that in the background.
+     */
+    void verify(Deadline deadline) throws ClientException {
+        if (!isActive()) {
+            refillNow(false, deadline);
+            return;
+        }
+        lock.lock();
+        try {
+            refilledNanos = System.nanoTime() - DRAW_NANOS;
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Draws on this thread, or waits for the draw that is running. */
-    private void refillNow(int allocation, boolean ifEmpty, Deadline deadline)
-            throws ClientException {
+    private void refillNow(boolean ifEmpty, Deadline deadline) throws ClientException {
         Refill running;
-        long count = 0;
+        boolean own;
         String reason;
         lock.lock();
         try {
@@ -168,154 +188,137 @@ public final class IdReserve {
                 return;
             }
             long now = System.nanoTime();
-            log.warnWaiter(now);
-            running = refill;
-            if (running == null) {
-                count = stock.missing(most, allocation);
-                running = begin(now);
-            }
+            group.log().tellWaiter(now);
+            own = refill == null;
+            running = refill == null ? begin(now) : refill;
             reason = failure;
         } finally {
             lock.unlock();
         }
-        if (count > 0) {
-            try {
-                draw(running, count, deadline);
-            } catch (ClientException e) {
-                failed(running, e);
-                throw e;
-            } finally {
-                end(running);
-            }
+        if (own) {
+            run(running, deadline);
         } else if (!deadline.await(running.done())) {
             throw sequence.noValue(deadline, reason);
         }
     }
 
+    /** Starts the background work that is due after a take. */
+    private void used(long now) {
+        if (retired || settings.timeNanos() == 0) {
+            return;
+        }
+        if (!inNextCatalogRead) {
+            inNextCatalogRead = true;
+            group.catalog().include(this);
+        }
+        if (needsFacts) {
+            needsFacts = false;
+            group.catalog().readSoon(now);
+        }
+        group.catalog().readIfDue(now);
+        refillIfDue(now);
+    }
+
+    private void refillIfDue(long now) {
+        if (isDue(now)) {
+            group.refills().add(this, background);
+        }
+    }
+
+    private boolean isDue(long now) {
+        long since = now - refilledNanos;
+        return refill == null
+                && (stock.isDue(most, since) || (most > 0 && since >= DRAW_NANOS))
+                && !isRetired();
+    }
+
+    private void refillInBackground() {
+        if (isRetired()) {
+            return;
+        }
+        group.log().pauseIfFailing();
+        if (!Checkpoints.tryBeginWork()) {
+            return; // a later take tries again
+        }
+        try {
+            Refill due = beginIfDue();
+            if (due != null) {
+                run(due, Deadline.after(FAILOVER_NANOS));
+            }
+        } catch (ClientException e) {
+            // The log has an outage, and the thread that finds the stock empty gets any error.
+        } finally {
+            Checkpoints.endWork();
+        }
+    }
+
+    private @Nullable Refill beginIfDue() {
+        lock.lock();
+        try {
+            noticeChanges();
+            long now = System.nanoTime();
+            return isDue(now) ? begin(now) : null;
+        } finally {
+            lock.unlock();
+        }
+    }
+
     private Refill begin(long now) {
-        Refill next = new Refill(generation, now, new CompletableFuture<>());
+        long count = stock.missing(most, allocation);
+        Refill next = new Refill(count, generation, now, new CompletableFuture<>());
         refill = next;
         return next;
     }
 
-    private void end(Refill ended) {
-        lock.lock();
+    private void run(Refill running, Deadline deadline) throws ClientException {
         try {
-            refill = null;
+            store(running, draw(running.count(), deadline));
+        } catch (ClientException e) {
+            failed(running, e, deadline.isCancelled());
+            throw e;
         } finally {
-            lock.unlock();
-        }
-        ended.done().complete(null);
-    }
-
-    private void refillIfDue(int allocation, long now) {
-        if (retired || settings.timeNanos() == 0 || log.hasJustFailed(now)) {
-            return;
-        }
-        if (now - factsDueNanos >= 0) {
-            factsDueNanos = now + DRAW_NANOS; // in case the read fails
-            boolean unused = inBackground(() -> readFacts(allocation));
-        }
-        long since = now - refilledNanos;
-        if (refill == null && (stock.isDue(most, since) || (most > 0 && since > DRAW_NANOS))) {
-            long count = stock.missing(most, allocation);
-            Refill next = begin(now);
-            if (!inBackground(() -> refill(next, count))) {
+            lock.lock();
+            try {
                 refill = null;
+                refillIfDue(System.nanoTime());
+            } finally {
+                lock.unlock();
             }
-        }
-    }
-
-    /** Returns false if the work cannot start now. A later take then tries again. */
-    private boolean inBackground(Runnable work) {
-        if (isClosed() || !Checkpoints.tryBeginWork()) {
-            return false;
-        }
-        try {
-            Threads.execute(
-                    "nextval-reserve",
-                    () -> {
-                        try {
-                            work.run();
-                        } finally {
-                            Checkpoints.endWork();
-                        }
-                    });
-            return true;
-        } catch (OutOfMemoryError noThread) {
-            Checkpoints.endWork();
-            return false;
-        }
-    }
-
-    private void refill(Refill running, long count) {
-        try {
-            draw(running, count, Deadline.after(IdWait.FAILOVER_NANOS));
-        } catch (ClientException e) {
-            failed(running, e);
-        } finally {
-            end(running);
-        }
-    }
-
-    /**
-     * Runs beside the draws, which need only the sequence's group, and must not wait for others.
-     */
-    private void readFacts(int allocation) {
-        SequenceFacts read;
-        try {
-            read = SequenceFacts.read(client, sequence, Deadline.after(IdWait.FAILOVER_NANOS));
-        } catch (ClientException e) {
-            if (!IdWait.isOutage(e)) { // the draws report an outage
-                log.noFacts(String.valueOf(e.getMessage()));
-            }
-            return;
-        }
-        lock.lock();
-        try {
-            if (facts.plain() && (!read.plain() || read.epoch() != facts.epoch())) {
-                discardLocked("it was altered or moved");
-            }
-            long now = System.nanoTime();
-            facts = read;
-            factsDueNanos = now + FACTS_NANOS;
-            most = facts.valuesMax(settings.distanceMax(), position);
-            refillIfDue(allocation, now);
-        } finally {
-            lock.unlock();
+            running.done().complete(null);
         }
     }
 
     /** A draw gives all values or none, so it asks for fewer and fewer at a sequence's end. */
-    private void draw(Refill running, long count, Deadline deadline) throws ClientException {
+    private Granted draw(long count, Deadline deadline) throws ClientException {
         if (deadline.isOver()) {
             throw sequence.noValue(deadline, "the cluster has not answered earlier calls");
         }
-        Granted run;
         try {
             // A reserve replaces the blocks of a CACHE, whose leases would waste values.
-            run =
-                    settings.timeNanos() > 0
-                            ? sequence.draw(count, deadline)
-                            : sequence.next(count, deadline);
+            return settings.timeNanos() > 0
+                    ? sequence.draw(count, deadline)
+                    : sequence.next(count, deadline);
         } catch (ClientException e) {
             if (count == 1 || !e.sqlState().equals(EXHAUSTED)) {
                 throw e;
             }
-            draw(running, count / 2, deadline);
-            return;
+            return draw(count / 2, deadline);
         }
+    }
+
+    private void store(Refill running, Granted run) {
         lock.lock();
         try {
             noticeChanges();
-            refilledNanos = System.nanoTime();
-            log.answered(refilledNanos);
+            long now = System.nanoTime();
+            refilledNanos = now;
+            group.log().answered(now);
             if (running.generation() == generation) {
-                long dropped = stock.add(run);
-                log.discarded(dropped, "it was replaced, altered or moved back");
-                if (dropped > 0) {
-                    forgetFacts();
+                if (!stock.isContinuedBy(run)) {
+                    discardLocked("it was replaced, altered or moved back");
                 }
+                stock.add(run);
+                stock.dropSurplus(allocation, now);
                 moveTo(run);
             }
         } finally {
@@ -325,10 +328,11 @@ public final class IdReserve {
 
     private void moveTo(Granted run) {
         position = run.value(run.count() - 1);
+        largestIncrement = Math.max(largestIncrement, Math.abs(run.increment()));
         most = facts.valuesMax(settings.distanceMax(), position);
     }
 
-    private void failed(Refill running, ClientException e) {
+    private void failed(Refill running, ClientException e, boolean cancelled) {
         lock.lock();
         try {
             long now = System.nanoTime();
@@ -338,12 +342,44 @@ public final class IdReserve {
             } else if (e.sqlState().matches("42P01|3F000|42501")) {
                 discardLocked(failure);
             }
-            if (IdWait.isOutage(e)) {
-                log.failed(running.begunNanos(), now, failure, stock);
-            } else {
-                forgetFacts(); // which ends the background draws until the catalog is read again
-                factsDueNanos = now + DRAW_NANOS;
+            if (!ClientException.isNoAnswer(e.sqlState())) {
+                forgetFacts(); // which ends the refills until the next periodic read of the catalog
+                needsFacts = false;
+            } else if (!cancelled) {
+                group.log().failed(running.begunNanos(), now, failure, level(now));
             }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Returns the generation to which the facts will belong. */
+    long beginCatalogRead() {
+        lock.lock();
+        try {
+            noticeChanges();
+            inNextCatalogRead = false;
+            return generation;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Applies what the catalog has shown, unless the reserve was discarded during the read. */
+    void learn(SequenceFacts read, long ofGeneration) {
+        lock.lock();
+        try {
+            noticeChanges();
+            if (ofGeneration != generation) {
+                return;
+            }
+            if (facts.plain() && (!read.plain() || read.epoch() != facts.epoch())) {
+                discardLocked("it was altered or moved");
+            }
+            facts = read;
+            needsFacts = false;
+            most = facts.valuesMax(settings.distanceMax(), position);
+            refillIfDue(System.nanoTime());
         } finally {
             lock.unlock();
         }
@@ -354,7 +390,6 @@ public final class IdReserve {
         if (restoresNow != restores) {
             restores = restoresNow;
             discardLocked("a copy of this JVM may have them too");
-            stock.forgetUse(System.nanoTime());
         }
         int changesNow = sequence.cluster().changes(sequence.slot());
         if (changesNow != changes) {
@@ -369,6 +404,7 @@ public final class IdReserve {
         lock.lock();
         try {
             retired = true;
+            group.catalog().exclude(this);
             running = refill;
         } finally {
             lock.unlock();
@@ -389,14 +425,34 @@ public final class IdReserve {
 
     private void discardLocked(String reason) {
         generation++;
-        log.discarded(stock.clear(), reason);
+        long count = stock.discard(System.nanoTime());
+        if (count > 0) {
+            OutageLog.write(
+                    Level.INFO,
+                    "discarded %d reserved values of the Nextval sequence %s, because %s"
+                            .formatted(count, sequence, reason));
+        }
         forgetFacts();
     }
 
     private void forgetFacts() {
         facts = SequenceFacts.UNKNOWN;
-        factsDueNanos = System.nanoTime();
+        needsFacts = true;
         most = 0;
+    }
+
+    /**
+     * Returns the largest increment with which values were drawn, without its sign; 0 unless the
+     * reserve is active and has a value.
+     */
+    long reservedIncrement() {
+        lock.lock();
+        try {
+            noticeChanges();
+            return most > 0 && stock.size() > 0 ? largestIncrement : 0;
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Returns how long the values last at the recent rate; infinity if none was used. */
@@ -409,7 +465,23 @@ public final class IdReserve {
         }
     }
 
-    boolean isClosed() {
-        return sequence.cluster().isClosed();
+    private String level(long now) {
+        double seconds = stock.seconds(now);
+        return "the reserve of sequence "
+                + sequence
+                + (stock.size() == 0
+                        ? " is empty"
+                        : Double.isInfinite(seconds)
+                                ? " has " + stock.size() + " values"
+                                : " lasts about " + (long) Math.ceil(seconds) + " s");
+    }
+
+    SequenceHandle sequence() {
+        return sequence;
+    }
+
+    /** Returns whether its last generator or its client has closed. */
+    boolean isRetired() {
+        return retired || sequence.cluster().isClosed();
     }
 }

@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.nextval.client.CallMetrics;
 import io.nextval.client.calls.Client;
+import io.nextval.client.cluster.Cluster;
+import io.nextval.client.cluster.GroupRoute;
 import io.nextval.client.sequences.SequenceHandle;
 
 import java.util.Map;
@@ -19,14 +21,31 @@ public final class IdReserves {
 
     private static final Map<Key, Entry> ALL = new ConcurrentHashMap<>();
 
+    private static final Map<Cluster, OfClient> CLIENTS = new ConcurrentHashMap<>();
+
     /**
      * The optimizer is a part, because a value that is safe for one may repeat ids with another.
      */
-    record Key(SequenceHandle sequence, String optimizer, long timeNanos, long distanceMax) {
+    record Key(
+            Cluster cluster,
+            String schema,
+            String name,
+            String optimizer,
+            long timeNanos,
+            long distanceMax) {
         Key(SequenceHandle sequence, String optimizer, ReserveSettings settings) {
-            this(sequence, optimizer, settings.timeNanos(), settings.distanceMax());
+            this(
+                    sequence.cluster(),
+                    sequence.schema(),
+                    sequence.name(),
+                    optimizer,
+                    settings.timeNanos(),
+                    settings.distanceMax());
         }
     }
+
+    /** When a client began to use ids, and its groups by their numbers. */
+    private record OfClient(long sinceNanos, Map<Integer, ReserveGroup> groups) {}
 
     private record Entry(IdReserve reserve, int users) {}
 
@@ -49,18 +68,53 @@ public final class IdReserves {
             Client client, SequenceHandle sequence, ReserveSettings settings) {
         Key key = new Key(sequence, NAMED, settings);
         Entry known = ALL.get(key);
-        return known != null ? known.reserve() : join(key, client, settings);
+        return known != null ? known.reserve() : join(key, client, sequence, settings);
     }
 
-    static IdReserve join(Key key, Client client, ReserveSettings settings) {
+    /**
+     * Returns the size of the largest increment that the reserve of an optimizer has met; 0 unless
+     * that reserve can give a value without the cluster.
+     */
+    public static long reservedIncrement(
+            Client client, String schema, String name, String optimizer, ReserveSettings settings) {
+        Entry known =
+                ALL.get(
+                        new Key(
+                                client.cluster(),
+                                schema,
+                                name,
+                                optimizer,
+                                settings.timeNanos(),
+                                settings.distanceMax()));
+        return known == null ? 0 : known.reserve().reservedIncrement();
+    }
+
+    static boolean isActive(Key key) {
+        Entry known = ALL.get(key);
+        return known != null && known.reserve().isActive();
+    }
+
+    static IdReserve join(
+            Key key, Client client, SequenceHandle sequence, ReserveSettings settings) {
+        CLIENTS.keySet().removeIf(Cluster::isClosed);
         if (ALL.size() >= sweepAt) {
-            ALL.values().removeIf(entry -> entry.reserve().isClosed());
+            ALL.values().removeIf(entry -> entry.reserve().isRetired());
             sweepAt = 2 * ALL.size();
         }
+        OfClient shared =
+                CLIENTS.computeIfAbsent(
+                        key.cluster(),
+                        unseen -> new OfClient(System.nanoTime(), new ConcurrentHashMap<>()));
+        GroupRoute owner = key.cluster().groupOf(sequence.slot());
+        ReserveGroup group =
+                shared.groups()
+                        .computeIfAbsent(
+                                owner == null ? 0 : owner.number(),
+                                unseen -> new ReserveGroup(client));
+        boolean ofGenerator = !key.optimizer().equals(NAMED);
         Entry fresh =
                 new Entry(
-                        new IdReserve(
-                                client, key.sequence(), settings, !key.optimizer().equals(NAMED)),
+                        new IdReserve(sequence, settings, group, ofGenerator, shared.sinceNanos()),
                         1);
         return requireNonNull(
                         ALL.merge(
@@ -88,7 +142,7 @@ public final class IdReserves {
     public static double shortestSeconds() {
         return ALL.values().stream()
                 .map(Entry::reserve)
-                .filter(reserve -> !reserve.isClosed())
+                .filter(reserve -> reserve.isActive() && !reserve.isRetired())
                 .mapToDouble(IdReserve::seconds)
                 .filter(Double::isFinite)
                 .min()

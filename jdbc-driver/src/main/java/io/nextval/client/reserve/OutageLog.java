@@ -1,120 +1,96 @@
 package io.nextval.client.reserve;
 
 import io.nextval.client.IdWait;
+import io.nextval.client.LogText;
 
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/** Follows the outages that a reserve meets, and logs them. Guarded by the reserve's lock. */
+/**
+ * Follows the outages that the reserves of one Raft group meet, and logs each in a few lines.
+ * Thread-safe.
+ */
 final class OutageLog {
     private static final Logger LOG = Logger.getLogger("io.nextval.reserve");
 
-    /** The reserve is low when no more than one such part is left of what it had at first. */
-    private static final int LOW_PARTS = 4;
+    /** How many reserves that run low are named in one outage. */
+    private static final int LOW_MAX = 3;
 
-    private enum Stage {
-        NONE,
-        SUSPECTED,
-        BEGUN,
-        LOW
-    }
-
-    private final String sequence;
-    private Stage stage = Stage.NONE;
+    private final Set<Object> low = new HashSet<>();
+    private volatile boolean failing;
+    private volatile boolean reported;
     private long sinceNanos;
     private long failedNanos;
-    private long firstSize;
-    private volatile String factsFailure = "";
 
-    OutageLog(String sequence) {
-        this.sequence = sequence;
-    }
-
-    /** Notes that a draw, which began at {@code begunNanos}, has got no answer. */
-    void failed(long begunNanos, long now, String reason, Stock stock) {
-        if (stage == Stage.NONE) {
-            stage = Stage.SUSPECTED;
+    /**
+     * Notes that a draw, which began at {@code begunNanos}, has got no answer.
+     *
+     * @param level says how long its reserve lasts
+     */
+    synchronized void failed(long begunNanos, long now, String reason, String level) {
+        if (!isFailing(begunNanos)) {
             sinceNanos = begunNanos;
         }
+        failing = true;
         failedNanos = now;
-        if (stage == Stage.SUSPECTED && now - sinceNanos >= IdWait.FAILOVER_NANOS) {
-            stage = Stage.BEGUN;
-            firstSize = stock.size();
+        if (!reported && now - sinceNanos >= IdReserve.FAILOVER_NANOS) {
+            reported = true;
             write(
                     Level.WARNING,
-                    "the Nextval cluster is unavailable, and "
-                            + level(stock, now)
-                            + ". The last error: "
-                            + reason);
+                    "the Nextval cluster is unavailable, and %s. The last error: %s"
+                            .formatted(level, reason));
         }
     }
 
-    void taken(Stock stock, long now) {
-        if (stage == Stage.BEGUN && stock.size() <= firstSize / LOW_PARTS) {
-            stage = Stage.LOW;
+    /** Returns whether an outage has been logged, and has not ended. */
+    boolean isReported() {
+        return reported;
+    }
+
+    synchronized void runsLow(Object reserve, Supplier<String> level) {
+        if (reported && low.size() < LOW_MAX && low.add(reserve)) {
             write(
                     Level.WARNING,
-                    "the Nextval cluster is still unavailable, and ids run low; "
-                            + level(stock, now));
+                    "the Nextval cluster is still unavailable, and ids run low; " + level.get());
         }
     }
 
-    void answered(long now) {
-        if (stage == Stage.BEGUN || stage == Stage.LOW) {
+    synchronized void answered(long now) {
+        if (reported) {
             write(
                     Level.INFO,
-                    "the Nextval cluster is back after %d s, and refills the reserve of sequence %s"
-                            .formatted((now - sinceNanos) / 1_000_000_000, sequence));
+                    "the Nextval cluster is back after %d s, and refills the reserves"
+                            .formatted((now - sinceNanos) / 1_000_000_000));
         }
-        stage = Stage.NONE;
+        failing = false;
+        reported = false;
+        low.clear();
     }
 
-    /** Reports each cause once, and needs no lock. */
-    void noFacts(String reason) {
-        if (!reason.equals(factsFailure)) {
-            factsFailure = reason;
-            write(
-                    Level.WARNING,
-                    "cannot read the Nextval catalog, so sequence %s may get no reserve: %s"
-                            .formatted(sequence, reason));
-        }
-    }
-
-    void discarded(long count, String reason) {
-        if (count > 0) {
-            write(
-                    Level.INFO,
-                    "discarded %d reserved values of the Nextval sequence %s, because %s"
-                            .formatted(count, sequence, reason));
-        }
-    }
-
-    /** Tells the thread's wait of an outage that a recent draw has confirmed. */
-    void warnWaiter(long now) {
-        if (stage != Stage.NONE && now - failedNanos < 2 * IdWait.FAILOVER_NANOS) {
+    /** Makes the thread's wait for an id count the draws that have failed before it. */
+    synchronized void tellWaiter(long now) {
+        if (isFailing(now)) {
             IdWait.silentSince(sinceNanos);
         }
     }
 
-    /** Returns whether the last draw has failed too recently for another one in the background. */
-    boolean hasJustFailed(long now) {
-        return stage != Stage.NONE && now - failedNanos < Stock.PACE_NANOS;
+    /** Keeps a background thread from repeating a draw that fails at once. */
+    void pauseIfFailing() {
+        if (failing) {
+            LockSupport.parkNanos(Stock.PACE_NANOS);
+        }
     }
 
-    private String level(Stock stock, long now) {
-        return "the reserve of sequence "
-                + sequence
-                + (stock.size() == 0
-                        ? " is empty"
-                        : " lasts about " + (long) Math.ceil(stock.seconds(now)) + " s");
+    /** A failure that no further draw has confirmed says nothing about later times. */
+    private boolean isFailing(long nanos) {
+        return failing && nanos - failedNanos < 2 * IdReserve.FAILOVER_NANOS;
     }
 
-    private static void write(Level level, String message) {
-        LOG.log(level, oneLine(message));
-    }
-
-    /** A sequence's name must not start a log line of its own. */
-    static String oneLine(String text) {
-        return text.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", " ");
+    static void write(Level level, String message) {
+        LOG.log(level, LogText.oneLine(message));
     }
 }

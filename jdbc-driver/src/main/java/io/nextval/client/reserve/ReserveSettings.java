@@ -9,10 +9,16 @@ import java.util.function.Predicate;
  *
  * @param timeNanos how far back the use of ids counts; 0 for no reserve
  * @param distanceMax how much of its sequence's range a reserve may cover
- * @param named the sequences whose every {@code nextval} uses a reserve
+ * @param named the sequences whose {@code nextval} uses a reserve
+ * @param namedExactly those of them that are named without a wildcard
  */
-public record ReserveSettings(long timeNanos, long distanceMax, Predicate<SequenceHandle> named) {
-    public static final ReserveSettings NONE = new ReserveSettings(0, 0, sequence -> false);
+public record ReserveSettings(
+        long timeNanos,
+        long distanceMax,
+        Predicate<SequenceHandle> named,
+        Predicate<SequenceHandle> namedExactly) {
+    public static final ReserveSettings NONE =
+            new ReserveSettings(0, 0, sequence -> false, sequence -> false);
 
     /** Returns whether the URL asks for a reserve of this sequence. */
     public boolean names(SequenceHandle sequence) {

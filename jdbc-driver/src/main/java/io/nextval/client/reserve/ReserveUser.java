@@ -37,17 +37,21 @@ public final class ReserveUser {
         return reserve == null ? null : reserve.poll(allocation);
     }
 
+    boolean hasReserve(SequenceHandle sequence, ReserveSettings settings) {
+        return IdReserves.isActive(new IdReserves.Key(sequence, optimizer, settings));
+    }
+
     Granted take(
             Client client, SequenceHandle sequence, ReserveSettings settings, Deadline deadline)
             throws ClientException {
         IdReserves.Key key = new IdReserves.Key(sequence, optimizer, settings);
         IdReserve reserve = joined.get(key);
         if (reserve == null) {
-            joined.values().removeIf(IdReserve::isClosed);
-            reserve = IdReserves.join(key, client, settings);
+            joined.values().removeIf(IdReserve::isRetired);
+            reserve = IdReserves.join(key, client, sequence, settings);
             boolean kept = false;
             try {
-                reserve.verify(allocation, deadline);
+                reserve.verify(deadline);
                 kept = joined.putIfAbsent(key, reserve) == null;
             } finally {
                 if (!kept) {

@@ -10,6 +10,8 @@ import io.nextval.wire.Result;
 import org.jspecify.annotations.Nullable;
 
 import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +37,9 @@ record SequenceFacts(boolean plain, long epoch, long increment, long end) {
     /** However far the user raises the bound, a reserve takes a hundredth of the range at most. */
     private static final long SHARES_MIN = 100;
 
+    /** How many sequences one query reads at most. */
+    static final int BATCH = 50;
+
     /** Returns the most values that a reserve may hold while the sequence is at this position. */
     long valuesMax(long distanceMax, long position) {
         if (!plain || distanceMax == 0) {
@@ -47,19 +52,28 @@ record SequenceFacts(boolean plain, long epoch, long increment, long end) {
                 .longValue();
     }
 
-    static SequenceFacts read(Client client, SequenceHandle sequence, Deadline deadline)
+    /** Returns the facts of up to {@link #BATCH} sequences, in their order. */
+    static List<SequenceFacts> read(
+            Client client, List<SequenceHandle> sequences, Deadline deadline)
             throws ClientException {
-        Map<String, Object> row = row(client, "sequences", sequence, deadline);
-        if (!(row.get("increment") instanceof Long increment)
-                || !(row.get(increment > 0 ? "max_value" : "min_value") instanceof Long end)) {
-            return UNKNOWN;
-        }
+        Map<List<Object>, Map<String, Object>> rows = new HashMap<>();
+        query(client, "sequences", sequences, deadline, rows);
         try {
-            row.putAll(row(client, "sequence_usage", sequence, deadline));
+            query(client, "sequence_usage", sequences, deadline, rows);
         } catch (ClientException e) {
             if (!e.sqlState().equals("42P01")) { // the first releases have no such view
                 throw e;
             }
+        }
+        return sequences.stream()
+                .map(each -> of(rows.getOrDefault(List.of(each.schema(), each.name()), Map.of())))
+                .toList();
+    }
+
+    private static SequenceFacts of(Map<String, Object> row) {
+        if (!(row.get("increment") instanceof Long increment)
+                || !(row.get(increment > 0 ? "max_value" : "min_value") instanceof Long end)) {
+            return UNKNOWN;
         }
         boolean plain =
                 Stream.of("cycle", "with_series").map(row::get).noneMatch(Boolean.TRUE::equals)
@@ -69,23 +83,37 @@ record SequenceFacts(boolean plain, long epoch, long increment, long end) {
                 plain, row.get("epoch") instanceof Long epoch ? epoch : 0, increment, end);
     }
 
-    /** Returns the columns that are not null. Older releases have fewer. */
-    private static Map<String, Object> row(
-            Client client, String view, SequenceHandle sequence, Deadline deadline)
+    /** Adds the columns that are not null to the row of each name. Older releases have fewer. */
+    private static void query(
+            Client client,
+            String view,
+            List<SequenceHandle> sequences,
+            Deadline deadline,
+            Map<List<Object>, Map<String, Object>> rows)
             throws ClientException {
-        String sql = "SELECT * FROM nextval." + view + " WHERE \"schema\" = ? AND name = ?";
+        int names = sequences.size() == 1 ? 1 : BATCH; // so that only two texts are compiled
+        List<@Nullable Object> parameters = new ArrayList<>();
+        for (int i = 0; i < names; i++) {
+            SequenceHandle sequence = sequences.get(i % sequences.size());
+            parameters.add(sequence.schema());
+            parameters.add(sequence.name());
+        }
+        String condition =
+                String.join(" OR ", Collections.nCopies(names, "(\"schema\" = ? AND name = ?)"));
+        String sql = "SELECT * FROM nextval." + view + " WHERE " + condition;
         PreparedProgram query = client.compile("public", sql, List.of(), deadline);
-        Result result =
-                client.execute(query, List.of(sequence.schema(), sequence.name()), deadline);
-        Map<String, Object> values = new HashMap<>();
+        Result result = client.execute(query, parameters, deadline);
         for (List<@Nullable Object> row : result.rows()) {
+            Map<String, Object> values = new HashMap<>();
             for (int i = 0; i < row.size(); i++) {
                 Object value = row.get(i);
                 if (value != null) {
                     values.put(result.columns().get(i).label(), value);
                 }
             }
+            List<Object> name =
+                    List.of(values.getOrDefault("schema", ""), values.getOrDefault("name", ""));
+            rows.computeIfAbsent(name, unseen -> new HashMap<>()).putAll(values);
         }
-        return values;
     }
 }

@@ -13,10 +13,10 @@ import java.util.List;
  * The values of a reserve, their recent use, and the decision how many more to draw. It reads no
  * clock. Not thread-safe.
  *
- * <p>The target is the number of values that were taken within the window, less two: an optimizer
- * may have used only one id of the last value, and Hibernate's {@code pooled} takes only one from a
- * sequence's first. The stock never grows beyond the target and the rest of one allocation, so a
- * JVM that exits loses no more ids than it has used, plus one allocation.
+ * <p>The target is the number of values that were taken within the window, and at least one, so
+ * that a quiet table is protected too. A refill draws no further than the target and the rest of
+ * one allocation. When the use falls, the stock may be up to twice as large before it drops the
+ * surplus, because a steady use would otherwise lose values whenever a period leaves the window.
  */
 final class Stock {
     /**
@@ -28,20 +28,24 @@ final class Stock {
 
     private final Deque<Granted> runs = new ArrayDeque<>();
     private final long periodNanos;
+    private final long sinceNanos;
 
     /** The values taken in the current period and in the earlier ones of the window, as a ring. */
     private final long[] taken = new long[PERIODS + 1];
 
     private int period;
     private long periodEndNanos;
-    private long sinceNanos;
     private long used;
     private long takenOfFirstRun;
     private long size;
 
-    Stock(long windowNanos, long now) {
+    /**
+     * @param sinceNanos the start of the time over which {@link #seconds} averages the use
+     */
+    Stock(long windowNanos, long sinceNanos) {
         this.periodNanos = Math.max(1, windowNanos / PERIODS);
-        forgetUse(now);
+        this.sinceNanos = sinceNanos;
+        forgetUse(sinceNanos);
     }
 
     long size() {
@@ -79,40 +83,49 @@ final class Stock {
         used += count;
     }
 
-    /**
-     * Appends a run. If that does not continue the earlier ones, the sequence was replaced, altered
-     * or moved back, so they are dropped.
-     *
-     * @return how many values were dropped
-     */
-    long add(Granted run) {
+    /** Returns false if the run shows that the sequence was replaced, altered or moved back. */
+    boolean isContinuedBy(Granted next) {
         Granted last = runs.peekLast();
-        long dropped = last == null || continues(last, run) ? 0 : clear();
+        return last == null
+                || (last.sequenceId() == next.sequenceId()
+                        && last.increment() == next.increment()
+                        && Long.compare(next.first(), last.value(last.count() - 1))
+                                == Long.signum(next.increment()));
+    }
+
+    void add(Granted run) {
         runs.add(run);
         size += run.count();
-        return dropped;
     }
 
-    private static boolean continues(Granted last, Granted next) {
-        return last.sequenceId() == next.sequenceId()
-                && last.increment() == next.increment()
-                && Long.compare(next.first(), last.value(last.count() - 1))
-                        == Long.signum(next.increment());
+    /** Drops the oldest values if the use has fallen, so that ids catch up with other JVMs'. */
+    void dropSurplus(int allocation, long now) {
+        expire(now);
+        long wanted = Math.max(1, used) + allocation;
+        long surplus = size > 2 * wanted ? size - wanted : 0;
+        size -= surplus;
+        takenOfFirstRun += surplus;
+        while (surplus > 0 && takenOfFirstRun >= runs.element().count()) {
+            takenOfFirstRun -= runs.remove().count();
+        }
     }
 
-    /** Drops all values, and returns their number. */
-    long clear() {
+    /**
+     * Drops all values, and returns their number. It also forgets their use, because each discard
+     * would otherwise cost a reserve of the full size.
+     */
+    long discard(long now) {
         long dropped = size;
         runs.clear();
         takenOfFirstRun = 0;
         size = 0;
+        forgetUse(now);
         return dropped;
     }
 
-    void forgetUse(long now) {
+    private void forgetUse(long now) {
         Arrays.fill(taken, 0);
         used = 0;
-        sinceNanos = now;
         periodEndNanos = now + periodNanos;
     }
 
@@ -127,8 +140,13 @@ final class Stock {
 
     /** Returns how many values a refill draws; at least one. */
     long missing(long most, int allocation) {
-        long full = Math.min(target(most) + allocation - 1, most);
-        return size == 0 ? Math.max(full, allocation) : Math.max(1, full - size);
+        long full = Math.max(allocation, Math.min(target(most) + allocation - 1, most));
+        return Math.max(1, full - size);
+    }
+
+    /** Returns whether no more than a quarter of the target is left. */
+    boolean isLow(long most) {
+        return most > 0 && size <= target(most) / 4;
     }
 
     /** Returns how long the values last at the rate of the window; infinity if none was used. */
@@ -139,7 +157,7 @@ final class Stock {
     }
 
     private long target(long most) {
-        return Math.min(Math.max(0, used - 2), most);
+        return Math.min(Math.max(1, used), most);
     }
 
     private void expire(long now) {

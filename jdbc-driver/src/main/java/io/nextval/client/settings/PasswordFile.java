@@ -1,5 +1,7 @@
 package io.nextval.client.settings;
 
+import io.nextval.client.WrongSetting;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -87,6 +89,6 @@ final class PasswordFile {
     }
 
     private IOException unusable(String problem) {
-        return new IOException("cannot be contacted: passwordFile " + path + " " + problem);
+        return new WrongSetting("cannot be contacted: passwordFile " + path + " " + problem);
     }
 }

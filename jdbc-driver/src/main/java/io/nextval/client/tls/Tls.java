@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -70,6 +71,14 @@ public final class Tls {
             throw timedOut(e);
         } catch (IOException e) {
             throw withMissingModule(explained(e, settings));
+        }
+    }
+
+    /** Reads the files of the settings, as a handshake would. */
+    public static void checkFiles(TlsSettings settings) throws TlsException {
+        if (settings.mode() != TlsSettings.Mode.DISABLE && settings.contexts() == null) {
+            var unusedCredentials = credentials(settings);
+            var unusedTrust = trust("", settings, false);
         }
     }
 
@@ -231,18 +240,20 @@ public final class Tls {
      */
     public static IOException explained(IOException failure, TlsSettings settings) {
         boolean ended = false;
+        boolean lost = false;
         for (Throwable e = failure; e != null; e = e.getCause()) {
             if (e instanceof ServerCheck.Refused) {
                 return new TlsException(String.valueOf(e.getMessage()), failure);
             }
             ended |= e instanceof EOFException;
+            lost |= e instanceof SocketException || e instanceof SocketTimeoutException;
         }
         String message = String.valueOf(failure.getMessage());
         if (message.startsWith(NOT_TLS)) {
             return new TlsException("answered without TLS", failure);
         }
-        if (ended) {
-            return new TlsException(
+        if (ended) { // as a load balancer does that has no node
+            return new IOException(
                     "closed the connection during the TLS handshake; it may have waited too long"
                             + " for this client, or the port is not a node's client port",
                     failure);
@@ -252,9 +263,11 @@ public final class Tls {
             return new TlsException(
                     refusal(message.substring(alert + ALERT.length()), settings), failure);
         }
-        return failure instanceof SSLException
-                ? new TlsException("cannot be contacted over TLS: " + message, failure)
-                : failure;
+        if (!(failure instanceof SSLException)) {
+            return failure;
+        }
+        String text = "cannot be contacted over TLS: " + message;
+        return lost ? new IOException(text, failure) : new TlsException(text, failure);
     }
 
     /** Why the server ended the handshake. */

@@ -1,12 +1,12 @@
 package io.nextval.client.tls;
 
-import java.io.IOException;
+import io.nextval.client.WrongSetting;
 
 /**
  * TLS cannot be used as it is set up. The message says what is wrong and what to do, and can follow
  * the name of the server in a sentence.
  */
-public final class TlsException extends IOException {
+public final class TlsException extends WrongSetting {
     private static final long serialVersionUID = 1L;
 
     public TlsException(String message) {

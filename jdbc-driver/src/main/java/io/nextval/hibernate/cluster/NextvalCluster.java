@@ -45,6 +45,7 @@ import javax.sql.DataSource;
  */
 public final class NextvalCluster {
     private static final String NO_PERMISSION = "42501";
+    private static final int FIXED_OPTIONS_MAX = 10_000;
 
     private final Log log = new Log("io.nextval.hibernate");
     private final Advice advice = new Advice();
@@ -52,6 +53,7 @@ public final class NextvalCluster {
     private final KeyedDraws draws = new KeyedDraws(this::open, log);
     private final StartupProbe probe = new StartupProbe(this::open);
     private final Map<SequenceName, Runnable> postponed = new ConcurrentHashMap<>();
+    private final Map<SequenceName, SeriesOptions> fixedOptions = new ConcurrentHashMap<>();
     private final Map<Object, Runnable> stopActions = new ConcurrentHashMap<>();
     private final ReentrantLock lock = new ReentrantLock();
 
@@ -131,7 +133,10 @@ public final class NextvalCluster {
     /** Tells the cluster that this application uses each value of the sequence as one id. */
     public void claim(SequenceName sequence) throws SQLException {
         try (Connection connection = open()) {
-            requireNonNull(claim).send(connection, sequence, 0);
+            OptimizerClaim own = requireNonNull(claim);
+            if (own.reservedIncrement(connection, sequence) == 0) {
+                own.send(connection, sequence, 0);
+            }
         }
     }
 
@@ -145,11 +150,22 @@ public final class NextvalCluster {
         }
     }
 
-    /** Returns why the start cannot query the cluster; null if it can. */
+    /** Returns the reason for the cluster's outage; null if it has none. */
     @Nullable String outage() {
+        return isRemote() ? probe.outage() : null;
+    }
+
+    /** Connects before the first id needs that, and logs the result. */
+    void connectInBackground() {
+        if (isRemote()) {
+            probe.connectAndLog();
+        }
+    }
+
+    /** A node in this JVM may be slow to start, but is not down, and starts on first use. */
+    private boolean isRemote() {
         String url = settings().url();
-        // A node in this JVM may be slow to start, but is not down.
-        return url.isEmpty() || url.startsWith("jdbc:nextval://") ? probe.outage() : null;
+        return url.isEmpty() || url.startsWith("jdbc:nextval://");
     }
 
     /** Leaves a step of the start to the first number of the sequence. */
@@ -216,6 +232,18 @@ public final class NextvalCluster {
         try (Connection connection = open()) {
             return SeriesCatalog.read(connection, sequence);
         }
+    }
+
+    /** As {@link #options}, but asks only once for all attributes that draw from the sequence. */
+    public @Nullable SeriesOptions fixedOptions(SequenceName sequence) throws SQLException {
+        SeriesOptions known = fixedOptions.get(sequence);
+        if (known == null) {
+            known = options(sequence);
+            if (known != null && fixedOptions.size() < FIXED_OPTIONS_MAX) {
+                fixedOptions.put(sequence, known);
+            }
+        }
+        return known;
     }
 
     /** Whether a sequence with series or periods has no counter yet. */
@@ -287,6 +315,7 @@ public final class NextvalCluster {
     public void stop() {
         stopActions.values().forEach(Runnable::run);
         stopActions.clear();
+        fixedOptions.clear();
         UrlConnector open = byUrl;
         byUrl = null;
         if (open != null) {

@@ -1,6 +1,7 @@
 package io.nextval.hibernate.cluster;
 
 import io.nextval.client.reserve.GeneratorDraw;
+import io.nextval.jdbc.connection.NextvalConnection;
 import io.nextval.numbering.SequenceName;
 import io.nextval.wire.optimizers.IdOptimizer;
 import io.nextval.wire.optimizers.OptimizerList;
@@ -61,6 +62,27 @@ public final class OptimizerClaim {
 
     public IdOptimizer optimizer() {
         return optimizer;
+    }
+
+    /**
+     * Returns the increment for which the cluster has accepted this claim from another entity or
+     * tenant, without its sign; 0 unless their reserve has a value. Does not ask the cluster.
+     */
+    public long reservedIncrement(Connection cluster, SequenceName sequence) throws SQLException {
+        if (!cluster.isWrapperFor(NextvalConnection.class)) {
+            return 0;
+        }
+        NextvalConnection own = cluster.unwrap(NextvalConnection.class);
+        return own.session()
+                .reservedIncrement(
+                        own.client(), sequence.schema(), sequence.name(), optimizer.toString());
+    }
+
+    /** Returns whether the sequence's increment is too small for the optimizer. */
+    public boolean exceedsIncrement(Connection cluster, SequenceName sequence, int timeoutSeconds)
+            throws SQLException {
+        State state = state(cluster, sequence, timeoutSeconds);
+        return state != null && optimizer.repeatsItself(state.increment());
     }
 
     /**

@@ -41,17 +41,18 @@ public final class SequencePlaces {
      * Creates or checks the sequences; those of tenants come into being with their first number.
      */
     public void prepare(List<MappedAttribute> attributes) {
-        if (cluster.schemaAction() == SchemaAction.NOTHING) {
-            return;
-        }
         Map<SequenceName, List<MappedAttribute>> sequences = new LinkedHashMap<>();
         for (MappedAttribute each : attributes) {
             SequenceName name = each.definition().sequence();
-            if (!name.hasTenant()) {
+            if (!name.hasTenant() && cluster.schemaAction() != SchemaAction.NOTHING) {
                 sequences.computeIfAbsent(name, unseen -> new ArrayList<>()).add(each);
             }
         }
-        String outage = sequences.isEmpty() ? null : cluster.outage();
+        if (sequences.isEmpty()) {
+            cluster.connectInBackground();
+            return;
+        }
+        String outage = cluster.outage();
         if (outage != null) {
             sequences.entrySet().removeIf(each -> postpone(each.getKey(), each.getValue(), outage));
         }

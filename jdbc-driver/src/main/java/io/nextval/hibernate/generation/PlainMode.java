@@ -17,7 +17,7 @@ record PlainMode(AttributeNumbers numbers) implements NumberMode {
         if (reserved != null) {
             return numbers.attribute().type().id(reserved, used.sequence());
         }
-        return IdWait.run(used.subject(), () -> draw(session, entity, used));
+        return IdWait.run(used, () -> draw(session, entity, used));
     }
 
     private Object draw(

@@ -1,12 +1,11 @@
 package io.nextval.hibernate.generation;
 
-import io.nextval.client.IdWait;
+import io.nextval.client.reserve.GeneratorDraw;
 import io.nextval.client.reserve.ReserveUser;
 import io.nextval.hibernate.cluster.NextvalCluster;
 import io.nextval.hibernate.mapping.Advice;
 import io.nextval.hibernate.mapping.Definition;
 import io.nextval.hibernate.mapping.SeriesOptions;
-import io.nextval.numbering.Log;
 import io.nextval.numbering.SequenceName;
 import io.nextval.numbering.ledger.AccountCalls;
 import io.nextval.wire.Granted;
@@ -27,7 +26,6 @@ final class UsedSequence {
     private final Definition definition;
     private final SequenceName sequence;
     private final ReserveUser reserve;
-    private final IdWait.Subject subject;
 
     /**
      * Null until they are known. A sequence's period and format are fixed once it has been used.
@@ -42,7 +40,6 @@ final class UsedSequence {
         this.definition = definition;
         this.sequence = sequence;
         this.reserve = new ReserveUser(IdOptimizer.NONE.toString(), definition.allocationSize());
-        this.subject = new IdWait.Subject(Log.oneLine("sequence " + sequence));
     }
 
     SequenceName sequence() {
@@ -57,7 +54,7 @@ final class UsedSequence {
     /** The options in the cluster; none if the draw will report a missing sequence or privilege. */
     SeriesOptions options() throws SQLException {
         if (options == null) {
-            options = cluster.options(sequence);
+            options = cluster.fixedOptions(sequence);
         }
         return Objects.requireNonNullElse(options, SeriesOptions.NONE);
     }
@@ -68,10 +65,6 @@ final class UsedSequence {
             withSchema = cluster.accounts().withAccounts(sequence);
         }
         return withSchema;
-    }
-
-    IdWait.Subject subject() {
-        return subject;
     }
 
     /** Returns an id of the reserve, without waiting; null if there is none. */
@@ -91,7 +84,13 @@ final class UsedSequence {
             claimed = true;
         }
         if (definition.allocationSize() == 1) {
-            return cluster.number(definition, sequence, Map.of());
+            GeneratorDraw draw =
+                    definition.isRevision()
+                            ? GeneratorDraw.withoutReserve()
+                            : GeneratorDraw.ordered();
+            try (draw) {
+                return cluster.number(definition, sequence, Map.of());
+            }
         }
         Granted value = cluster.reserved(definition, sequence, reserve);
         cluster.advice().compareStep(definition, sequence, value.increment());

@@ -20,6 +20,7 @@ import java.util.List;
 public record Definition(
         String where,
         boolean isPrimitive,
+        boolean isRevision,
         SequenceName sequence,
         int allocationSize,
         String key,
@@ -59,6 +60,7 @@ public record Definition(
         return new Definition(
                 where,
                 type(member).isPrimitive(),
+                isRevisionNumber(member),
                 sequence,
                 isRevisionNumber(member) ? 1 : allocationSize,
                 annotation.key(),
@@ -76,7 +78,7 @@ public record Definition(
     }
 
     /** Envers orders the history by this attribute, so it needs the order across JVMs. */
-    private static boolean isRevisionNumber(Member member) {
+    public static boolean isRevisionNumber(Member member) {
         return member instanceof AnnotatedElement element
                 && Arrays.stream(element.getAnnotations())
                         .map(each -> each.annotationType().getName())
@@ -214,6 +216,7 @@ public record Definition(
         return new Definition(
                 where,
                 isPrimitive,
+                isRevision,
                 sequence,
                 allocationSize,
                 key,

@@ -9,6 +9,7 @@ import org.hibernate.SessionFactoryObserver;
 import org.hibernate.engine.config.spi.ConfigurationService;
 import org.hibernate.engine.jdbc.connections.spi.JdbcConnectionAccess;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
+import org.hibernate.id.enhanced.SequenceStyleGenerator;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -29,6 +30,8 @@ import java.util.stream.Stream;
 public final class OptimizerChecks implements SessionFactoryObserver {
     private static final long serialVersionUID = 1L;
     private static final int TIMEOUT_SECONDS = 10;
+    private static final String MISMATCH_STRATEGY =
+            "hibernate.id.sequence.increment_size_mismatch_strategy";
     private static final Logger LOGGER = Logger.getLogger("io.nextval.hibernate");
 
     private transient List<GeneratorGuard> guards = List.of();
@@ -60,11 +63,15 @@ public final class OptimizerChecks implements SessionFactoryObserver {
 
     private static List<GeneratorGuard> guards(SessionFactoryImplementor factory) {
         List<IdOptimizer> stopped = OptimizerClaim.stopped(settings(factory));
+        List<SequenceStyleGenerator> revisions = SequenceGenerators.ofRevisions(factory);
         return SequenceGenerators.of(factory).stream()
                 .map(
                         each ->
                                 new GeneratorGuard(
-                                        each, factory.getSqlStringGenerationContext(), stopped))
+                                        each,
+                                        revisions.contains(each),
+                                        factory.getSqlStringGenerationContext(),
+                                        stopped))
                 .toList();
     }
 
@@ -100,9 +107,9 @@ public final class OptimizerChecks implements SessionFactoryObserver {
             return false;
         }
         try {
-            boolean reaches = GeneratorGuard.reachesCluster(connection);
+            boolean reaches = GeneratorClaims.reachesCluster(connection);
             if (reaches) {
-                check(connection, guards, install(guards));
+                check(connection, guards, install(guards), settings);
                 GlobalStart.warnOfIdentities(factory);
             }
             return reaches || !settings.containsKey("hibernate.multi_tenant_connection_provider");
@@ -116,28 +123,49 @@ public final class OptimizerChecks implements SessionFactoryObserver {
     }
 
     private static void check(
-            Connection connection, List<GeneratorGuard> guards, boolean installed) {
+            Connection connection,
+            List<GeneratorGuard> guards,
+            boolean installed,
+            Map<String, Object> settings) {
+        List<GeneratorClaims> all = guards.stream().map(GeneratorGuard::claims).toList();
         boolean available =
-                GlobalStart.report(connection, guards.stream().map(GeneratorGuard::name).toList());
+                GlobalStart.report(connection, all.stream().map(GeneratorClaims::name).toList());
+        if ("fix".equalsIgnoreCase(String.valueOf(settings.get(MISMATCH_STRATEGY)).strip())) {
+            all.forEach(claims -> requireIncrement(connection, claims, available));
+        }
         if (installed && !available) {
             return;
         }
-        for (GeneratorGuard guard : guards) {
+        for (GeneratorClaims claims : all) {
             try {
                 if (installed) {
-                    guard.preview(connection, TIMEOUT_SECONDS);
+                    claims.preview(connection, TIMEOUT_SECONDS);
                 } else {
-                    guard.check(connection, TIMEOUT_SECONDS);
+                    claims.check(connection, TIMEOUT_SECONDS);
                 }
             } catch (SQLException e) {
                 if (OptimizerClaim.isRefusal(e)) {
-                    throw new MappingException(guard.failure(e), e);
+                    throw new MappingException(claims.failure(e), e);
                 }
                 LOGGER.log(Level.FINE, "the optimizer will be checked before its first id", e);
                 if (!String.valueOf(e.getSQLState()).startsWith("42")) {
                     return; // not about this sequence, so the others would wait in vain too
                 }
             }
+        }
+    }
+
+    /** Hibernate adopts increments only at its start, which an outage leaves without them. */
+    private static void requireIncrement(
+            Connection connection, GeneratorClaims claims, boolean available) {
+        try {
+            if (claims.mayHaveMissedIncrement(connection, available, TIMEOUT_SECONDS)) {
+                throw new MappingException(
+                        "%s is fix, but Hibernate could not read the increment of sequence %s from the Nextval cluster. Start the application while the cluster is available, or remove that setting and set allocationSize to the increment"
+                                .formatted(MISMATCH_STRATEGY, claims.name()));
+            }
+        } catch (SQLException e) {
+            LOGGER.log(Level.FINE, "the increment will be checked before the first id", e);
         }
     }
 

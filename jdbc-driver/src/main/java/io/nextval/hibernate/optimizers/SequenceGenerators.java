@@ -1,5 +1,6 @@
 package io.nextval.hibernate.optimizers;
 
+import io.nextval.hibernate.mapping.Definition;
 import io.nextval.wire.optimizers.IdOptimizer;
 import io.nextval.wire.optimizers.IdOptimizer.Kind;
 
@@ -17,12 +18,14 @@ import org.hibernate.id.enhanced.SequenceStyleGenerator;
 import org.jspecify.annotations.Nullable;
 
 import java.lang.reflect.Field;
+import java.lang.reflect.Member;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Finds Hibernate's own generators that draw from a sequence, and names their optimizers. */
 final class SequenceGenerators {
@@ -48,6 +51,28 @@ final class SequenceGenerators {
         factory.getMappingMetamodel()
                 .forEachCollectionDescriptor(collection -> search.visit(collection.getGenerator()));
         return search.found;
+    }
+
+    /** Returns the generators of Envers' revision numbers. */
+    static List<SequenceStyleGenerator> ofRevisions(SessionFactoryImplementor factory) {
+        SequenceGenerators search = new SequenceGenerators();
+        factory.getMappingMetamodel()
+                .forEachEntityDescriptor(
+                        entity -> {
+                            if (isRevision(entity.getMappedClass())) {
+                                search.visit(entity.getGenerator());
+                            }
+                        });
+        return search.found;
+    }
+
+    private static boolean isRevision(@Nullable Class<?> type) {
+        return type != null
+                && (Stream.<Member>concat(
+                                        Stream.of(type.getDeclaredFields()),
+                                        Stream.of(type.getDeclaredMethods()))
+                                .anyMatch(Definition::isRevisionNumber)
+                        || isRevision(type.getSuperclass()));
     }
 
     /** Describes an optimizer; returns null for a class of the application's own. */

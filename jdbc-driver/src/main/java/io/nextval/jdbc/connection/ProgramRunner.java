@@ -220,9 +220,12 @@ final class ProgramRunner {
         if (database != null && program.firstWrite() != null) {
             GeneratorDraw generator = GeneratorDraw.current();
             boolean reserved =
-                    generator == null
+                    generator == null || program.shape() != PreparedProgram.Shape.ONE_VALUE
                             ? session.usesReserve(connection.client(), program)
-                            : generator.usesReserve();
+                            : generator.usesReserve(
+                                    connection.client(),
+                                    program.sequences().get(0),
+                                    connection.settings().reserve());
             database.announce(program.program().sequences(), reserved, deadline);
         }
     }

@@ -81,6 +81,18 @@ public final class Session {
         return false;
     }
 
+    /**
+     * See {@link IdReserves#reservedIncrement}.
+     *
+     * @param schema empty for that of the search path
+     */
+    public long reservedIncrement(Client client, String schema, String name, String optimizer) {
+        List<String> schemas = schema.isEmpty() ? path() : List.of(schema);
+        return schemas.size() == 1
+                ? IdReserves.reservedIncrement(client, schemas.get(0), name, optimizer, reserve)
+                : 0;
+    }
+
     /** Draws {@code count} values, all or none. A single one may come from a reserve. */
     public Granted draw(Client client, SequenceHandle sequence, long count, Deadline deadline)
             throws ClientException {

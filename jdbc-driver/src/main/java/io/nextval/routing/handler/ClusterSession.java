@@ -12,6 +12,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
@@ -47,7 +48,7 @@ public final class ClusterSession {
 
     /** Runs calls that draw with this text, while the thread holds its database connection. */
     <T, E extends Throwable> T drawing(String text, IdWait.Calls<T, E> calls) throws E {
-        return IdWait.run(shared.subject(text), calls);
+        return IdWait.run(List.of(shared, text), calls);
     }
 
     @Nullable String outage() {

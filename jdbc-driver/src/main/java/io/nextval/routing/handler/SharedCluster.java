@@ -1,6 +1,5 @@
 package io.nextval.routing.handler;
 
-import io.nextval.client.IdWait;
 import io.nextval.client.StartupProbe;
 import io.nextval.routing.url.ClusterDriver;
 import io.nextval.routing.url.RoutingUrl;
@@ -12,15 +11,19 @@ import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * What the open wrapped connections of one cluster share. Once one of them has used the cluster,
- * this keeps a session open, so that the client and its reserves outlast a pool's replacement of
- * its connections. Thread-safe.
+ * What the open wrapped connections of one cluster share. Once the cluster has answered, this keeps
+ * a session open, so that the client and its reserves outlast a pool's replacement of its
+ * connections. Thread-safe.
  */
 final class SharedCluster {
-    private static final int SUBJECTS_MAX = 10_000;
+    private static final int PROBED_MAX = 1_000;
+
+    /** The hash codes of the keys that have been probed, because keys may contain passwords. */
+    private static final Set<Integer> PROBED = ConcurrentHashMap.newKeySet();
 
     /** Guards itself and the fields of its values. */
     private static final Map<Key, SharedCluster> ALL = new HashMap<>();
@@ -35,7 +38,6 @@ final class SharedCluster {
     private final Key key;
     private final Opener opener;
     private final StartupProbe probe;
-    private final Map<String, IdWait.Subject> subjects = new ConcurrentHashMap<>();
     private int connections;
     private volatile @Nullable Connection kept;
 
@@ -46,23 +48,35 @@ final class SharedCluster {
     private SharedCluster(Key key, Opener opener) {
         this.key = key;
         this.opener = opener;
-        this.probe = new StartupProbe(opener::open);
+        this.probe =
+                new StartupProbe(
+                        () -> {
+                            keepTheClient();
+                            return opener.open();
+                        });
     }
 
-    /** Counts a wrapped connection, until its one call of {@link #leave}. */
+    /**
+     * Counts a wrapped connection, until its one call of {@link #leave}. The JVM's first one
+     * connects in the background, so that a wrong setting shows before the first draw.
+     */
     static SharedCluster join(ClusterDriver driver, RoutingUrl url, String database) {
         Opener opener =
                 () ->
                         driver.connect(
                                 url.clusterUrl(), url.clusterProperties(), database, url.owner());
+        SharedCluster shared;
         synchronized (ALL) {
-            SharedCluster shared =
+            shared =
                     ALL.computeIfAbsent(
                             new Key(url.clusterUrl(), url.clusterProperties()),
                             key -> new SharedCluster(key, opener));
             shared.connections++;
-            return shared;
         }
+        if (shared.isRemote() && PROBED.size() < PROBED_MAX && PROBED.add(shared.key.hashCode())) {
+            shared.probe.connectAndLog();
+        }
+        return shared;
     }
 
     void leave() throws SQLException {
@@ -79,7 +93,7 @@ final class SharedCluster {
         }
     }
 
-    /** Call this while another session is open, so that it does not wait for the cluster. */
+    /** Waits for the cluster, unless another session is open. */
     void keepTheClient() throws SQLException {
         if (kept != null) {
             return;
@@ -95,15 +109,11 @@ final class SharedCluster {
     }
 
     @Nullable String outage() {
-        // A node in this JVM may be slow to start, but is not down.
-        return key.url().startsWith("jdbc:nextval://") ? probe.outage() : null;
+        return isRemote() ? probe.outage() : null;
     }
 
-    /** Returns what the threads wait for that draw with this text. */
-    IdWait.Subject subject(String text) {
-        if (subjects.size() >= SUBJECTS_MAX) {
-            subjects.clear();
-        }
-        return subjects.computeIfAbsent(text, unseen -> new IdWait.Subject("a global sequence"));
+    /** A node in this JVM may be slow to start, but is not down, and starts on first use. */
+    private boolean isRemote() {
+        return key.url().startsWith("jdbc:nextval://");
     }
 }

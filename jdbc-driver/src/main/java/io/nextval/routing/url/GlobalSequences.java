@@ -10,10 +10,7 @@ public interface GlobalSequences {
     /** Resolves a name in the database's syntax; returns null for a local sequence. */
     @Nullable GlobalName find(String name) throws SQLException;
 
-    /**
-     * Returns why a step of the start cannot query the cluster; null if it can. Takes seconds at
-     * most.
-     */
+    /** Returns the reason for the cluster's outage; null if it has none. Takes seconds at most. */
     @Nullable String outage();
 
     /** Returns this connection's session with the cluster. The caller must not close it. */

@@ -57,6 +57,12 @@ public final class ListedNames {
         return new ListedNames(patterns, clusterSchema, schema);
     }
 
+    /** Returns the entries that have no wildcard in the sequence's name. */
+    public ListedNames withoutWildcards() {
+        List<Pattern> exact = patterns.stream().filter(each -> !each.name.contains("*")).toList();
+        return new ListedNames(exact, clusterSchema, currentSchema);
+    }
+
     public boolean hasSchemas() {
         return hasSchemas;
     }

@@ -40,7 +40,7 @@ final class StockTest {
                 assertThat(value).as("seed %d", seed).isGreaterThan(last);
                 assertThat(stock.size())
                         .as("seed %d", seed)
-                        .isLessThanOrEqualTo(Math.max(0, used - 2) + allocation - 1)
+                        .isLessThanOrEqualTo(used + allocation - 1)
                         .isLessThanOrEqualTo(Math.max(most, allocation));
                 last = value;
             }
@@ -64,17 +64,64 @@ final class StockTest {
             take(100_000, 50);
         }
         now += 2 * WINDOW;
-        stock.clear();
+        take(100_000, 50);
+        refill(100_000, 50);
+        assertThat(stock.size()).isEqualTo(51);
+        assertThat(take(100_000, 50)).isEqualTo(next - 51);
+    }
+
+    /** The rate wanders between a half and the whole of its highest. */
+    @Test
+    void aVaryingUseLosesNoValue() {
+        for (long expected = 1; now < 10 * WINDOW; expected++) {
+            now += (long) (SECOND / (15 + 4.9 * Math.sin((double) now / WINDOW)));
+            assertThat(take(100_000, 50)).isEqualTo(expected);
+        }
+    }
+
+    @Test
+    void aRareUseAlwaysHasAValueAndCoversTheWindow() {
+        now = WINDOW;
+        for (long pause : new long[] {0, 100, 899, 5_000, 1, 86_400}) {
+            now += pause * SECOND;
+            take(2_000, 1);
+            assertThat(stock.size()).isPositive();
+            assertThat(stock.seconds(now)).isGreaterThanOrEqualTo(900);
+        }
+    }
+
+    @Test
+    void aDiscardedStockStartsSmall() {
+        for (int i = 0; i < 10_000; i++) {
+            take(100_000, 50);
+        }
+        stock.discard(now);
         take(100_000, 50);
         assertThat(stock.size()).isEqualTo(49);
     }
 
+    /** A MAXVALUE of 99,999 allows a reserve of 9 values. */
+    @Test
+    void aSmallBoundDoesNotMultiplyTheRequests() {
+        for (int i = 0; i < 5_000; i++) {
+            take(9, 50);
+        }
+        assertThat(refills).isLessThan(125);
+    }
+
     @ParameterizedTest
-    @CsvSource({"7, 11, 1, 0", "7, 500, 1, 0", "7, 10, 1, 10", "8, 11, 1, 10", "7, 20, 10, 10"})
-    void dropsTheValuesThatARunDoesNotContinue(long id, long first, long increment, long dropped) {
+    @CsvSource({
+        "7, 11, 1, true",
+        "7, 500, 1, true",
+        "7, 10, 1, false",
+        "8, 11, 1, false",
+        "7, 20, 10, false"
+    })
+    void noticesARunThatDoesNotContinueItsValues(
+            long id, long first, long increment, boolean continues) {
         stock.add(new Granted(7, 1, 10, 1, null));
-        assertThat(stock.add(new Granted(id, first, 5, increment, null))).isEqualTo(dropped);
-        assertThat(stock.size()).isEqualTo(15 - dropped);
+        assertThat(stock.isContinuedBy(new Granted(id, first, 5, increment, null)))
+                .isEqualTo(continues);
     }
 
     /** A restore skips ten million, or a hundredth of the remaining range. */
@@ -110,6 +157,7 @@ final class StockTest {
     private void refill(long most, int allocation) {
         long count = stock.missing(most, allocation);
         stock.add(new Granted(7, next, count, 1, null));
+        stock.dropSurplus(allocation, now);
         next += count;
         refilled = now;
         refills++;

@@ -113,8 +113,7 @@ final class GlobalIds
     public void beforeAll(ExtensionContext test) throws SQLException {
         String name = test.getRequiredTestClass().getSimpleName().toLowerCase(Locale.ROOT);
         numbers = Numbers.start(name);
-        int port = Postgres.database(name).getPortNumbers()[0];
-        database = "postgresql://localhost:" + port + "/" + name + "?user=postgres";
+        database = create(name);
     }
 
     @Override
@@ -175,7 +174,21 @@ final class GlobalIds
         return start(way, List.of(way.entity), settings);
     }
 
+    /** Starts an instance with a wrapping URL on a new database, which has no tables. */
+    Instance startOn(String name, String... settings) throws SQLException {
+        return start(Way.WRAPPING_URL, create(name), List.of(LocalRow.class), settings);
+    }
+
+    private static String create(String name) throws SQLException {
+        int port = Postgres.database(name).getPortNumbers()[0];
+        return "postgresql://localhost:" + port + "/" + name + "?user=postgres";
+    }
+
     Instance start(Way way, List<Class<?>> entities, String... settings) {
+        return start(way, database, entities, settings);
+    }
+
+    private Instance start(Way way, String database, List<Class<?>> entities, String... settings) {
         String hosts = "127.0.0.1:" + relay().port();
         StringBuilder url = new StringBuilder("jdbc:nextval://" + hosts + "/public?");
         StringBuilder wrapping =

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.nextval.hibernate.tests.GlobalIds.Instance;
 import io.nextval.hibernate.tests.GlobalIds.Way;
 import io.nextval.testkit.ClientRelay.Mode;
+import io.nextval.timeouts.Timeouts;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -22,6 +23,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -29,9 +31,9 @@ import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
 /** An application whose reserve runs out during an outage, or that starts during one. */
-@Timeout(120)
+@Timeout(180)
 final class OutageIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(15);
+    private static final Duration PATIENCE = Duration.ofSeconds(35);
 
     @RegisterExtension static final GlobalIds ids = new GlobalIds();
 
@@ -78,25 +80,85 @@ final class OutageIT {
         assertThat(ids.log).anyMatch(line -> line.matches("INFO .* is back after .*"));
     }
 
-    /**
-     * No background draw has warned of this outage, so the pool is full until a failover is over.
-     */
+    /** As long as the restart of a single node. */
     @ParameterizedTest
     @EnumSource
     @Tag("nightly")
-    void waitersAreReleasedOnceTheOutageHasOutlastedAFailover(Way way) throws SQLException {
+    void allInsertsOutlastAShortOutage(Way way) throws SQLException {
+        Instance instance = withoutIdsLeft(way, "reserveTime=0");
+
+        List<CompletableFuture<List<Long>>> requests = inserts(instance, 10);
+        await().during(Duration.ofSeconds(12))
+                .atMost(PATIENCE)
+                .until(() -> requests.stream().noneMatch(CompletableFuture::isDone));
+
+        ids.relay().mode(Mode.PASS);
+        requests.forEach(CompletableFuture::join);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @Tag("nightly")
+    void failedRefillsCountTowardsTheTwentySeconds(Way way) throws SQLException {
+        ids.create(way, "");
+        Instance instance = ids.start(way);
+        ReserveIT.fill(ids, instance, 200);
+        ids.relay().mode(Mode.CUT);
+        instance.insert(150);
+        await("the outage").pollDelay(Duration.ofSeconds(21)).atMost(PATIENCE).until(() -> true);
+
+        List<CompletableFuture<List<Long>>> requests =
+                Stream.generate(() -> insert(instance, 1_000)).limit(10).toList();
+        Timeouts.awaitWithin(Duration.ofSeconds(10), "a free pool")
+                .until(() -> requests.stream().filter(each -> !each.isDone()).count() <= 3);
+
+        ids.relay().mode(Mode.PASS);
+        await().atMost(PATIENCE).until(() -> requests.stream().allMatch(CompletableFuture::isDone));
+    }
+
+    /** Hibernate takes its connection at the draw, under the optimizer's lock. */
+    @Test
+    @Tag("nightly")
+    void aWaitForTheApplicationsPoolIsNoOutage() throws SQLException {
+        ids.create(Way.WRAPPING_URL, "START WITH 101");
+        Instance instance = ids.start(Way.WRAPPING_URL, "retryTimeout=5000");
+        instance.insert(50);
+        List<Connection> all = new ArrayList<>();
+        while (all.size() < instance.pool().getMaximumPoolSize()) {
+            all.add(instance.pool().getConnection());
+        }
+
+        Runnable persist =
+                () -> instance.factory().inSession(session -> session.persist(new LocalRow()));
+        List<CompletableFuture<Void>> requests =
+                Stream.generate(() -> CompletableFuture.runAsync(persist, threads))
+                        .limit(12)
+                        .toList();
+        await().during(Duration.ofSeconds(22))
+                .atMost(PATIENCE)
+                .until(() -> requests.stream().noneMatch(CompletableFuture::isDone));
+
+        for (Connection connection : all) {
+            connection.close();
+        }
+        requests.forEach(CompletableFuture::join);
+    }
+
+    /** No refill has warned of this outage, so the pool is full for twenty seconds. */
+    @ParameterizedTest
+    @EnumSource
+    @Tag("nightly")
+    void waitersAreReleasedAfterTwentySeconds(Way way) throws SQLException {
         Instance instance = withoutIdsLeft(way, "reserveTime=0");
 
         List<CompletableFuture<List<Long>>> requests = inserts(instance, 10);
         await().atMost(PATIENCE)
-                .until(() -> requests.stream().filter(each -> !each.isDone()).count() <= 4);
+                .until(() -> requests.stream().filter(each -> !each.isDone()).count() <= 3);
 
         instance.read();
         ids.relay().mode(Mode.PASS);
         await().atMost(PATIENCE).until(() -> requests.stream().allMatch(CompletableFuture::isDone));
-        assertThat(requests)
-                .filteredOn(each -> !each.isCompletedExceptionally())
-                .hasSizeBetween(3, 4);
+        assertThat(requests).filteredOn(each -> !each.isCompletedExceptionally()).hasSize(3);
     }
 
     /** The settings are the defaults, and each of the inserts needs more than the whole reserve. */
@@ -113,7 +175,7 @@ final class OutageIT {
                 Stream.generate(() -> insert(instance, 500)).limit(10).toList();
         await("inserts that release their connections")
                 .atMost(PATIENCE)
-                .until(() -> requests.stream().filter(each -> !each.isDone()).count() <= 4);
+                .until(() -> requests.stream().filter(each -> !each.isDone()).count() <= 3);
         instance.read();
 
         ids.relay().mode(Mode.PASS);
@@ -122,8 +184,8 @@ final class OutageIT {
 
     @Test
     @Tag("nightly")
-    void aLaterBurstDoesNotWaitForAFailoverAgain() throws SQLException {
-        Instance instance = withoutIdsLeft(Way.ANNOTATION, "reserveTime=0", "retryTimeout=6000");
+    void aLaterBurstDoesNotWaitTwentySecondsAgain() throws SQLException {
+        Instance instance = withoutIdsLeft(Way.ANNOTATION, "reserveTime=0", "retryTimeout=21000");
         assertThatThrownBy(() -> instance.insert(1)).hasStackTraceContaining("Nextval");
         await("a pause")
                 .during(Duration.ofSeconds(11))
@@ -147,7 +209,7 @@ final class OutageIT {
         Instance instance = withoutIdsLeft(way, "reserveTime=0", "failFastAfter=0");
 
         List<CompletableFuture<List<Long>>> requests = inserts(instance, 10);
-        await().during(Duration.ofSeconds(7))
+        await().during(Duration.ofSeconds(22))
                 .atMost(PATIENCE)
                 .until(() -> requests.stream().noneMatch(CompletableFuture::isDone));
 
@@ -221,6 +283,20 @@ final class OutageIT {
         assertThatThrownBy(() -> instance.insert(1)).hasStackTraceContaining("allocationSize = 10");
     }
 
+    /** Hibernate would keep the allocation size of 50, and every insert would fail. */
+    @Test
+    @Tag("every-version")
+    void aStartThatMustAdoptTheIncrementNeedsTheCluster() throws SQLException {
+        String fix = "hibernate.id.sequence.increment_size_mismatch_strategy=fix";
+        ids.cluster().execute("CREATE SEQUENCE local_seq START WITH 1000");
+        ids.relay().mode(Mode.CUT);
+        assertThatThrownBy(() -> ids.start(Way.WRAPPING_URL, fix))
+                .hasStackTraceContaining("could not read the increment of sequence local_seq");
+
+        ids.relay().mode(Mode.PASS);
+        assertThat(ids.start(Way.WRAPPING_URL, fix).insert(2)).containsExactly(1000L, 1001L);
+    }
+
     @Test
     @Tag("nightly")
     void threadsThatWaitForALocalSequenceAreLeftAlone() throws Exception {
@@ -239,7 +315,7 @@ final class OutageIT {
                     Stream.generate(() -> CompletableFuture.runAsync(insert, threads))
                             .limit(8)
                             .toList();
-            await().during(Duration.ofSeconds(7))
+            await().during(Duration.ofSeconds(22))
                     .atMost(PATIENCE)
                     .until(() -> requests.stream().noneMatch(CompletableFuture::isDone));
         }

@@ -4,18 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.client.reserve.IdReserves;
-import io.nextval.hibernate.NextvalSequence;
 import io.nextval.hibernate.tests.GlobalIds.Instance;
 import io.nextval.hibernate.tests.GlobalIds.Way;
 import io.nextval.testkit.ClientRelay.Mode;
 import io.nextval.testkit.Seed;
+import io.nextval.testkit.Sql;
 
 import jakarta.persistence.Entity;
 import jakarta.persistence.GeneratedValue;
 import jakarta.persistence.GenerationType;
 import jakarta.persistence.Id;
 
-import org.hibernate.envers.RevisionNumber;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,7 +23,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -32,7 +30,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.stream.Stream;
 
 /** What the reserve of ids holds, what it wastes, and when it is discarded. */
 @Timeout(120)
@@ -40,21 +37,6 @@ final class ReserveIT {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     @RegisterExtension static final GlobalIds ids = new GlobalIds();
-
-    @Entity(name = "Strict")
-    static class Strict {
-        @Id
-        @NextvalSequence(value = "local_seq", allocationSize = 1)
-        @Nullable Long id;
-    }
-
-    @Entity(name = "Revision")
-    static class Revision {
-        @Id
-        @RevisionNumber
-        @NextvalSequence("local_seq")
-        @Nullable Long id;
-    }
 
     @ParameterizedTest
     @EnumSource
@@ -89,7 +71,7 @@ final class ReserveIT {
     /** Each instance uses a random number of ids, and the next one has a new client. */
     @ParameterizedTest
     @CsvSource({"ANNOTATION, 5", "ANNOTATION, 2000", "WRAPPING_URL, 5", "WRAPPING_URL, 2000"})
-    void anInstanceWastesNoMoreThanItHasUsedPlusOneAllocation(Way way, int rowsMax)
+    void anInstanceWastesNoMoreThanItHasUsedPlusThreeAllocations(Way way, int rowsMax)
             throws SQLException {
         ids.create(way, "CACHE 1000");
         Random random = new Random(Seed.next("restarts"));
@@ -102,7 +84,8 @@ final class ReserveIT {
             Instance instance = ids.start(way);
             instance.insert(rows);
             ids.stop(instance);
-            assertThat(ids.drawn() - before - rows).isLessThanOrEqualTo(rows + 50);
+            assertThat(ids.drawn() - before - rows)
+                    .isLessThanOrEqualTo(rows + (way == Way.ANNOTATION ? 50 : 150));
             used += rows;
         }
         System.out.printf(
@@ -151,49 +134,44 @@ final class ReserveIT {
         assertThat(ids.drawn()).isEqualTo(1_001);
     }
 
-    /** The count is no multiple of the default allocation size, so a block would leave a rest. */
+    /** The short window stands for the 15 minutes of the default. */
     @ParameterizedTest
-    @ValueSource(classes = {Strict.class, Revision.class})
-    void strictIdsAndRevisionsAreDrawnOneByOne(Class<?> entity) throws SQLException {
-        ids.create(Way.ANNOTATION, "");
-        Instance instance = ids.start(Way.ANNOTATION, List.of(entity));
-        instance.factory()
-                .inSession(
-                        session -> {
-                            for (int i = 0; i < 101; i++) {
-                                session.persist(
-                                        entity == Strict.class ? new Strict() : new Revision());
-                            }
-                        });
-        assertThat(ids.drawn()).isEqualTo(101);
-    }
+    @EnumSource
+    void shrinksAfterABulkJob(Way way) throws SQLException {
+        ids.create(way, "");
+        Instance instance = ids.start(way, "reserveTime=3");
+        fill(instance, 20_000);
+        long reserved = ids.drawn();
 
-    /**
-     * With a lock around each draw, only one thread would reach the queue that combines requests.
-     */
-    @Test
-    void strictIdsOfSeveralThreadsShareTheirRequests() throws Exception {
-        ids.create(Way.ANNOTATION, "");
-        Instance instance = ids.start(Way.ANNOTATION, List.of(Strict.class));
-        Runnable insert =
-                () -> instance.factory().inSession(session -> session.persist(new Strict()));
-        insert.run();
-        ids.relay().mode(Mode.BUSY);
-        List<Thread> threads = Stream.generate(() -> new Thread(insert)).limit(3).toList();
-        threads.forEach(Thread::start);
-
+        List<Long> later = new ArrayList<>();
         await().atMost(PATIENCE)
-                .until(() -> threads.stream().allMatch(ReserveIT::isInTheDrawQueue));
+                .until(
+                        () ->
+                                later.addAll(instance.insert(5))
+                                        && later.get(later.size() - 1) > reserved);
 
-        ids.relay().mode(Mode.PASS);
-        for (Thread thread : threads) {
-            thread.join();
-        }
+        assertThat(later).isSorted().hasSizeLessThan(3_000);
+        System.out.printf(
+                "%s: a bulk job used %d ids and wasted %d%n",
+                way, later.get(0) - 1, reserved - later.get(0) + 1 - later.size());
     }
 
-    private static boolean isInTheDrawQueue(Thread thread) {
-        return Stream.of(thread.getStackTrace())
-                .anyMatch(frame -> frame.getClassName().endsWith(".DrawQueue"));
+    @Test
+    void aDiscardedReserveStartsSmall() throws SQLException {
+        ids.create(Way.ANNOTATION, "");
+        Instance instance = ids.start(Way.ANNOTATION);
+        String sameClient = "jdbc:nextval://127.0.0.1:" + ids.relay().port() + "/public";
+        for (int i = 0; i < 10; i++) {
+            fill(instance, 500);
+            Sql.rows(sameClient, "SELECT advance('local_seq', 1)");
+        }
+        long before = ids.drawn();
+
+        instance.insert(1);
+
+        await().during(Duration.ofSeconds(2))
+                .atMost(PATIENCE)
+                .until(() -> ids.drawn() - before <= 100);
     }
 
     /** The procedures that move a sequence forward, while two instances hold reserves. */

@@ -1,0 +1,11 @@
+package io.nextval.client;
+
+/** Prepares text for the log. */
+public final class LogText {
+    private LogText() {}
+
+    /** A name or a server's message must not start a log line of its own. */
+    public static String oneLine(String text) {
+        return text.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", " ");
+    }
+}

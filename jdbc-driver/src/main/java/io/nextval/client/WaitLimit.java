@@ -1,0 +1,157 @@
+package io.nextval.client;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Decides which threads may keep waiting for ids. It reads no clock. Not thread-safe.
+ *
+ * <p>All may wait until their sequence is <em>down</em>: it has been silent for 20 seconds, or all
+ * sequences have. Then only the three threads that have waited longest go on.
+ *
+ * <p>A sequence that is down may be back, and a draw has to find that out. So any other thread gets
+ * a trial of one second. While a trial has just failed, only a thread that waits alone for its
+ * sequence gets one, because trials hold database connections too.
+ */
+final class WaitLimit<W extends WaitLimit.Waiter> {
+    /** Longer than a node's restart, and shorter than HikariCP's wait for a connection. */
+    static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(20);
+
+    static final int THREADS_MAX = 3;
+    static final long TRIAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** The key of the silence that the answer for any sequence ends. */
+    private static final Object ALL = new Object();
+
+    /** A thread that is blocked in a call to the cluster. */
+    interface Waiter {
+        /** Identifies the sequence, by {@code equals}. */
+        Object sequence();
+
+        long blockedNanos();
+
+        /** Counts this thread, and those that wait for a lock that it holds. */
+        int threads();
+    }
+
+    /** A time without an answer. It is forgotten when no thread has waited for as long. */
+    private static final class Silence {
+        long sinceNanos;
+        long waitedNanos;
+
+        /** Until this time, a failed trial counts as recent. */
+        long failedUntilNanos;
+
+        Silence(long now) {
+            sinceNanos = now;
+            failedUntilNanos = now;
+        }
+    }
+
+    private final Set<W> waiters = new LinkedHashSet<>();
+    private final Map<Object, Silence> silences = new HashMap<>();
+
+    /** Adds a waiter, and returns whether it may wait. */
+    boolean add(W waiter, long now) {
+        waiters.add(waiter);
+        silence(waiter.sequence(), now);
+        silence(ALL, now);
+        return !isDown(waiter.sequence(), now) || !surplus(now).contains(waiter);
+    }
+
+    void remove(W waiter) {
+        waiters.remove(waiter);
+    }
+
+    /** Notes that calls in the background have failed from this time until now. */
+    void silentSince(Object sequence, long sinceNanos, long now) {
+        Silence silence = silence(sequence, now);
+        if (sinceNanos - silence.sinceNanos < 0) {
+            silence.sinceNanos = sinceNanos;
+        }
+    }
+
+    /** Ends the sequence's silence, and returns whether that had lasted too long. */
+    boolean answered(Object sequence, long now) {
+        boolean wasDown = isTooLong(sequence, now);
+        silences.remove(sequence);
+        silences.remove(ALL);
+        return wasDown;
+    }
+
+    /** Returns the waiters that must fail now. Call it several times a second until idle. */
+    List<W> surplus(long now) {
+        for (W waiter : waiters) {
+            silence(ALL, now);
+            Silence silence = silence(waiter.sequence(), now);
+            if (now - waiter.blockedNanos() >= TRIAL_NANOS) {
+                silence.failedUntilNanos = now + 2 * TRIAL_NANOS;
+            }
+        }
+        silences.values().removeIf(each -> now - each.waitedNanos > SILENCE_NANOS);
+
+        List<W> surplus = new ArrayList<>();
+        Map<Object, W> oldest = new HashMap<>();
+        int places = THREADS_MAX;
+        for (W waiter : waiters) {
+            if (!isDown(waiter.sequence(), now)) {
+                continue;
+            }
+            int threads = waiter.threads();
+            boolean alone = oldest.putIfAbsent(waiter.sequence(), waiter) == null && threads == 1;
+            if (threads <= places) {
+                places -= threads;
+            } else if (now - waiter.blockedNanos() >= TRIAL_NANOS
+                    || (!alone && hasJustFailed(waiter.sequence(), now))) {
+                surplus.add(waiter);
+            }
+        }
+        return surplus;
+    }
+
+    /** Returns whether one more thread may queue at a lock that a waiter for the sequence holds. */
+    boolean admitsAnother(Object sequence, long now) {
+        return !isDown(sequence, now)
+                || !hasJustFailed(sequence, now)
+                || waiters.stream().noneMatch(each -> each.sequence().equals(sequence))
+                || threadsInOutage(now) < THREADS_MAX;
+    }
+
+    /** Counts the threads whose sequences are down. */
+    int threadsInOutage(long now) {
+        int threads = 0;
+        for (W waiter : waiters) {
+            threads += isDown(waiter.sequence(), now) ? waiter.threads() : 0;
+        }
+        return threads;
+    }
+
+    boolean isIdle() {
+        return waiters.isEmpty() && silences.isEmpty();
+    }
+
+    private Silence silence(Object key, long now) {
+        Silence silence = silences.computeIfAbsent(key, unseen -> new Silence(now));
+        silence.waitedNanos = now;
+        return silence;
+    }
+
+    private boolean isDown(Object sequence, long now) {
+        return isTooLong(sequence, now) || isTooLong(ALL, now);
+    }
+
+    private boolean isTooLong(Object key, long now) {
+        Silence silence = silences.get(key);
+        return silence != null && now - silence.sinceNanos >= SILENCE_NANOS;
+    }
+
+    private boolean hasJustFailed(Object sequence, long now) {
+        Silence silence = silences.get(sequence);
+        return silence != null && silence.failedUntilNanos - now > 0;
+    }
+}
