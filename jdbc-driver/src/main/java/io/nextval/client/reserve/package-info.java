@@ -2,9 +2,10 @@
  * The reserve of ids: values that the JVM draws ahead of need, so that an application neither waits
  * for the cluster nor stops during an outage.
  *
- * <p>{@link IdReserve} holds the values of one sequence, and {@link Stock} decides how many. The reserves of a {@link ReserveGroup} share their background work. A
- * {@code SELECT nextval} takes its value from a reserve in two cases: a generator of Hibernate has
- * opened a {@link GeneratorDraw} around the statement, or the URL names the sequence.
+ * <p>{@link IdReserve} holds the values of one sequence, and {@link Stock} decides how many. The
+ * reserves of a {@link ReserveGroup} share their background work. A {@code SELECT nextval} takes
+ * its value from a reserve in two cases: a generator of Hibernate has opened a {@link
+ * GeneratorDraw} around the statement, or the URL names the sequence.
  *
  * <p>Each value in a reserve was drawn like any other, so no other client gets it unless the owner
  * moves the sequence back. Unlike the blocks of CACHE, a reserve has no lease: the cluster does not

@@ -90,18 +90,21 @@ final class GeneratorClaims {
     /**
      * Returns whether Hibernate may have kept an allocation size that it was told to replace with
      * the increment of a global sequence.
+     *
+     * @param available false if the connection is a wrapping one, and its cluster has an outage
      */
     boolean mayHaveMissedIncrement(Connection connection, boolean available, int timeoutSeconds)
             throws SQLException {
+        if (claim == null || claim.optimizer().equals(IdOptimizer.NONE)) {
+            return false;
+        } else if (!available) {
+            return connection.unwrap(GlobalSequences.class).find(name) != null;
+        }
         boolean[] missed = {false};
         inCluster(
                 connection,
                 (claim, cluster, name) ->
-                        missed[0] =
-                                !claim.optimizer().equals(IdOptimizer.NONE)
-                                        && (!available
-                                                || claim.exceedsIncrement(
-                                                        cluster, name, timeoutSeconds)));
+                        missed[0] = claim.exceedsIncrement(cluster, name, timeoutSeconds));
         return missed[0];
     }
 
