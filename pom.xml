@@ -91,7 +91,8 @@
     <!-- what the driver's integrations are compiled against: the oldest that they work with -->
     <hibernate-6.version>6.6.59.Final</hibernate-6.version>
     <hibernate-7.version>7.4.18.Final</hibernate-7.version>
-    <hibernate-8.version>8.0.0.Beta1</hibernate-8.version>
+    <hibernate-8.version>8.0.0.CR2</hibernate-8.version>
+    <cdi.version>4.0.1</cdi.version>
     <spring-boot-3.version>3.5.16</spring-boot-3.version>
     <spring-boot-4.version>4.0.10</spring-boot-4.version>
     <!-- annotations of Calcite's classes, for javac only -->
@@ -142,6 +143,13 @@
     <h2.version>2.6.260</h2.version>
     <oracle.version>23.26.4.0.0</oracle.version>
     <mssql.version>13.6.3.jre11</mssql.version>
+    <p6spy.version>3.9.1</p6spy.version>
+    <aws-wrapper.version>2.6.0</aws-wrapper.version>
+    <!-- what tests download when they run -->
+    <tomcat-archive.version>11.0.24</tomcat-archive.version>
+    <wildfly.version>39.0.1.Final</wildfly.version>
+    <hibernate-5.version>5.6.15.Final</hibernate-5.version>
+    <hibernate-6.1.version>6.1.7.Final</hibernate-6.1.version>
     <!-- what the benchmarks compare with -->
     <cosid.version>4.1.1</cosid.version>
     <jetcd.version>0.8.7</jetcd.version>

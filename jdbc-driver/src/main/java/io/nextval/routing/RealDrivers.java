@@ -1,5 +1,6 @@
 package io.nextval.routing;
 
+import io.nextval.routing.text.Vendor;
 import io.nextval.routing.url.RoutingErrors;
 import io.nextval.routing.url.RoutingUrl;
 
@@ -38,6 +39,15 @@ final class RealDrivers {
             }
         }
         throw failure != null ? failure : none(url);
+    }
+
+    /** Asks the database for its vendor, which the URL of another wrapping driver hides. */
+    static Vendor vendor(Connection opened) {
+        try {
+            return Vendor.ofProduct(String.valueOf(opened.getMetaData().getDatabaseProductName()));
+        } catch (SQLException e) {
+            return Vendor.OTHER; // a driver without metadata is still usable
+        }
     }
 
     /** Returns the first driver that accepts the URL, or null. */

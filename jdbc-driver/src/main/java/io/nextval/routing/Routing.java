@@ -4,6 +4,7 @@ import io.nextval.routing.database.DatabaseLabel;
 import io.nextval.routing.database.ListCheck;
 import io.nextval.routing.handler.ClusterSession;
 import io.nextval.routing.handler.ConnectionHandler;
+import io.nextval.routing.handler.UsageWarnings;
 import io.nextval.routing.text.Router;
 import io.nextval.routing.text.Vendor;
 import io.nextval.routing.url.ClusterDriver;
@@ -49,13 +50,17 @@ public final class Routing {
     public static Connection connect(ClusterDriver nextval, String url, @Nullable Properties info)
             throws SQLException {
         RoutingUrl parsed = parse(nextval, url, info);
-        Router router = router(parsed);
+        Router router = router(parsed, Vendor.of(parsed.realUrl())); // validates the list
         Connection real = RealDrivers.connect(parsed);
+        if (router.vendor() == Vendor.OTHER) {
+            router = router(parsed, RealDrivers.vendor(real));
+        }
         String database = DatabaseLabel.of(parsed, router.vendor(), real);
         ListCheck check = new ListCheck(nextval, parsed, router, real, database);
         check.connected();
         ClusterSession cluster = new ClusterSession(nextval, parsed, database);
-        return new ConnectionHandler(real, router, cluster, check).proxy();
+        return new ConnectionHandler(real, router, cluster, check, new UsageWarnings(parsed))
+                .proxy();
     }
 
     /** Returns the properties of both drivers, without the values of passwords. */
@@ -115,8 +120,7 @@ public final class Routing {
         return nextval.properties(parsed.clusterUrl(), parsed.clusterProperties());
     }
 
-    private static Router router(RoutingUrl url) throws SQLException {
-        Vendor vendor = Vendor.of(url.realUrl());
+    private static Router router(RoutingUrl url, Vendor vendor) throws SQLException {
         RouterKey key = new RouterKey(vendor, url.schema(), url.sequences());
         Router router = ROUTERS.get(key);
         if (router == null) {

@@ -39,10 +39,16 @@ public final class ConnectionHandler extends Handler implements GlobalSequences 
     private final Tables tables;
     private final Connection proxy;
     private final ListCheck check;
+    private final UsageWarnings usage;
 
     public ConnectionHandler(
-            Connection real, Router router, ClusterSession cluster, ListCheck check) {
+            Connection real,
+            Router router,
+            ClusterSession cluster,
+            ListCheck check,
+            UsageWarnings usage) {
         this.check = check;
+        this.usage = usage;
         this.real = real;
         this.router = router;
         this.cluster = cluster;
@@ -94,7 +100,9 @@ public final class ConnectionHandler extends Handler implements GlobalSequences 
                 router.listed().hasSchemas()
                         && Hints.mayUseSequences(sql)
                         && !router.in("*").route(sql, tables).equals(route);
-        return depends ? router.in(schema()).route(sql, tables) : route;
+        Route chosen = depends ? router.in(schema()).route(sql, tables) : route;
+        usage.inspect(sql, chosen);
+        return chosen;
     }
 
     /** Returns the listed names for this session's current schema. */

@@ -16,6 +16,7 @@ import java.util.Set;
  * @param marker {@code ?}, or the prefix of a named parameter
  * @param userPositions the 1-based index in {@link #prepared()} of each application parameter
  * @param oneRow whether the statement must change at most one row
+ * @param updating the sequences whose numbers go into an existing row
  * @param beside the functions next to the calls, none of which may return several rows
  */
 public record NumberedText(
@@ -24,6 +25,7 @@ public record NumberedText(
         String marker,
         List<Integer> userPositions,
         boolean oneRow,
+        Set<GlobalName> updating,
         Set<String> beside) {
     /**
      * One replaced call.
@@ -39,6 +41,7 @@ public record NumberedText(
         List<Place> numbers = new ArrayList<>();
         List<Integer> users = new ArrayList<>();
         boolean oneRow = false;
+        Set<GlobalName> updating = new LinkedHashSet<>();
         Set<String> beside = new LinkedHashSet<>();
         String after = "";
         int token = 0;
@@ -57,6 +60,9 @@ public record NumberedText(
             after += occurrence.label() ? " AS " + call.kind().label() : "";
             numbers.add(new Place(call, slot(sql.vendor(), numbers, occurrences), ++parameters));
             oneRow |= occurrence.oneRow();
+            if (occurrence.updates()) {
+                updating.add(Objects.requireNonNull(call.sequence()));
+            }
             beside.addAll(occurrence.beside());
         }
         for (; token < sql.size(); token++) {
@@ -65,7 +71,7 @@ public record NumberedText(
             }
         }
         pieces.add(after + splice.rest());
-        return new NumberedText(pieces, numbers, marker(sql), users, oneRow, beside);
+        return new NumberedText(pieces, numbers, marker(sql), users, oneRow, updating, beside);
     }
 
     /** Uses named parameters if the statement does, to avoid mixing both kinds in Oracle. */

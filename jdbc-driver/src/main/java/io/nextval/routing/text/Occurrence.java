@@ -10,6 +10,7 @@ import java.util.Set;
  * @param direct whether the call is a whole value of VALUES or SET, so that it needs no cast
  * @param label whether a result column takes its label from the call
  * @param oneRow whether the statement must change at most one row
+ * @param updates whether the call draws a value for an existing row, in an UPDATE or an upsert
  * @param beside the functions next to the call, none of which may return several rows
  */
 record Occurrence(
@@ -19,6 +20,7 @@ record Occurrence(
         boolean direct,
         boolean label,
         boolean oneRow,
+        boolean updates,
         Set<String> beside) {
     boolean isLegal() {
         return refusal.isEmpty();

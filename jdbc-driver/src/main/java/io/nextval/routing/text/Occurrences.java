@@ -259,6 +259,7 @@ final class Occurrences {
         SequenceCall call = place.call;
         Phase phase = place.phase;
         boolean oneRow = false;
+        boolean updates = false;
         String refusal = sql.isWord(call.last() + 1, "over") ? many() : "";
         boolean draws = call.kind() == SequenceCall.Kind.NEXT;
         Set<String> beside = new LinkedHashSet<>();
@@ -274,6 +275,7 @@ final class Occurrences {
             }
             refusal = draws || isDefinition(at.verb) ? refusal(at, phase) : "";
             oneRow |= draws && at.verb.equals("update");
+            updates |= oneRow || (draws && phase == Phase.CONFLICT);
             if (at.isCommonTable) {
                 boolean repeated = at.parent != null && at.parent.recursive;
                 boolean other = at.verb.equals("update");
@@ -295,7 +297,14 @@ final class Occurrences {
                         && place.level.parent == null
                         && place.level.verb.equals("select");
         return new Occurrence(
-                call, refusal, place.row, value && !place.level.query, label, oneRow, beside);
+                call,
+                refusal,
+                place.row,
+                value && !place.level.query,
+                label,
+                oneRow,
+                updates,
+                beside);
     }
 
     private static boolean isDefinition(String verb) {

@@ -39,6 +39,18 @@ public enum Vendor {
         };
     }
 
+    /** Returns the vendor of a database from the product name in its JDBC metadata. */
+    public static Vendor ofProduct(String name) {
+        return switch (name) {
+            case "PostgreSQL" -> POSTGRESQL;
+            case "MariaDB", "MySQL" -> MARIADB;
+            case "Oracle" -> ORACLE;
+            case "Microsoft SQL Server" -> SQLSERVER;
+            case "H2" -> H2;
+            default -> OTHER;
+        };
+    }
+
     /** A type for CAST that holds every number of a sequence. */
     public String castType() {
         return castType;
