@@ -10,7 +10,6 @@ import org.hibernate.boot.Metadata;
 import org.hibernate.boot.model.relational.Namespace;
 import org.hibernate.boot.model.relational.Sequence;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
-import org.hibernate.id.IdentityGenerator;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -101,24 +100,6 @@ public final class GlobalStart {
         } catch (SQLException e) {
             LOGGER.log(Level.FINE, "cannot tell which sequences are global", e);
             return true;
-        }
-    }
-
-    /** The database fills an identity column itself, which a wrapping URL cannot change. */
-    static void warnOfIdentities(SessionFactoryImplementor factory) {
-        Set<String> entities = new TreeSet<>();
-        factory.getMappingMetamodel()
-                .forEachEntityDescriptor(
-                        entity -> {
-                            if (entity.getGenerator() instanceof IdentityGenerator) {
-                                entities.add(entity.getRootEntityName());
-                            }
-                        });
-        if (!entities.isEmpty()) {
-            LOGGER.warning(
-                    oneLine(
-                            "these entities have the strategy IDENTITY, so other databases can get the same ids: %s. Unless that is intended, use SEQUENCE or @NextvalSequence"
-                                    .formatted(String.join(", ", entities))));
         }
     }
 }

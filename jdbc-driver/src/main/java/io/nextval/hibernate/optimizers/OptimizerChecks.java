@@ -85,7 +85,7 @@ public final class OptimizerChecks implements SessionFactoryObserver {
         }
     }
 
-    private static boolean mayConnect(Map<String, Object> settings) {
+    static boolean mayConnect(Map<String, Object> settings) {
         return Stream.of(
                         "hibernate.boot.allow_jdbc_metadata_access",
                         "hibernate.temp.use_jdbc_metadata_defaults")
@@ -110,7 +110,6 @@ public final class OptimizerChecks implements SessionFactoryObserver {
             boolean reaches = GeneratorClaims.reachesCluster(connection);
             if (reaches) {
                 check(connection, guards, install(guards), settings);
-                GlobalStart.warnOfIdentities(factory);
             }
             return reaches || !settings.containsKey("hibernate.multi_tenant_connection_provider");
         } finally {
