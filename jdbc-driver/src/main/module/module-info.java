@@ -9,6 +9,8 @@ module io.nextval.jdbc {
     requires java.logging;
 
     // optional integrations with Hibernate, Liquibase, Micrometer and Spring Boot
+    requires static jakarta.persistence;
+    requires static jakarta.transaction;
     requires static liquibase.core;
     requires static micrometer.core;
     requires static org.hibernate.orm.core;

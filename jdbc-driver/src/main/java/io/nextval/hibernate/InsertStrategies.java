@@ -42,8 +42,34 @@ final class InsertStrategies extends SqmMultiTableMutationStrategyProviderStanda
     @Override
     public SqmMultiTableInsertStrategy createInsertStrategy(
             EntityMappingType root, MappingModelCreationProcess process) {
-        SqmMultiTableInsertStrategy usual = super.createInsertStrategy(root, process);
-        RuntimeModelCreationContext context = process.getCreationContext();
+        return choose(
+                super.createInsertStrategy(root, process), root, process.getCreationContext());
+    }
+
+    /** Overrides the method that has replaced the one above in Hibernate 8. */
+    public SqmMultiTableInsertStrategy createInsertStrategy(
+            EntityMappingType root, RuntimeModelCreationContext context) {
+        try {
+            Object usual =
+                    SqmMultiTableMutationStrategyProvider.class
+                            .getMethod(
+                                    "createInsertStrategy",
+                                    EntityMappingType.class,
+                                    RuntimeModelCreationContext.class)
+                            .invoke(
+                                    new SqmMultiTableMutationStrategyProviderStandard(),
+                                    root,
+                                    context);
+            return choose((SqmMultiTableInsertStrategy) usual, root, context);
+        } catch (ReflectiveOperationException e) {
+            throw e.getCause() instanceof RuntimeException own ? own : new IllegalStateException(e);
+        }
+    }
+
+    private static SqmMultiTableInsertStrategy choose(
+            SqmMultiTableInsertStrategy usual,
+            EntityMappingType root,
+            RuntimeModelCreationContext context) {
         boolean wanted =
                 root.getEntityPersister().getGenerator() instanceof NextvalSequenceGenerator
                         && usual instanceof CteInsertStrategy

@@ -15,6 +15,7 @@ import io.nextval.hibernate.mapping.MappingRules;
 import io.nextval.hibernate.mapping.RowOptions;
 import io.nextval.hibernate.mapping.WeakIdentityMap;
 import io.nextval.hibernate.optimizers.GlobalStart;
+import io.nextval.hibernate.optimizers.LocalIds;
 import io.nextval.hibernate.optimizers.OptimizerChecks;
 
 import org.hibernate.MappingException;
@@ -45,8 +46,12 @@ public final class NextvalMappings implements Integrator {
     @Override
     public void integrate(
             Metadata metadata, BootstrapContext bootstrap, SessionFactoryImplementor factory) {
+        if (!HibernateApi.canLink()) {
+            return;
+        }
         GlobalStart.begin(metadata, factory);
         factory.addObserver(new OptimizerChecks());
+        factory.addObserver(new LocalIds());
         Set<AnnotatedMember> members = AnnotatedMember.of(metadata.getEntityBindings());
         if (!members.isEmpty()) {
             Registration.service(factory.getServiceRegistry())
@@ -59,6 +64,14 @@ public final class NextvalMappings implements Integrator {
             factory.addObserver(new Built(metadata, members));
         }
     }
+
+    /** Does nothing. Hibernate 5 calls this method instead of the other, and has no default. */
+    @Override
+    @SuppressWarnings({"deprecation", "removal"})
+    public void integrate(
+            Metadata metadata,
+            SessionFactoryImplementor factory,
+            SessionFactoryServiceRegistry registry) {}
 
     /**
      * An object that was read before its row got the number or its key must neither overwrite them,

@@ -9,6 +9,7 @@ import io.nextval.hibernate.mapping.MappedAttribute;
 
 import org.hibernate.MappingException;
 import org.hibernate.Version;
+import org.hibernate.boot.model.relational.Database;
 import org.hibernate.boot.model.relational.SqlStringGenerationContext;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.hibernate.generator.AnnotationBasedGenerator;
@@ -75,6 +76,10 @@ public final class NextvalSequenceGenerator
                         "an id",
                         requireNonNull(definition).where());
     }
+
+    /** Adds nothing to the database's schema, because the sequence is in the cluster. */
+    @Override
+    public void registerExportables(Database database) {}
 
     @Override
     public void initialize(SqlStringGenerationContext names) {

@@ -33,7 +33,9 @@ public final class NextvalServices implements ServiceContributor {
 
     @Override
     public void contribute(StandardServiceRegistryBuilder builder) {
-        builder.addInitiator(new Initiator());
-        builder.addInitiator(new InsertStrategies.Initiator());
+        if (HibernateApi.canLink()) {
+            builder.addInitiator(new Initiator());
+            builder.addInitiator(new InsertStrategies.Initiator());
+        }
     }
 }

@@ -6,8 +6,8 @@
  * whichever database stores the entity. If Hibernate itself connects to a cluster, it detects
  * {@link NextvalDialect} automatically.
  *
- * <p>Hibernate requests each id from {@link NextvalSequenceGenerator}. The generator keeps a block
- * of values for each tenant, and refills an empty block over a separate connection to the cluster.
+ * <p>Hibernate requests each id from {@link NextvalSequenceGenerator}. The generator takes it from
+ * the JVM's reserve for that sequence, which the driver refills in the background.
  *
  * <p>The packages below this one are internal. {@code mapping} reads the annotation, {@code
  * cluster} sends the statements, and {@code generation} gives an attribute its value. {@code
@@ -25,7 +25,8 @@
  *       that other threads can exhaust.
  *   <li>Hibernate loads the services of this package in every application that has the driver on
  *       its class path. They change nothing unless an entity uses the annotation, or a sequence
- *       generator may draw from a cluster.
+ *       generator may draw from a cluster. With a version that they cannot link with, they do
+ *       nothing.
  * </ul>
  */
 @NullMarked
