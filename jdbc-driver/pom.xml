@@ -45,6 +45,14 @@
       <optional>true</optional>
     </dependency>
     <dependency>
+      <!-- For module-info only: the module jakarta.transaction requires it. -->
+      <groupId>jakarta.enterprise</groupId>
+      <artifactId>jakarta.enterprise.cdi-api</artifactId>
+      <version>${cdi.version}</version>
+      <scope>provided</scope>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <!-- io.nextval.liquibase; nothing of what it needs itself -->
       <groupId>org.liquibase</groupId>
       <artifactId>liquibase-core</artifactId>
@@ -324,6 +332,42 @@
                 <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
                   <resource>META-INF/licenses/ongres-stringprep.txt</resource>
                   <file>src/main/licenses/ongres-stringprep.txt</file>
+                </transformer>
+              </transformers>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- The jar above without the frameworks' service files. In an application server, they
+                 would name classes that cannot see the libraries of the applications. -->
+            <id>appserver</id>
+            <phase>package</phase>
+            <goals>
+              <goal>shade</goal>
+            </goals>
+            <configuration>
+              <shadedArtifactAttached>true</shadedArtifactAttached>
+              <shadedClassifierName>appserver</shadedClassifierName>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
+              <artifactSet>
+                <includes>
+                  <include>io.nextval:nextval-jdbc</include>
+                </includes>
+              </artifactSet>
+              <filters>
+                <filter>
+                  <artifact>*:*</artifact>
+                  <excludes>
+                    <exclude>META-INF/services/org.*</exclude>
+                    <exclude>META-INF/services/liquibase.*</exclude>
+                    <exclude>META-INF/spring.factories</exclude>
+                    <exclude>module-info.class</exclude>
+                  </excludes>
+                </filter>
+              </filters>
+              <transformers>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>module-info.class</resource>
+                  <file>${module.directory}/module-info.class</file>
                 </transformer>
               </transformers>
             </configuration>

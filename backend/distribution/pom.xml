@@ -82,6 +82,14 @@
                           tofile="${repository}/io/nextval/@{artifact}/${project.version}/@{artifact}-${project.version}.pom" />
                     <copy file="${maven.multiModuleProjectDirectory}/@{module}/target/@{artifact}-${project.version}.jar"
                           todir="${repository}/io/nextval/@{artifact}/${project.version}" />
+                    <!-- A release builds the sources and the Javadoc of every module; other builds have fewer. -->
+                    <copy todir="${repository}/io/nextval/@{artifact}/${project.version}">
+                      <fileset dir="${maven.multiModuleProjectDirectory}/@{module}/target">
+                        <include name="@{artifact}-${project.version}-sources.jar" />
+                        <include name="@{artifact}-${project.version}-javadoc.jar" />
+                        <include name="@{artifact}-${project.version}-appserver.jar" />
+                      </fileset>
+                    </copy>
                   </sequential>
                 </macrodef>
                 <delete dir="${repository}" />

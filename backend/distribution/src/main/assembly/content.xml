@@ -102,6 +102,12 @@
   </fileSets>
   <files>
     <file>
+      <!-- Not in lib/, whose jars are the class path of the command. -->
+      <source>${maven.multiModuleProjectDirectory}/jdbc-driver/target/nextval-jdbc-${project.version}-appserver.jar</source>
+      <outputDirectory>appserver</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>${maven.multiModuleProjectDirectory}/backend/cli/src/main/resources/io/nextval/server/cli/logback.xml</source>
       <outputDirectory>conf</outputDirectory>
       <fileMode>0644</fileMode>

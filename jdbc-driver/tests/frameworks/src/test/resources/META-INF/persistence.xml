@@ -8,4 +8,17 @@
       <property name="eclipselink.logging.level" value="WARNING"/>
     </properties>
   </persistence-unit>
+  <persistence-unit name="local-ids" transaction-type="RESOURCE_LOCAL">
+    <provider>org.eclipse.persistence.jpa.PersistenceProvider</provider>
+    <class>io.nextval.integrations.LocalIdsIT$ByDefault</class>
+    <class>io.nextval.integrations.LocalIdsIT$ByGlobalSequence</class>
+    <class>io.nextval.integrations.LocalIdsIT$ByIdentity</class>
+    <class>io.nextval.integrations.LocalIdsIT$ByLocalSequence</class>
+    <class>io.nextval.integrations.LocalIdsIT$ByTable</class>
+    <exclude-unlisted-classes>true</exclude-unlisted-classes>
+    <properties>
+      <property name="eclipselink.ddl-generation" value="create-tables"/>
+      <property name="eclipselink.logging.level" value="SEVERE"/>
+    </properties>
+  </persistence-unit>
 </persistence>

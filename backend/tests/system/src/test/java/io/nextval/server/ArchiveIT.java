@@ -6,6 +6,7 @@ import io.nextval.server.config.ServerVersion;
 import io.nextval.testkit.SourceTree;
 
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -84,6 +85,25 @@ final class ArchiveIT {
         String driver = "nextval-jdbc-" + VERSION + ".jar";
         assertThat(group.resolve("nextval-jdbc").resolve(VERSION).resolve(driver))
                 .hasSameBinaryContentAs(home().resolve("lib").resolve(driver));
+    }
+
+    @Test
+    void hasTheDriverForApplicationServersOutsideTheClassPath() {
+        String jar = "nextval-jdbc-" + VERSION + "-appserver.jar";
+
+        assertThat(home().resolve("maven/io/nextval/nextval-jdbc").resolve(VERSION).resolve(jar))
+                .hasSameBinaryContentAs(home().resolve("appserver").resolve(jar));
+        assertThat(home().resolve("lib").resolve(jar)).doesNotExist();
+    }
+
+    /** A quick build makes no Javadoc. {@code .ci/release} checks the other artifacts. */
+    @Test
+    @Tag("thorough")
+    void theMavenRepositoryHasTheSourcesAndTheJavadocOfTheDriver() {
+        Path files = home().resolve("maven/io/nextval/nextval-jdbc").resolve(VERSION);
+        for (String suffix : List.of("-sources.jar", "-javadoc.jar", "-javadoc.jar.sha1")) {
+            assertThat(files.resolve("nextval-jdbc-" + VERSION + suffix)).isNotEmptyFile();
+        }
     }
 
     @Test

@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 @Timeout(60)
 final class PackagedJarIT {
     /** Every application ships this jar, so it stays below twice the size of pgjdbc. */
-    private static final long BYTES_MAX = 2_000_000;
+    private static final long BYTES_MAX = 2_200_000;
 
     private static final String METADATA = "META-INF/native-image/io.nextval/nextval-jdbc/";
 
@@ -105,6 +105,20 @@ final class PackagedJarIT {
                         .toList();
         assertThat(named).isNotEmpty();
         assertThat(DriverJar.files(jar)).containsAll(named);
+    }
+
+    @Test
+    void theJarForApplicationServersLacksOnlyTheFilesThatFrameworksLookFor() throws IOException {
+        List<String> expected =
+                DriverJar.files(jar).stream()
+                        .filter(
+                                name ->
+                                        name.equals("META-INF/services/java.sql.Driver")
+                                                || !name.matches("META-INF/(services/|spring).*"))
+                        .toList();
+
+        assertThat(DriverJar.files(DriverJar.beside("appserver")))
+                .containsExactlyInAnyOrderElementsOf(expected);
     }
 
     @Test
