@@ -29,8 +29,8 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <testExcludes>
-            <!-- Hibernate 8 has another API for dialects, which the driver's two do not implement. -->
-            <testExclude>**/NextvalDialectIT.java</testExclude>
+            <!-- Hibernate 8 has another API for dialects, with which this one cannot link. -->
+            <testExclude>**/NextvalMySQLDialectIT.java</testExclude>
           </testExcludes>
         </configuration>
       </plugin>

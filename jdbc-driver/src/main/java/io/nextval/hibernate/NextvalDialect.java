@@ -14,7 +14,7 @@ import org.hibernate.tool.schema.spi.Exporter;
  * The Hibernate dialect for connections to a Nextval cluster, detected by {@link
  * NextvalDialectResolver}. It supports sequences, so {@code @SequenceGenerator} and the increment
  * check at startup work as with other databases. A cluster has no tables, so schema generation
- * skips them.
+ * skips them. Hibernate 8 cannot load this class, so leave {@code hibernate.dialect} unset there.
  */
 public final class NextvalDialect extends Dialect {
     /** Creates the dialect without a connection, for use with {@code hibernate.dialect}. */

@@ -17,6 +17,13 @@ public final class NextvalDialectResolver implements DialectResolver {
 
     @Override
     public @Nullable Dialect resolveDialect(DialectResolutionInfo info) {
-        return "Nextval".equals(info.getDatabaseName()) ? new NextvalDialect(info) : null;
+        if (!"Nextval".equals(info.getDatabaseName())) {
+            return null;
+        }
+        try {
+            return new NextvalDialect(info);
+        } catch (LinkageError e) { // Hibernate 8 has moved the types for sequences
+            return new NextvalPostgresDialect();
+        }
     }
 }

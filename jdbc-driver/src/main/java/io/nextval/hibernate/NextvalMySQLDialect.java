@@ -14,7 +14,8 @@ import org.hibernate.tool.schema.extract.spi.SequenceInformationExtractor;
  * this dialect, Hibernate emulates {@code @SequenceGenerator} with a table on MySQL.
  *
  * <p>Select it with {@code hibernate.dialect}. It is never detected automatically, because
- * generators whose sequences the URL does not list would lose their tables.
+ * generators whose sequences the URL does not list would lose their tables. It needs Hibernate 6.6
+ * or 7.
  */
 public final class NextvalMySQLDialect extends MySQLDialect {
     /** Creates the dialect for MySQL 8.0 when no connection is available at startup. */

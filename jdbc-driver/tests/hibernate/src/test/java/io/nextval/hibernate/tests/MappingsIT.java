@@ -51,7 +51,8 @@ import javax.sql.DataSource;
 @Tag("every-version")
 final class MappingsIT {
     /** Whether Hibernate generates values in records and nested embeddables. */
-    private static final boolean FULL_EMBEDDABLES = Version.getVersionString().startsWith("7.4.");
+    private static final boolean FULL_EMBEDDABLES =
+            Version.getVersionString().matches("(7\\.4|8)\\..*");
 
     private Numbers numbers;
     private DataSource database;

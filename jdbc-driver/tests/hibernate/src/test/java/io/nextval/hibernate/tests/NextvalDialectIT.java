@@ -3,10 +3,8 @@ package io.nextval.hibernate.tests;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.nextval.hibernate.NextvalDialect;
-import io.nextval.hibernate.NextvalMySQLDialect;
-
 import org.hibernate.SessionFactory;
+import org.hibernate.Version;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -43,8 +41,13 @@ final class NextvalDialectIT {
             assertThat(
                             factory.unwrap(SessionFactoryImplementor.class)
                                     .getJdbcServices()
-                                    .getDialect())
-                    .isInstanceOf(NextvalDialect.class);
+                                    .getDialect()
+                                    .getClass()
+                                    .getSimpleName())
+                    .isEqualTo(
+                            Version.getVersionString().startsWith("8.")
+                                    ? "NextvalPostgresDialect"
+                                    : "NextvalDialect");
             assertThat(ids(factory, 60)).isSorted().doesNotHaveDuplicates().startsWith(1L, 2L);
             long next = numbers.one("SELECT nextval('local_seq')");
             assertThat(next).as("after a reserve of at most one value").isIn(151L, 201L);
@@ -70,17 +73,6 @@ final class NextvalDialectIT {
         numbers.execute("CREATE SEQUENCE local_seq INCREMENT BY 7");
         assertThatThrownBy(() -> open(strict))
                 .satisfies(e -> assertThat(Messages.of(e)).contains("local_seq", "[50]", "[7]"));
-    }
-
-    /** It runs against a server with Hibernate 6.6 only, in the tests of the integrations. */
-    @Test
-    void theDialectForMySqlFitsEachVersion() {
-        NextvalMySQLDialect dialect = new NextvalMySQLDialect();
-        assertThat(dialect.getSequenceSupport().supportsSequences()).isTrue();
-        assertThat(dialect.getSequenceSupport().getSequenceNextValString("orders"))
-                .isEqualTo("select next value for orders");
-        assertThat(dialect.getSequenceInformationExtractor()).isNotNull();
-        assertThat(dialect.getQuerySequencesString()).contains("'SEQUENCE'");
     }
 
     private SessionFactory open(Map<String, Object> settings) {
