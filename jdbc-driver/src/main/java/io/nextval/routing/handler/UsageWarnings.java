@@ -56,7 +56,7 @@ public final class UsageWarnings {
             numbered.text().updating().forEach(this::warnOfDrawBeforeLock);
         } else if (route instanceof Route.ToCluster to && to.draws()) {
             warnOfUncheckedHibernate(sql);
-        } else if (route instanceof Route.Local local && mayMakeIds(sql, local)) {
+        } else if (mayMakeLocalIds(sql, route)) {
             warnOfLocalEclipseLink(sql);
         }
     }
@@ -98,10 +98,11 @@ public final class UsageWarnings {
     }
 
     /** EclipseLink draws from a sequence, raises a counter in a table, or reads an identity. */
-    private static boolean mayMakeIds(String sql, Route.Local route) {
-        return route.draws()
-                || (sql.startsWith("UPDATE ") && sql.contains(" + ? WHERE "))
-                || sql.startsWith("select currval(");
+    private static boolean mayMakeLocalIds(String sql, Route route) {
+        if (route instanceof Route.Local local) {
+            return local.draws() || (sql.startsWith("UPDATE ") && sql.contains(" + ? WHERE "));
+        }
+        return route instanceof Route.LastDrawn;
     }
 
     /** A second copy of the driver, in another class loader, cannot check this one's draws. */
