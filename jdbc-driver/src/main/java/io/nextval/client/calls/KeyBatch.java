@@ -42,6 +42,7 @@ import java.util.Set;
  * <p><b>The numbers follow the order of the calls.</b> Each round sends the calls of a group as one
  * {@link InOrder} frame, of which a node puts a prefix into one log entry. So a key's first attempt
  * in the log follows that of the key before it, even if the attempts of two rounds interleave. A
+ * round sends all calls of a sequence to the same group, so a slot move redirects them together. A
  * call that fails for a passing reason, such as a timeout, ends the later calls of its sequence,
  * because the application may repeat it.
  *
@@ -189,10 +190,16 @@ final class KeyBatch {
         private final Map<@Nullable GroupRoute, KeyCall> last = new HashMap<>();
         private final Map<KeyCall, List<Exchange>> frames = new LinkedHashMap<>();
 
+        /** Another thread may learn of a slot move during the round. */
+        private final Map<SequenceRef, @Nullable GroupRoute> owners = new HashMap<>();
+
         void add(KeyCall call) throws ClientException {
-            GroupRoute owner = call.owner();
+            if (!owners.containsKey(call.name())) {
+                owners.put(call.name(), call.owner());
+            }
+            GroupRoute owner = owners.get(call.name());
             KeyCall previous = last.get(owner);
-            call.prepare(previous);
+            call.prepare(owner, previous);
             last.put(owner, call);
             Exchange attempt = call.request().attempt();
             if (attempt != null) {

@@ -104,7 +104,7 @@ public final class KeyCall {
         this.text = text;
         this.key = prepared.plainKey(text.parameters());
         this.deadline = deadline;
-        this.call = toOwner();
+        this.call = to(owner());
         deadline.count();
     }
 
@@ -112,13 +112,14 @@ public final class KeyCall {
      * Prepares an attempt, which the caller must send. If necessary, it first connects and looks up
      * the sequence's id. A retry must follow {@link #conclude}.
      *
+     * @param owner the group to which the call goes
      * @param previous the call whose link this one must use, or null to choose a node
      */
-    void prepare(@Nullable KeyCall previous) throws ClientException {
+    void prepare(@Nullable GroupRoute owner, @Nullable KeyCall previous) throws ClientException {
         pin();
-        if (routedTo != owner()) {
+        if (routedTo != owner) {
             movedInDoubt = isInDoubt();
-            call = toOwner();
+            call = to(owner);
         }
         try {
             if (previous == null) {
@@ -166,7 +167,7 @@ public final class KeyCall {
             if (!backoff.pause(deadline)) {
                 throw timedOut("redirected: " + RedirectReason.MOVED, movedInDoubt);
             }
-            call = toOwner();
+            call = to(owner());
             reply = drive();
         }
         return reply;
@@ -178,13 +179,12 @@ public final class KeyCall {
 
     /** Retries until there is a definite response, and keeps it for {@link #conclude}. */
     void retryAlone() throws ClientException {
-        prepare(null);
+        prepare(owner(), null);
         Exchange attempt = call.attempt();
         if (attempt != null) {
             attempt.link.start(attempt, deadline);
         }
         response = retry();
-        call.presumeLeader();
     }
 
     /** Waits until the current attempt has ended, and returns whether the slot has moved. */
@@ -391,8 +391,7 @@ public final class KeyCall {
                 cause);
     }
 
-    private RetryingCall toOwner() {
-        GroupRoute owner = owner();
+    private RetryingCall to(@Nullable GroupRoute owner) {
         routedTo = owner;
         RetryingCall.Guard guard = () -> checkNameIfInDoubt(this::lookUp);
         if (key == null || owner == null) {

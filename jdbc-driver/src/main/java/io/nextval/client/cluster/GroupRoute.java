@@ -70,6 +70,17 @@ public final class GroupRoute {
         leader = node;
     }
 
+    /**
+     * Takes a node that has given a definite response for the leader, unless a responsive leader is
+     * known. A wrong guess costs one redirect.
+     */
+    void answeredBy(Node node) {
+        Node known = leader;
+        if (known == null || (known != node && known.isSilent())) {
+            leader = node;
+        }
+    }
+
     /** Forgets the presumed leader if it is still this node. */
     void notLedBy(Node node) {
         if (leader == node) {

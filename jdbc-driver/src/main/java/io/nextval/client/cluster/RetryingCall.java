@@ -236,13 +236,6 @@ public final class RetryingCall {
         }
     }
 
-    /** Takes the node that has responded for the group's leader, unless a leader is known. */
-    public void presumeLeader() {
-        if (group != null && group.leader() == null) {
-            group.leader(node);
-        }
-    }
-
     public void flush() {
         Exchange sent = exchange;
         if (sent != null) {
@@ -303,6 +296,9 @@ public final class RetryingCall {
                     cluster.retries(route()).releaseAll();
                     answeredBy = sent.link.peer();
                     refusedBeforeTheLog = sent.wasRefusedBeforeTheLog();
+                    if (group != null && node != null) {
+                        group.answeredBy(node);
+                    }
                     return reply;
                 } else if (refused(reply, deadline)) {
                     continue;

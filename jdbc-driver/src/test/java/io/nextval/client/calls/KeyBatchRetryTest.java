@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.ZoneOffset;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -114,6 +115,33 @@ class KeyBatchRetryTest {
 
         assertInOrder(batch.get());
         assertThat(lookups).hasValueLessThanOrEqualTo(10);
+    }
+
+    /** The batch reads its keys as it goes, so a key can let another call find the move. */
+    @Test
+    void keepsTheOrderIfTheClientLearnsOfASlotMoveDuringARound() throws Exception {
+        client.connect(System.nanoTime() + SECONDS_40);
+        PreparedProgram other = plan("b");
+        List<PreparedProgram> programs = Collections.nCopies(KEYS, plan("a"));
+        cluster.moveSlotsTo(2);
+        List<List<@Nullable Object>> keys =
+                new AbstractList<>() {
+                    @Override
+                    public List<@Nullable Object> get(int index) {
+                        List<@Nullable Object> key = Collections.singletonList("" + index);
+                        if (index == HALF) {
+                            assertThat(number(draw(List.of(other), List.of(key)).get(0))).isOne();
+                        }
+                        return key;
+                    }
+
+                    @Override
+                    public int size() {
+                        return KEYS;
+                    }
+                };
+
+        assertInOrder(draw(programs, keys));
     }
 
     private long attemptsOfLastKey() {
@@ -339,9 +367,7 @@ class KeyBatchRetryTest {
         client.connect(System.nanoTime() + SECONDS_40);
         List<PreparedProgram> plans = new ArrayList<>();
         for (String name : sequences) {
-            cluster.create(name, Long.MAX_VALUE);
-            String sql = "select number_for('" + name + "', ?)";
-            plans.add(client.compile("public", sql, List.of(), Deadline.after(SECONDS_40)));
+            plans.add(plan(name));
         }
         List<PreparedProgram> programs = new ArrayList<>();
         List<List<@Nullable Object>> keys = new ArrayList<>();
@@ -349,16 +375,21 @@ class KeyBatchRetryTest {
             programs.add(plans.get(i % plans.size()));
             keys.add(Collections.singletonList(asText ? new BigDecimal(i + 1) : "" + (i + 1)));
         }
-        FutureTask<List<KeyOutcome>> batch =
-                new FutureTask<>(
-                        () ->
-                                client.numbersOfKeys(
-                                        programs,
-                                        keys,
-                                        ZoneOffset.UTC,
-                                        Deadline.after(SECONDS_40)));
+        FutureTask<List<KeyOutcome>> batch = new FutureTask<>(() -> draw(programs, keys));
         new Thread(batch, "batch").start();
         return batch;
+    }
+
+    /** Creates a sequence, and compiles its call. */
+    private PreparedProgram plan(String name) throws ClientException {
+        cluster.create(name, Long.MAX_VALUE);
+        String sql = "select number_for('" + name + "', ?)";
+        return client.compile("public", sql, List.of(), Deadline.after(SECONDS_40));
+    }
+
+    private List<KeyOutcome> draw(
+            List<PreparedProgram> programs, List<List<@Nullable Object>> keys) {
+        return client.numbersOfKeys(programs, keys, ZoneOffset.UTC, Deadline.after(SECONDS_40));
     }
 
     private void assertInOrder(List<KeyOutcome> outcomes) {

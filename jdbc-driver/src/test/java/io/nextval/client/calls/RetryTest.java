@@ -20,12 +20,14 @@ import io.nextval.wire.Frame;
 import io.nextval.wire.GetTopology;
 import io.nextval.wire.Goodbye;
 import io.nextval.wire.Granted;
+import io.nextval.wire.GroupInfo;
 import io.nextval.wire.Next;
 import io.nextval.wire.Redirect;
 import io.nextval.wire.RedirectReason;
 import io.nextval.wire.Register;
 import io.nextval.wire.Retry;
 import io.nextval.wire.SetValue;
+import io.nextval.wire.Topology;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -96,6 +98,38 @@ class RetryTest {
         assertSameTicket(lastNext(0), lastNext(2));
         assertThat(orders.next(SECONDS_20)).isEqualTo(3);
         assertThat(cluster.node(0).requests(Next.class)).hasSize(1);
+    }
+
+    /** As in a partition, the former leader knows no leader, and no topology names the new one. */
+    @Test
+    void remembersTheNodeThatHasAnsweredInPlaceOfAFormerLeader() throws Exception {
+        connectPatiently(ScriptedCluster.NEVER_MILLIS);
+        Topology known = (Topology) cluster.execute(cluster.node(0), new GetTopology());
+        List<GroupInfo> leaderless =
+                known.groups().stream()
+                        .map(group -> new GroupInfo(group.group(), group.members(), ""))
+                        .toList();
+        Say topology =
+                new Say(new Topology(known.version(), known.nodes(), leaderless, known.slots()));
+        Say unknown = new Say(new Redirect(RedirectReason.NOT_LEADER, 1, ""));
+        for (int i = 0; i < 3; i++) {
+            ScriptedNode.Step draw = i == 1 ? new Obey() : unknown;
+            cluster.node(i)
+                    .script(
+                            request ->
+                                    request instanceof GetTopology
+                                            ? topology
+                                            : request instanceof Next ? draw : new Obey());
+        }
+        cluster.leader(1);
+        assertThat(orders.next(SECONDS_20)).isEqualTo(2);
+        int asked = cluster.node(0).requests(Next.class).size();
+
+        for (int number = 3; number < 20; number++) {
+            assertThat(orders.next(SECONDS_20)).isEqualTo(number);
+        }
+
+        assertThat(cluster.node(0).requests(Next.class)).hasSize(asked);
     }
 
     @Test
