@@ -1,6 +1,7 @@
 package io.nextval.server.cli;
 
 import io.nextval.server.cli.backup.ClusterDump;
+import io.nextval.server.cli.backup.DumpMargin;
 import io.nextval.server.cli.backup.PrivateFile;
 import io.nextval.server.cli.backup.live.RenamedException;
 import io.nextval.server.cli.backup.live.TransferMark;
@@ -67,8 +68,12 @@ final class DumpCommand implements Callable<Integer> {
             names = "--margin",
             paramLabel = "N",
             description =
-                    "Least number of values that each sequence without documents skips when the dump is loaded. Default: 1000.")
-    private long margin = MarginRule.VALUES_MIN;
+                    "Number of values that each sequence skips when the dump is loaded. With 0, the dump is an exact copy. Default: a distance of ten million for ids, and 1000 for other numbers.")
+    private @Nullable Long chosenMargin;
+
+    /** For NEXTVAL_BACKUP_MARGIN, which never lowers the margin of ids. */
+    @Option(names = "--least-margin", hidden = true)
+    private long leastMargin = MarginRule.VALUES_MIN;
 
     DumpCommand(Streams streams, Map<String, String> environment) {
         this.streams = streams;
@@ -77,8 +82,8 @@ final class DumpCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        if (margin < 0) {
-            throw usage("bad value '" + margin + "' for --margin; allowed: 0 or more");
+        if (margin().values() < 0) {
+            throw usage("bad value '" + margin().values() + "' for --margin; allowed: 0 or more");
         }
         Path file = output;
         String problem = file == null ? "" : PrivateFile.problem(file);
@@ -161,10 +166,16 @@ final class DumpCommand implements Callable<Integer> {
     }
 
     private void dump(Connection cluster, Writer out) throws SQLException, IOException {
-        String advice = ClusterDump.write(cluster, margin, out);
+        String advice = ClusterDump.write(cluster, margin(), out);
         if (!advice.isEmpty()) {
             streams.err().println(advice);
         }
+    }
+
+    private DumpMargin margin() {
+        return chosenMargin == null
+                ? new DumpMargin(leastMargin, DumpMargin.Kind.DEFAULT)
+                : DumpMargin.chosen(chosenMargin);
     }
 
     private StartupException failed(String reason, Exception e) {

@@ -1,11 +1,11 @@
 package io.nextval.server.cli;
 
+import io.nextval.server.cli.backup.DumpMargin;
 import io.nextval.server.cli.backup.DumpMarks;
 import io.nextval.server.cli.backup.DumpPositions;
 import io.nextval.server.cli.backup.KeptSequences;
 import io.nextval.server.cli.backup.position.MarginRule;
 import io.nextval.server.cli.backup.position.PositionRule;
-import io.nextval.server.cli.backup.position.Rate;
 import io.nextval.server.cli.backup.records.DumpSource;
 import io.nextval.server.cli.connect.Passwords;
 import io.nextval.server.cli.connect.SourceDatabase;
@@ -19,6 +19,7 @@ import io.nextval.server.cli.importing.Importer;
 import io.nextval.server.cli.importing.Outcome;
 import io.nextval.server.cli.importing.Report;
 import io.nextval.server.cli.importing.SeveralSources;
+import io.nextval.server.cli.importing.SmallMargins;
 import io.nextval.server.cli.importing.Steps;
 import io.nextval.server.cli.importing.script.Dump;
 import io.nextval.server.cli.importing.script.lexer.Dialect;
@@ -54,7 +55,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -80,7 +80,6 @@ import java.util.concurrent.Callable;
             "4:Cannot connect to the source or to the cluster."
         })
 final class ImportCommand implements Callable<Integer> {
-    private static final int WARNINGS_MAX = 20;
     private static final String FROM_PASSWORD_VARIABLE = "NEXTVAL_FROM_PASSWORD";
 
     private final Streams streams;
@@ -171,7 +170,7 @@ final class ImportCommand implements Callable<Integer> {
             paramLabel = "N",
             description =
                     "Number of values that each sequence skips, to cover those that the"
-                            + " source issues until its clients switch over. It is added to the margin in a Nextval dump."
+                            + " source issues until its clients switch over. It is added to the --margin of a Nextval dump, or else to 1000."
                             + " Default: that of nextval restore if the source is Nextval, otherwise 1000.")
     private @Nullable Long margin;
 
@@ -360,54 +359,32 @@ final class ImportCommand implements Callable<Integer> {
                             ? Set.of()
                             : KeptSequences.find(cluster, file, clusterId, positions);
         }
-        boolean byRule = margin == null && positions != null;
-        if (byRule && positions != null && positions.margin() == MarginRule.VALUES_MIN) {
+        boolean byRule = margin == null && positions != null && !positions.margin().isChosen();
+        if (byRule && positions != null && positions.margin().values() == MarginRule.VALUES_MIN) {
             MarginRule.requireKnownAge(Duration.between(positions.taken(), Instant.now()));
         }
-        ImportOptions options = writing(0, byRule, byRule ? positions : null);
+        ImportOptions options = writing(0, byRule, positions);
         List<Outcome> outcomes =
                 DumpLoader.load(
                         file, clusterId, kept, schemas, reading(), () -> open(target), options);
         int code = print(name, outcomes);
-        if (positions != null && (!byRule || positions.margin() < MarginRule.VALUES_MIN)) {
-            warnOfSmallMargin(
-                    positions, kept, PositionRule.sum(positions.margin(), options.margin()));
+        if (positions != null && (!byRule || positions.margin().values() < MarginRule.VALUES_MIN)) {
+            SmallMargins.warnings(
+                            positions,
+                            PositionRule.sum(positions.margin().values(), options.margin()),
+                            each ->
+                                    !kept.contains(each)
+                                            && reading().wanted().test(each.name())
+                                            && (schemas.isEmpty()
+                                                    || schemas.contains(each.schema())))
+                    .forEach(streams::warn);
+        } else if (positions != null && positions.margin().kind() == DumpMargin.Kind.INCOMPLETE) {
+            streams.err().println(DumpMarks.ADDED_MARGIN + " The report shows the next values.");
         }
         if (!dryRun) {
             streams.err().println(DumpMarks.LOST_KEYS.formatted("this dump was taken"));
         }
         return code;
-    }
-
-    private void warnOfSmallMargin(DumpPositions dump, Set<QualifiedName> kept, long skipped) {
-        Duration age = Duration.between(dump.taken(), Instant.now());
-        List<String> warnings = new ArrayList<>();
-        dump.rates()
-                .forEach(
-                        (name, rate) -> {
-                            MarginRule.Estimate estimate = MarginRule.estimate(rate, age, 0);
-                            if (estimate.values() > skipped
-                                    && !kept.contains(name)
-                                    && !rate.equals(Rate.NONE)
-                                    && reading().wanted().test(name.name())
-                                    && (schemas.isEmpty() || schemas.contains(name.schema()))) {
-                                warnings.add(
-                                        String.format(
-                                                Locale.ROOT,
-                                                "warning: %s skips %,d values, but the estimate for a restore is %,d: %s",
-                                                name.toSql(),
-                                                skipped,
-                                                estimate.values(),
-                                                estimate.calculation()));
-                            }
-                        });
-        if (!warnings.isEmpty()) {
-            streams.warn(
-                    "Action is needed if sequences have issued numbers since the dump: before clients resume, run nextval restore, or import again with a larger --margin. Sequences with a margin below the estimate: "
-                            + warnings.size()
-                            + ".");
-            warnings.stream().limit(WARNINGS_MAX).forEach(streams::warn);
-        }
     }
 
     private void refuseFileOptions() {

@@ -7,6 +7,7 @@ import io.nextval.server.cli.backup.live.DumpPages;
 import io.nextval.server.cli.backup.live.KeyPages;
 import io.nextval.server.cli.backup.live.RenamedException;
 import io.nextval.server.cli.backup.live.TransferMark;
+import io.nextval.server.cli.backup.position.MarginRule;
 import io.nextval.server.cli.backup.position.Position;
 import io.nextval.server.cli.backup.position.PositionRule;
 import io.nextval.server.cli.backup.position.Rate;
@@ -28,6 +29,7 @@ import java.io.IOException;
 import java.io.Writer;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -60,7 +62,7 @@ public final class ClusterDump {
 
     private final Connection cluster;
     private final DumpPages pages;
-    private final long margin;
+    private final DumpMargin margin;
     private final ChecksumWriter out;
     private final RecordSink script;
     private final List<AccountPages.Source> withAccounts = new ArrayList<>();
@@ -105,7 +107,7 @@ public final class ClusterDump {
         }
     }
 
-    private ClusterDump(Connection cluster, long margin, Writer out) {
+    private ClusterDump(Connection cluster, DumpMargin margin, Writer out) {
         this.cluster = cluster;
         this.pages = new DumpPages(cluster);
         this.margin = margin;
@@ -116,19 +118,24 @@ public final class ClusterDump {
     /**
      * Writes the whole cluster, or nothing if it cannot be read.
      *
-     * @param margin how many values each sequence skips in the script
      * @return advice for the operator; empty if there is none
      * @throws SQLException 42501 if the user is not a superuser
      * @throws RenamedException if a rename invalidated the output, which then lacks its last line
      */
-    public static String write(Connection cluster, long margin, Writer out)
+    public static String write(Connection cluster, DumpMargin margin, Writer out)
             throws SQLException, IOException {
-        ClusterDump dump = new ClusterDump(cluster, margin, out);
-        dump.write();
+        // Releases up to 0.2.0 report neither their id nor rates, nor which sequences have keys.
+        List<DumpPages.Item> ids = new DumpPages(cluster).all("cluster");
+        DumpMargin possible =
+                ids.isEmpty() && !margin.isChosen()
+                        ? new DumpMargin(margin.values(), DumpMargin.Kind.INCOMPLETE)
+                        : margin;
+        ClusterDump dump = new ClusterDump(cluster, possible, out);
+        dump.write(ids);
         return dump.advice();
     }
 
-    private void write() throws SQLException, IOException {
+    private void write(List<DumpPages.Item> ids) throws SQLException, IOException {
         TransferMark start = TransferMark.read(cluster);
         List<DumpPages.Sequence> page = pages.sequences("", "");
         List<DumpPages.Item> newSchemas = unwritten("schema", schemas);
@@ -137,16 +144,13 @@ public final class ClusterDump {
                 DumpMarks.FIRST
                         + "taken "
                         + begun
-                        + "; sequences begin "
-                        + margin
-                        + " steps further on"
+                        + "; "
+                        + margin.words()
                         + DumpMarks.CHECKED
                         + "\n"
                         + "-- To restore it: nextval restore --dump FILE\n"
                         + "-- Into an empty cluster: nextval sql -q -f FILE\n"
                         + "-- Into one in use:       nextval import --from FILE\n");
-        // Releases up to 0.2.0 report neither their id nor rates.
-        List<DumpPages.Item> ids = pages.all("cluster");
         for (DumpPages.Item id : ids) {
             out.write(DumpMarks.CLUSTER + id.name() + "\n" + DumpPositions.MARK + "\n");
         }
@@ -185,7 +189,7 @@ public final class ClusterDump {
 
     /** After the sequences: a load leaves out a key whose number is beyond its sequence. */
     private void writeRecords() throws SQLException, IOException {
-        CounterDump counters = new CounterDump(cluster, margin, reason());
+        CounterDump counters = new CounterDump(cluster, margin.values(), reason());
         try (RecordSpool held = new RecordSpool()) {
             KeyPages.read(
                     cluster,
@@ -256,10 +260,11 @@ public final class ClusterDump {
             throw e;
         }
         sequences++;
+        long skipped = marginOf(sequence, definition);
         Position position =
-                new PositionRule(definition, margin)
+                new PositionRule(definition, skipped)
                         .continued(sequence.lastValue(), sequence.called());
-        boolean derivable = !definition.cycle() && !position.ended();
+        boolean derivable = skipped == margin.values() && !definition.cycle() && !position.ended();
         if (!derivable
                 || !sequence.rate().equals(Rate.NONE)
                 || DumpPositions.mustRecord(sequence.id())) {
@@ -289,6 +294,20 @@ public final class ClusterDump {
         if (sequence.damaged()) {
             damaged.add(create.name());
         }
+    }
+
+    private long marginOf(DumpPages.Sequence sequence, SequenceDefinition definition) {
+        MarginRule.Known known =
+                new MarginRule.Known(
+                        definition,
+                        sequence.lastValue(),
+                        sequence.mayHaveKeys(),
+                        sequence.rate(),
+                        Duration.ZERO,
+                        margin.values());
+        return margin.kind() == DumpMargin.Kind.DEFAULT && known.isOfIds()
+                ? MarginRule.byDefault(known).values()
+                : margin.values();
     }
 
     private void writePlain(
@@ -348,7 +367,8 @@ public final class ClusterDump {
     private String advice() {
         return (cut.line(
                                 "The margin of "
-                                        + margin
+                                        + margin.values()
+                                        + (margin.isChosen() ? "" : " or more")
                                         + " covers all remaining values of these sequences"
                                         + (withCounters.isEmpty()
                                                 ? ""

@@ -45,6 +45,10 @@ public final class DumpMarks {
     public static final String NEW_COUNTERS =
             "Set the counters that are in use, and then run ALTER SEQUENCE name NEW COUNTERS SKIP 0. A series or period that was first used after %s is unknown here, and would start again at its first number. To prevent that, every new counter skips the margin until you run that statement, also the counters of future periods. The column new_counters_skip of nextval.sequences shows the sequences: see docs/reference/disasters.md#the-margin-of-counters.";
 
+    /** What a load of a dump with an {@link DumpMargin.Kind#INCOMPLETE} margin says. */
+    public static final String ADDED_MARGIN =
+            "The statements of this dump of an earlier release skip only 1,000 values, so the load gives sequences of ids the default margin, usually a distance of ten million: see docs/reference/disasters.md#the-margin.";
+
     /** No mark is longer, in any encoding. */
     private static final int BYTES_MAX = 512;
 
@@ -86,7 +90,7 @@ public final class DumpMarks {
             throw new StartupException(
                     StartupException.EXIT_USAGE,
                     name
-                            + " is a damaged dump: it does not match its checksum, so nothing was loaded. Use another copy. If you edited it on purpose, delete its first and last line and run it with nextval sql -f");
+                            + " is a damaged dump: it does not match its checksum, so nothing was loaded. Use another copy. If you edited it on purpose, delete its first and last line and run it with nextval sql -f. The ids of a dump of release 0.7.0 or earlier then skip only the margin in its first line, so move them forward yourself");
         }
         return true;
     }

@@ -2,6 +2,7 @@ package io.nextval.server.cli.backup;
 
 import io.nextval.server.cli.backup.live.DumpPages;
 import io.nextval.server.cli.backup.position.MarginRule;
+import io.nextval.server.cli.backup.position.Position;
 import io.nextval.server.cli.backup.position.PositionRule;
 import io.nextval.server.cli.backup.position.Rate;
 import io.nextval.server.state.value.Slots;
@@ -36,9 +37,10 @@ import java.util.regex.Pattern;
  * The exact positions and the rates in a dump. Its statements include a margin, so that any way to
  * load them is safe; a restore takes that margin off again, and chooses its own.
  *
- * <p>A position is usually that of the statement less the margin. Comments at the end of the dump
- * have the others, the rates and the ids. Only the last such block counts, and only if the dump's
- * header announces it, so a line inside a user's text cannot pass for a position.
+ * <p>A position is usually that of the statement less the margin in the first line. Comments at the
+ * end of the dump have the others, such as those of ids with their larger margin, the rates and the
+ * ids. Only the last such block counts, and only if the dump's header announces it, so a line
+ * inside a user's text cannot pass for a position.
  */
 public final class DumpPositions {
     /** In the header, and again before the block. */
@@ -53,13 +55,13 @@ public final class DumpPositions {
     private record CounterId(QualifiedName sequence, String series, int day) {}
 
     private final Instant taken;
-    private final long margin;
+    private final DumpMargin margin;
     private final Map<QualifiedName, Rate> rates = new LinkedHashMap<>();
     private final Map<CounterId, AdvanceCounters.Position> positions = new HashMap<>();
     private final Map<QualifiedName, Long> ids = new HashMap<>();
     private boolean hasRates;
 
-    private DumpPositions(Instant taken, long margin) {
+    private DumpPositions(Instant taken, DumpMargin margin) {
         this.taken = taken;
         this.margin = margin;
     }
@@ -129,13 +131,15 @@ public final class DumpPositions {
     public static @Nullable DumpPositions read(Path dump, @Nullable Charset encoding)
             throws IOException {
         try (BufferedReader text = TextFile.open(dump, encoding)) {
-            Matcher header = HEADER.matcher(String.valueOf(text.readLine()));
+            String first = String.valueOf(text.readLine());
+            Matcher header = HEADER.matcher(first);
             if (!header.find()) {
                 return null;
             }
             DumpPositions found =
                     new DumpPositions(
-                            Instant.parse(header.group(1)), Long.parseLong(header.group(2)));
+                            Instant.parse(header.group(1)),
+                            DumpMargin.of(Long.parseLong(header.group(2)), first));
             String line = text.readLine();
             for (;
                     line != null && line.startsWith("--") && !found.hasRates;
@@ -201,13 +205,28 @@ public final class DumpPositions {
                 hasKeys,
                 rates.getOrDefault(name, Rate.NONE),
                 Duration.between(taken, now),
-                margin);
+                margin.values());
     }
 
     /**
-     * Returns how many values a sequence must skip beyond its statement, to have the default
-     * margin. Ids always get it. Other numbers keep a margin below 1,000, with which the user has
-     * avoided a gap.
+     * Returns where a sequence continues with only the margin of the first line. That is the
+     * position in its statement, unless it has the larger default margin of ids there.
+     *
+     * @param dumped with the position in the statement as its START
+     */
+    public Position leastPosition(
+            QualifiedName name, SequenceDefinition dumped, boolean isExhausted) {
+        AdvanceCounters.Position exact = positions.get(new CounterId(name, "", Days.NONE));
+        return exact == null || dumped.numbering().hasCounters()
+                ? new Position(dumped.start(), isExhausted, false)
+                : new PositionRule(dumped, margin.values())
+                        .continued(exact.value(), exact.called());
+    }
+
+    /**
+     * Returns how many values a sequence must skip beyond its {@link #leastPosition}, to have the
+     * default margin now; 0 if the user chose the margin. Only ids lose a least margin below 1,000,
+     * with which the user has avoided a gap in other numbers.
      *
      * @param dumped with the position in the statement as its START
      */
@@ -221,8 +240,8 @@ public final class DumpPositions {
                                         "", Days.NONE, dumped.start(), isExhausted))
                         .value();
         MarginRule.Known known = known(name, dumped, position, hasKeys, Instant.now());
-        return known.isOfIds() || margin >= MarginRule.VALUES_MIN
-                ? MarginRule.byDefault(known).values() - margin
+        return !margin.isChosen() && (known.isOfIds() || margin.values() >= MarginRule.VALUES_MIN)
+                ? MarginRule.byDefault(known).values() - margin.values()
                 : 0;
     }
 
@@ -230,8 +249,7 @@ public final class DumpPositions {
         return taken;
     }
 
-    /** The margin that the statements include. */
-    public long margin() {
+    public DumpMargin margin() {
         return margin;
     }
 
@@ -258,6 +276,6 @@ public final class DumpPositions {
                 positions.get(new CounterId(name, dumped.series(), dumped.day()));
         return recorded != null
                 ? recorded
-                : new PositionRule(definition, margin).withoutMargin(dumped);
+                : new PositionRule(definition, margin.values()).withoutMargin(dumped);
     }
 }

@@ -1,9 +1,12 @@
 package io.nextval.server.cli.console;
 
 import io.nextval.rules.SqlQuotes;
+import io.nextval.server.cli.backup.DumpMargin;
+import io.nextval.server.cli.backup.DumpMarks;
 import io.nextval.server.cli.backup.DumpPositions;
 import io.nextval.server.cli.backup.position.Position;
 import io.nextval.server.cli.backup.position.PositionRule;
+import io.nextval.server.text.PlainText;
 import io.nextval.sql.Parser;
 import io.nextval.sql.error.SqlException;
 import io.nextval.sql.model.QualifiedName;
@@ -17,26 +20,38 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** Raises the sequences of ids in a dump that runs as a script to the margin of a restore. */
+/**
+ * Compares the ids in a dump that runs as a script with the margin of a restore. A dump runs as it
+ * is, unless its margin is {@link DumpMargin.Kind#INCOMPLETE}.
+ */
 final class DumpMargins {
+    private static final int NAMES_MAX = 20;
+
     private final Map<String, List<String>> creations = new HashMap<>();
+
+    /** The sequences whose statements have less than that margin, with the margin of each. */
+    private final List<String> tooClose = new ArrayList<>();
 
     /** Reads a dump in UTF-8. One that lacks its first line stays as it is. */
     DumpMargins(Path dump) throws IOException {
         DumpPositions positions = DumpPositions.read(dump, StandardCharsets.UTF_8);
-        Map<String, CreateSequence> created = new HashMap<>();
+        if (positions == null || positions.margin().isChosen()) {
+            return;
+        }
+        Map<String, CreateSequence> created = new LinkedHashMap<>();
         Set<QualifiedName> withKeys = new HashSet<>();
         try (BufferedReader text = Files.newBufferedReader(dump)) {
             StatementReader statements = new StatementReader(text);
-            for (String sql = statements.next();
-                    sql != null && positions != null;
-                    sql = statements.next()) {
+            for (String sql = statements.next(); sql != null; sql = statements.next()) {
                 Statement statement =
                         sql.contains("CREATE SEQUENCE ") || sql.contains(" ADD ")
                                 ? Parser.parseStored(sql)
@@ -48,8 +63,8 @@ final class DumpMargins {
                 }
             }
             for (Map.Entry<String, CreateSequence> each : created.entrySet()) {
-                if (positions != null && !withKeys.contains(each.getValue().name())) {
-                    raise(each.getKey(), each.getValue(), positions);
+                if (!withKeys.contains(each.getValue().name())) {
+                    compare(each.getKey(), each.getValue(), positions);
                 }
             }
         } catch (SqlException e) {
@@ -57,14 +72,27 @@ final class DumpMargins {
         }
     }
 
-    private void raise(String sql, CreateSequence create, DumpPositions positions)
+    private void compare(String sql, CreateSequence create, DumpPositions positions)
             throws SqlException {
         SequenceDefinition dumped = create.options().resolve();
         if (dumped.accounts() || !dumped.numbering().isNone()) {
             return;
         }
         long missing = positions.missingMargin(create.name(), dumped, false, false);
-        Position to = new PositionRule(dumped, missing).continued(dumped.start(), false);
+        Position least = positions.leastPosition(create.name(), dumped, false);
+        Position to = new PositionRule(dumped, missing).continued(least.value(), least.ended());
+        if (missing == 0 || (to.value() == dumped.start() && to.ended() == least.ended())) {
+            return;
+        }
+        tooClose.add(
+                String.format(
+                        Locale.ROOT,
+                        "%s %,d",
+                        PlainText.oneLine(create.name().toSql()),
+                        positions.margin().values() + missing));
+        if (positions.margin().kind() != DumpMargin.Kind.INCOMPLETE) {
+            return;
+        }
         String creation =
                 new CreateSequence(create.name(), false, create.options().withStart(to.value()))
                         .toSql();
@@ -75,6 +103,21 @@ final class DumpMargins {
                         + to.value()
                         + ")";
         creations.put(sql, to.ended() ? List.of(creation, lastValue) : List.of(creation));
+    }
+
+    /** Returns what the operator must know after the load; empty if there is nothing. */
+    String message() {
+        int more = tooClose.size() - NAMES_MAX;
+        String margins =
+                String.join("; ", tooClose.subList(0, Math.min(NAMES_MAX, tooClose.size())))
+                        + (more > 0 ? "; and " + more + " more" : "");
+        if (tooClose.isEmpty()) {
+            return "";
+        }
+        return creations.isEmpty()
+                ? "WARNING:  at their rates, some sequences may have used up the margin of this dump since it was taken. Before clients resume, run nextval restore with it, which skips this many values: "
+                        + margins
+                : "NOTICE:  " + DumpMarks.ADDED_MARGIN + " Skipped values: " + margins;
     }
 
     /** Returns the statements to run in place of one of the dump. */

@@ -113,8 +113,12 @@ public final class ScriptRun {
             return !ended;
         }
         long failedBefore = failed;
+        DumpMargins margins = new DumpMargins(dump);
         try (BufferedReader text = Files.newBufferedReader(dump)) {
-            run(text, name, new DumpMargins(dump)::raised);
+            run(text, name, margins::raised);
+        }
+        if (!margins.message().isEmpty()) {
+            output.printError(margins.message());
         }
         if (failed > failedBefore || session.isCancelled()) {
             output.printError(

@@ -2,6 +2,7 @@ package io.nextval.server.cli.importing;
 
 import io.nextval.server.cli.backup.DumpPositions;
 import io.nextval.server.cli.backup.DumpedAccess;
+import io.nextval.server.cli.backup.position.Position;
 import io.nextval.server.cli.backup.position.PositionRule;
 import io.nextval.sql.error.SqlException;
 import io.nextval.sql.model.QualifiedName;
@@ -57,7 +58,7 @@ final class DumpedSequence {
         SequenceDefinition dumped = create.options().resolve();
         DumpPositions dump = given.dump();
         ImportOptions options =
-                dump == null
+                dump == null || !given.byRule()
                         ? given
                         : given.withMargin(
                                 dump.missingMargin(
@@ -65,6 +66,10 @@ final class DumpedSequence {
                                         dumped,
                                         startIsDrawn,
                                         survey.withRecords().contains(name)));
+        Position from =
+                dump == null
+                        ? new Position(dumped.start(), startIsDrawn, false)
+                        : dump.leastPosition(name, dumped, startIsDrawn);
         SequenceLoad load =
                 new SequenceLoad(
                         "sequence " + name.schema() + "." + name.name(),
@@ -72,10 +77,10 @@ final class DumpedSequence {
                         name,
                         original.resolve(),
                         new PositionRule(dumped, options.margin())
-                                .continued(dumped.start(), startIsDrawn),
+                                .continued(from.value(), from.ended()),
                         survey.counters().get(name),
                         options);
-        if (startIsDrawn) {
+        if (from.ended()) {
             load.markUsed();
         }
         for (Statement statement : more) {

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param privileges whether a cluster in use gets the users and privileges of a dump
  * @param byRule whether a sequence of Nextval gets the default of {@link MarginRule}, in place of
  *     the margin
- * @param dump the positions and rates of the dump that is loaded by that rule; otherwise null
+ * @param dump the positions and rates of the dump that is loaded; null if the margin is added to
+ *     its statements as they are
  * @param liftCaps whether sequences move past their {@link CounterRanges}
  * @param reason what the accounts of an existing sequence record for the numbers that it skips
  */

@@ -128,7 +128,7 @@ final class RestoredSequence implements Closeable {
     private PositionRule rule() {
         return new PositionRule(
                 original,
-                settings.withSkip(Math.max(0, settings.skip() - positions.margin())),
+                settings.withSkip(Math.max(0, settings.skip() - positions.margin().values())),
                 marginWithoutEvidence);
     }
 
@@ -182,6 +182,9 @@ final class RestoredSequence implements Closeable {
         if (documents.has(name)) {
             margin = margins.afterDocuments(name, known);
             marginWithoutEvidence = margins.withoutEvidence(name, known);
+        } else if (positions.margin().isChosen() && ids == null && !isNew) {
+            margin = margins.ofChosenDump(name, known);
+            marginWithoutEvidence = margin.values();
         } else {
             margin = margins.of(name, known, ids == null ? null : ids.valuesLeft());
             marginWithoutEvidence = margin.values();

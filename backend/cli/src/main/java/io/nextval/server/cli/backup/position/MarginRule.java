@@ -90,6 +90,22 @@ public record MarginRule(
                         room / 2, Margin.Basis.COLUMN, "half of what its column has left", true);
     }
 
+    /**
+     * Returns the margin of a sequence without documents or stored ids, in a dump whose margin the
+     * user chose. That choice holds, unless the user makes another or reports lost rows.
+     */
+    public Margin ofChosenDump(QualifiedName name, Known known) {
+        if (lostRows || given(name) != null) {
+            return of(name, known, null);
+        }
+        Margin estimate = byDefault(known.withoutLeast());
+        return new Margin(
+                known.least(),
+                Margin.Basis.CHOICE,
+                estimate.calculation(),
+                known.least() < estimate.values());
+    }
+
     /** Returns the margin of a sequence whose documents are given. */
     public Margin afterDocuments(QualifiedName name, Known known) {
         Long given = lostRows ? given(name) : chosenFor.get(name);

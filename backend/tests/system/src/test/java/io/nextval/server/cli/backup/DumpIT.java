@@ -131,7 +131,7 @@ final class DumpIT {
         Run.of("import", "--from", file, "--to", old + "-imported").done();
 
         for (String loaded : List.of(old + "-run", old + "-imported")) {
-            assertThat(next(loaded, "\"a\r\"")).isEqualTo(10_000_007);
+            assertThat(next(loaded, "\"a\r\"")).isEqualTo(7);
             assertThat(Run.of("dump", loaded).done().out()).contains("'b\r\nc'");
         }
     }
@@ -146,7 +146,7 @@ final class DumpIT {
                         "CREATE SEQUENCE ended MAXVALUE 2",
                         "SELECT setval('ended', 2)"));
 
-        Run.of("sql", old + "-run", "-q", "-f", dump(old, 0)).done();
+        Run.of("sql", old + "-run", "-q", "-f", dump(old, 100)).done();
 
         for (String name : List.of("short", "ended")) {
             assertThat(Run.of("sql", old + "-run", "-c", "SELECT nextval('" + name + "')").err())
@@ -168,8 +168,7 @@ final class DumpIT {
                     .matches(
                             "(?s).*\n-- End of the Nextval dump: 3 users, 2 schemas, 9 sequences; SHA-256 \\p{XDigit}{64}\n");
 
-            // Without its first and last line, a dump is a plain script, and gets no further
-            // margin.
+            // Without its first and last line, a dump is a plain script.
             Path script =
                     Files.writeString(
                             directory.resolve("script.sql"),
@@ -224,7 +223,7 @@ final class DumpIT {
         assertThat(script.exitCode()).isEqualTo(1);
         assertThat(script.err()).contains("42P07");
         assertThat(next(used, "ahead")).isEqualTo(5001);
-        assertThat(next(used, "shop.missing")).isEqualTo(10_000_010);
+        assertThat(next(used, "shop.missing")).isEqualTo(110);
         run(used, List.of("DROP SEQUENCE shop.missing"));
 
         assertThat(
@@ -327,6 +326,6 @@ final class DumpIT {
         String edited = "\uFEFF" + whole.replace("\n", "\r\n") + "\r\n";
         Files.writeString(file, edited, StandardCharsets.UTF_16LE);
         Run.of("import", "--from", file.toString(), "--to", url).done();
-        assertThat(next(url, "b")).isEqualTo(10_000_001);
+        assertThat(next(url, "b")).isEqualTo(1);
     }
 }

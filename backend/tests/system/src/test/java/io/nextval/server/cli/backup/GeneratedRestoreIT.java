@@ -208,6 +208,19 @@ final class GeneratedRestoreIT {
         }
     }
 
+    /** Ids have a larger margin in the statements than the first line says. */
+    @Test
+    @Tag("nightly")
+    void restoresTheExactPositionsFromTheDefaultMargin() throws Exception {
+        String file = own.resolve("default.sql").toString();
+        Run.of("dump", source.url(), "-o", file).done();
+        try (LocalNode target = LocalNode.start(own.resolve("data"))) {
+            Run.of("restore", target.url(), "--dump", file, "--margin=0").done();
+            assertRestored(target, true);
+            assertNextNumbers(target, name -> true);
+        }
+    }
+
     @Test
     void auditsTheDocuments() throws Exception {
         for (String name : documents.sequences()) {
@@ -297,6 +310,7 @@ final class GeneratedRestoreIT {
             } else {
                 Run.of("sql", target.url(), "-q", "-f", dump.toString()).done();
                 assertRestored(target, true);
+                assertNextNumbers(target, name -> true);
             }
             Run again = Run.of("sql", target.url(), "-q", "-f", dump.toString());
             assertThat(again.exitCode()).isNotZero();

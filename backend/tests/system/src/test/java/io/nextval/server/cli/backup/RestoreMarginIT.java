@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
@@ -209,31 +208,6 @@ final class RestoreMarginIT {
         app.restore(fresh, documents, "--margin=50", "--margin=inv=20").done();
         assertThat(issue(fresh, "acme", 1)).containsExactly("INV-2026-0024");
         assertThat(Sql.next(fresh, "orders")).isEqualTo(51);
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "restore, 0",
-        "import, 0",
-        "sql, 0",
-        "restore, 100000",
-        "import, 100000",
-        "sql, 100000",
-        "sql, 1000"
-    })
-    void theMarginOfADumpNeverLowersThatOfIds(String command, long margin) throws Exception {
-        StoredState.run(old, "CREATE SEQUENCE orders", draws("orders", 200));
-        Run.of("dump", old, "-o", app.dumpFile(), "--margin=" + margin).done();
-
-        Run load =
-                switch (command) {
-                    case "restore" -> app.restore(fresh);
-                    case "import" -> Run.of("import", "--from", app.dumpFile(), "--to", fresh);
-                    default -> Run.of("sql", fresh, "-q", "-f", app.dumpFile());
-                };
-
-        load.done();
-        assertThat(Sql.next(fresh, "orders")).isEqualTo(10_000_201);
     }
 
     @Test

@@ -140,7 +140,7 @@ final class SummarizedBackupIT {
                                     throw e.getCause();
                                 }
                             });
-            ClusterDump.write((Connection) watched, 0, out);
+            ClusterDump.write((Connection) watched, DumpMargin.chosen(0), out);
         }
         assertThat(raced).isTrue();
         assertThat(out.toString()).contains("ADD KEYS");
@@ -279,7 +279,7 @@ final class SummarizedBackupIT {
                     }
                 };
         try (Connection source = DriverManager.getConnection(SOURCE)) {
-            ClusterDump.write(source, margin, out);
+            ClusterDump.write(source, DumpMargin.chosen(margin), out);
         }
         assertThat(raced).isTrue();
         Files.writeString(Path.of(dump()), out.toString());

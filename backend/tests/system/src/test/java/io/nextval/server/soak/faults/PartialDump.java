@@ -1,6 +1,7 @@
 package io.nextval.server.soak.faults;
 
 import io.nextval.server.cli.backup.ClusterDump;
+import io.nextval.server.cli.backup.DumpMargin;
 
 import java.io.EOFException;
 import java.io.IOException;
@@ -26,7 +27,7 @@ final class PartialDump extends Writer {
     /** Runs the code of {@code nextval dump}, without a margin. */
     void take(Connection cluster) throws SQLException, IOException {
         try {
-            String unused = ClusterDump.write(cluster, 0, this);
+            String unused = ClusterDump.write(cluster, DumpMargin.chosen(0), this);
         } catch (IOException e) {
             if (match().isEmpty()) {
                 throw e;
