@@ -207,6 +207,11 @@ public final class Importer {
         }
         if (options.liftCaps() && isCapped(sequence, place)) {
             return lift(sequence, target, place);
+        } else if (options.liftCaps() && isLimited(sequence, place)) {
+            return moveOn(sequence, target, place)
+                    .with(
+                            "it keeps its MAXVALUE %d, because no counter is above that, as it would be after the file of --caps has run"
+                                    .formatted(place.maximum()));
         }
         if (!sequence.cycle()
                 && sequence.isPast(place.next())
@@ -224,7 +229,16 @@ public final class Importer {
         return outcome;
     }
 
+    /**
+     * Whether the MAXVALUE is the cap of a cut-over. Only then are the counters above it, in their
+     * {@link CounterRanges}; any other MAXVALUE is the user's own.
+     */
     static boolean isCapped(SourceSequence sequence, Place place) {
+        return isLimited(sequence, place)
+                && sequence.next().compareTo(BigInteger.valueOf(place.maximum())) > 0;
+    }
+
+    private static boolean isLimited(SourceSequence sequence, Place place) {
         return sequence.isColumn()
                 && sequence.increment().equals(BigInteger.ONE)
                 && place.increment() == 1

@@ -24,6 +24,7 @@ public final class Report {
                     "value here before",
                     "next value here",
                     "action");
+    private static final int ACTION_CHARS_MAX = 60;
     private static final int FIRST_NUMBER = 2;
     private static final int LAST_NUMBER = 4;
 
@@ -52,10 +53,7 @@ public final class Report {
         List<List<String>> rows = outcomes.stream().map(Report::cells).toList();
         switch (format) {
             case TEXT -> {
-                printTable(
-                        rows.stream()
-                                .map(row -> row.stream().map(PlainText::oneLine).toList())
-                                .toList());
+                printText(outcomes);
                 out.println(summary(outcomes));
             }
             case CSV, RAW_CSV -> {
@@ -85,6 +83,25 @@ public final class Report {
 
     private static String text(@Nullable Object value) {
         return value == null ? "" : value.toString();
+    }
+
+    /** A long detail would widen every row, so it follows the table. */
+    private void printText(List<Outcome> outcomes) {
+        List<List<String>> rows = new ArrayList<>();
+        List<String> details = new ArrayList<>();
+        for (Outcome outcome : outcomes) {
+            List<String> row = new ArrayList<>(cells(outcome));
+            if (outcome.action().length() > ACTION_CHARS_MAX) {
+                row.set(row.size() - 1, outcome.kind().words() + ": see below");
+                details.add(PlainText.oneLine(outcome.name() + ": " + outcome.action()));
+            }
+            rows.add(row.stream().map(PlainText::oneLine).toList());
+        }
+        printTable(rows);
+        details.forEach(out::println);
+        if (!details.isEmpty()) {
+            out.println();
+        }
     }
 
     private void printTable(List<List<String>> rows) {

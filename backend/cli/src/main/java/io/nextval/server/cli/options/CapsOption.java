@@ -38,7 +38,7 @@ public final class CapsOption {
             names = "--lift-caps",
             description =
                     "End a cut-over from MariaDB or MySQL: move each sequence past the sources' counters, and"
-                            + " remove the MAXVALUE that --caps gave it. Use it only after the last old instance has stopped.")
+                            + " remove the MAXVALUE that --caps gave it. A MAXVALUE above the counters stays. Use it only after the last old instance has stopped.")
     private boolean lift;
 
     public boolean isGiven() {

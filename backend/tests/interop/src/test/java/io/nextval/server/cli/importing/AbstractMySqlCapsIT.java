@@ -128,6 +128,25 @@ abstract class AbstractMySqlCapsIT {
     }
 
     @Test
+    void liftingTheCapsAgainKeepsAMaxvalueOfTheUser() throws Exception {
+        try (Connection cluster = DriverManager.getConnection(to);
+                Connection source = database("finished", TABLE.formatted("bill", "bigint"))) {
+            assertThat(importFrom("finished", caps()).exitCode()).isZero();
+            runFile("finished", "caps.sql");
+            long old = insertOld(source, "bill");
+            assertThat(importFrom("finished", "--lift-caps").line("bill_id_seq"))
+                    .endsWith("moved on: MAXVALUE " + Long.MAX_VALUE);
+            Sql.run(cluster, "ALTER SEQUENCE bill_id_seq MAXVALUE 2147483647");
+
+            ImportRun again = importFrom("finished", "--lift-caps");
+
+            assertThat(Sql.next(cluster, "bill_id_seq")).isEqualTo(old + 11);
+            assertThat(again.exitCode()).isZero();
+            assertThat(again.line("bill_id_seq")).contains("keeps its MAXVALUE 2147483647");
+        }
+    }
+
+    @Test
     void theFileGivesUpBehindAnOpenTransactionAndCanBeRepeated() throws Exception {
         String table = "`it's; ``a\\`";
         try (Connection source = database("busy", TABLE.formatted(table, "bigint"))) {
