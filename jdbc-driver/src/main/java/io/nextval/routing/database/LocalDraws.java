@@ -23,7 +23,9 @@ public final class LocalDraws {
     /**
      * Follows the dependencies of identities, of defaults, and of the defaults of domains. A
      * default that names its sequence as text has no dependency. Only such a default is decompiled,
-     * because that waits for locks on its table; 1574 is the fixed OID of {@code nextval}.
+     * because that waits for locks on its table; 1574 is the fixed OID of {@code nextval}. A
+     * sequence that has reached its cap fills no column. Only a capped one is read, because that
+     * takes a lock.
      */
     private static final String POSTGRESQL =
             """
@@ -44,7 +46,13 @@ public final class LocalDraws {
                 FROM pg_catalog.pg_attrdef
                WHERE adbin::text LIKE '%:funcid 1574 %'
                  AND (adrelid, adnum) NOT IN (SELECT tab, col FROM defaults))
-            SELECT tn.nspname, t.relname, a.attname, sn.nspname, s.relname FROM uses u
+            SELECT tn.nspname, t.relname, a.attname, sn.nspname, s.relname,
+                   (SELECT CASE WHEN NOT seqcycle AND seqmax NOT IN (32767, 2147483647, 9223372036854775807)
+                                 AND pg_catalog.has_sequence_privilege(seqrelid, 'SELECT, USAGE')
+                                THEN pg_catalog.pg_sequence_last_value(seqrelid)
+                                     = CASE WHEN seqincrement > 0 THEN seqmax ELSE seqmin END END
+                      FROM pg_catalog.pg_sequence WHERE seqrelid = s.oid) AS exhausted
+              FROM uses u
               JOIN pg_catalog.pg_class s ON s.oid = u.seq AND s.relkind = 'S'
               JOIN pg_catalog.pg_namespace sn ON sn.oid = s.relnamespace
               JOIN pg_catalog.pg_class t ON t.oid = u.tab AND t.relpersistence <> 't'
@@ -117,7 +125,7 @@ public final class LocalDraws {
                 while (rows.next()) {
                     GlobalName sequence =
                             router.listed().find(rows.getString(4), rows.getString(5));
-                    if (sequence != null) {
+                    if (sequence != null && !rows.getBoolean("exhausted")) {
                         found.add(new Column(column(rows), sequence));
                     }
                 }
