@@ -62,8 +62,8 @@ import java.util.concurrent.Callable;
         description = {
             "Restore a dump into a new cluster, or lost sequences into a running one.",
             "A sequence continues directly after the documents that you name. Any other"
-                    + " sequence skips a margin beyond the dump and its stored ids. Stop the applications and the"
-                    + " old cluster first. A sequence that this cluster has kept since the dump stays as it is. Requires a superuser."
+                    + " sequence skips a margin beyond the dump and its stored ids. Stop the old cluster first, and"
+                    + " the applications that store documents. A sequence that this cluster has kept since the dump stays as it is. Requires a superuser."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {

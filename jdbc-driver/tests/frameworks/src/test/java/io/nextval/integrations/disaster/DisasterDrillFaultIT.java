@@ -131,7 +131,7 @@ final class DisasterDrillFaultIT {
         assertThat(shops.invoices).hasSize(sent + LATER);
     }
 
-    /** Against the manual's advice, one application keeps running, and uses up its reserve. */
+    /** As the manual allows, one application keeps running, and uses up its reserve. */
     @Test
     void theMarginCoversTheReserveOfAnApplicationThatWasNotStopped() throws Exception {
         TestCluster lost = goLive(1);
@@ -149,7 +149,7 @@ final class DisasterDrillFaultIT {
             running.store(LATER);
 
             use(clusters.start(1).url());
-            operator.run(Operator.commands(RESTORE, "If the database has lost rows").get(0));
+            operator.run(Operator.commands(RESTORE, "Restore").get(0));
             shops.storeIds(url, BURST_IDS);
             running.store(1_000 - LATER);
         }
