@@ -4,6 +4,7 @@ import io.nextval.server.cli.backup.DumpMargin;
 import io.nextval.server.cli.backup.DumpMarks;
 import io.nextval.server.cli.backup.DumpPositions;
 import io.nextval.server.cli.backup.KeptSequences;
+import io.nextval.server.cli.backup.PrivateFile;
 import io.nextval.server.cli.backup.position.MarginRule;
 import io.nextval.server.cli.backup.position.PositionRule;
 import io.nextval.server.cli.backup.records.DumpSource;
@@ -48,6 +49,7 @@ import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -177,6 +179,13 @@ final class ImportCommand implements Callable<Integer> {
     @Mixin private CapsOption caps = new CapsOption();
 
     @Option(
+            names = "--write-id-file",
+            paramLabel = "FILE",
+            description =
+                    "Write the id file for a restore, with the columns that the import has found in the source databases. An existing file stays as it is.")
+    private @Nullable Path idFile;
+
+    @Option(
             names = "--cache",
             paramLabel = "N",
             description =
@@ -247,7 +256,7 @@ final class ImportCommand implements Callable<Integer> {
     public Integer call() throws IOException, SQLException {
         check();
         caps.check(from, margin, noColumns);
-        if (from.size() > 1 || caps.isGiven()) {
+        if (from.size() > 1 || caps.isGiven() || idFile != null) {
             return importSeveral();
         }
         Path file = ImportFile.path(from.get(0));
@@ -271,7 +280,9 @@ final class ImportCommand implements Callable<Integer> {
             for (String source : from) {
                 Path file = ImportFile.path(source);
                 if (file == null) {
-                    sources.add(new SourceDatabase(source, fromUser, password, driverJars));
+                    sources.add(
+                            new SourceDatabase(
+                                    source, fromUser, password, fromPasswordFile, driverJars));
                 } else {
                     sources.add(file.toString(), readAmongOthers(file));
                 }
@@ -280,10 +291,13 @@ final class ImportCommand implements Callable<Integer> {
             List<Outcome> outcomes = sources.write(cluster, writing(), statements);
             int code = print(from.size() > 1 ? "each source" : "the source", outcomes);
             sources.verdict().forEach(streams::warn);
-            if (statements != null && !caps.write(statements, dryRun, streams)) {
-                return StartupException.EXIT_FAILURE;
+            boolean allCapped = statements == null || caps.write(statements, dryRun, streams);
+            if (idFile != null && Files.exists(idFile)) {
+                streams.warn(idFile + " exists, and stays as it is. Add any new sequences to it.");
+            } else if (idFile != null && !dryRun) {
+                Files.write(idFile, sources.idFile(cluster), StandardOpenOption.CREATE_NEW);
             }
-            return sources.hasOverrun() ? StartupException.EXIT_FAILURE : code;
+            return allCapped && !sources.hasOverrun() ? code : StartupException.EXIT_FAILURE;
         }
     }
 
@@ -490,6 +504,11 @@ final class ImportCommand implements Callable<Integer> {
         }
         if (cache != null && cache < 1) {
             throw bad("--cache", cache, "1 or more");
+        }
+        if (idFile != null && from.stream().anyMatch(source -> ImportFile.path(source) != null)) {
+            throw bad("--write-id-file", idFile, "only if every --from is a database");
+        } else if (idFile != null && !PrivateFile.problem(idFile).isEmpty()) {
+            throw bad("--write-id-file", idFile, "a file in a writable directory");
         }
         if (!columnNames.contains("{table}")) {
             throw bad(

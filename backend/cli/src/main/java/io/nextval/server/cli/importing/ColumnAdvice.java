@@ -24,6 +24,6 @@ public final class ColumnAdvice {
         return "Action is needed if the application is running: stop all old instances first, then repeat the import, and only then start the new ones. Otherwise the cluster's ids can move a column's counter past the margin, and old instances repeat them. This applies to "
                 + String.join(", ", names.subList(0, Math.min(NAMES_MAX, names.size())))
                 + (more > 0 ? " and " + more + " more" : "")
-                + ". For MariaDB and MySQL, docs/start/existing-application.md#auto-increment-columns has a cut-over without downtime.";
+                + ". For MariaDB and MySQL, docs/reference/cut-over.md#auto-increment-columns has a cut-over without downtime.";
     }
 }

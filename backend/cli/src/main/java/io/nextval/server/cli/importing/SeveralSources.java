@@ -29,8 +29,7 @@ import java.util.Map;
  */
 public final class SeveralSources implements AutoCloseable {
     private static final int WARNINGS_MAX = 20;
-    private static final String PAGE =
-            "See docs/start/existing-application.md#ids-that-already-overlap.";
+    private static final String PAGE = "See docs/reference/cut-over.md#ids-that-already-overlap.";
 
     private final List<String> schemas;
     private final ReadOptions reading;
@@ -41,6 +40,7 @@ public final class SeveralSources implements AutoCloseable {
     /** By the name in the cluster, in the order of the sources. */
     private final Map<String, List<Share>> shares = new LinkedHashMap<>();
 
+    private final IdFileText idFile = new IdFileText();
     private final List<String> overlapping = new ArrayList<>();
     private final List<String> suspected = new ArrayList<>();
     private final List<String> overrun = new ArrayList<>();
@@ -74,7 +74,9 @@ public final class SeveralSources implements AutoCloseable {
             if (source.isNextval()) {
                 throw notAlone(origin);
             }
-            for (Finding finding : source.read(schemas, reading)) {
+            List<Finding> findings = source.read(schemas, reading);
+            idFile.add(database, source, findings);
+            for (Finding finding : findings) {
                 String name = finding.name();
                 add(
                         new Share(
@@ -123,6 +125,11 @@ public final class SeveralSources implements AutoCloseable {
     /** The names of the sources, in their order and without passwords. */
     public List<String> origins() {
         return origins;
+    }
+
+    /** Returns the id file of the sources that are databases. */
+    public List<String> idFile(Connection target) throws SQLException {
+        return idFile.lines(new TargetCluster(target).schema());
     }
 
     /**

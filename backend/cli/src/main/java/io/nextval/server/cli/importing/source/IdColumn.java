@@ -1,4 +1,4 @@
 package io.nextval.server.cli.importing.source;
 
 /** A column of a source whose values come from a sequence. */
-record IdColumn(String schema, String table, String column) {}
+public record IdColumn(String schema, String table, String column) {}

@@ -129,10 +129,19 @@ final class PostgresCatalog implements SourceCatalog {
         }
         if (columns.isEmpty()) {
             String name = definition.name;
-            reader.query(NAMESAKE_KEY, row -> ranges.add(range(row)), schema, name, name);
             // A name is no proof: a key that cannot take the next value has another source.
             BigInteger next = sequence.next();
-            ranges.removeIf(range -> !range.contains(next));
+            reader.query(
+                    NAMESAKE_KEY,
+                    row -> {
+                        if (range(row).contains(next)) {
+                            ranges.add(range(row));
+                            reader.note(column(row));
+                        }
+                    },
+                    schema,
+                    name,
+                    name);
         }
         return sequence.filling(ranges);
     }

@@ -132,6 +132,11 @@ public final class Source {
         return lastReader == null ? null : lastReader.ids(name);
     }
 
+    /** The columns that a sequence fills, or seems to fill because it has their table's name. */
+    public List<IdColumn> filledColumns(String name) {
+        return lastReader == null ? List.of() : lastReader.filledColumns(name);
+    }
+
     /** The quoted schema and name of a PostgreSQL sequence that was read; otherwise null. */
     public @Nullable String sqlName(String name) {
         return lastReader == null ? null : lastReader.sqlName(name);

@@ -33,6 +33,9 @@ public final class SourceReader {
     /** The columns that were compared with each sequence, by its name in the cluster. */
     private final Map<String, List<IdColumn>> columns = new HashMap<>();
 
+    /** The columns that each sequence fills or seems to fill, by its name in the cluster. */
+    private final Map<String, List<IdColumn>> filled = new HashMap<>();
+
     /** The quoted schema and name of each PostgreSQL sequence, by its name in the cluster. */
     private final Map<String, String> sqlNames = new HashMap<>();
 
@@ -86,6 +89,15 @@ public final class SourceReader {
 
     @Nullable String sqlName(String name) {
         return sqlNames.get(name);
+    }
+
+    /** Notes a column of the sequence that is being read. */
+    void note(IdColumn column) {
+        filled.computeIfAbsent(current, name -> new ArrayList<>()).add(column);
+    }
+
+    List<IdColumn> filledColumns(String name) {
+        return filled.getOrDefault(name, List.of());
     }
 
     /** Notes the counter that is being read. */
@@ -157,6 +169,7 @@ public final class SourceReader {
     /** The greatest value of a column, or the least one if the sequence counts down. */
     @Nullable BigDecimal extreme(String schema, String table, String column, boolean ascending)
             throws SQLException {
+        note(new IdColumn(schema, table, column));
         if (!options.compareColumns()) {
             return null;
         }

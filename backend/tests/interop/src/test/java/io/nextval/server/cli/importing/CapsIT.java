@@ -206,13 +206,54 @@ final class CapsIT {
             Sql.run(
                     source,
                     "CREATE SEQUENCE owners_id_seq MAXVALUE 9",
-                    "CREATE SEQUENCE owners_seq INCREMENT -1 MINVALUE -9",
+                    "CREATE SEQUENCE pets_seq INCREMENT -1 MINVALUE -9",
                     statement);
 
-            for (String sequence : List.of("owners_id_seq", "owners_seq")) {
+            for (String sequence : List.of("owners_id_seq", "pets_seq")) {
                 assertThatThrownBy(() -> Sql.next(source, sequence))
                         .hasMessageContaining("nextval: reached");
             }
+        }
+    }
+
+    @Test
+    void writesAnIdFileThatTheOtherCommandsRead() throws Exception {
+        String to = TO + "-ids";
+        Path file = directory.resolve("shop.ids");
+        try (Connection source = newDatabase("listed");
+                Connection cluster = DriverManager.getConnection(to)) {
+            Sql.run(
+                    source,
+                    "CREATE TABLE \"Order # \"\"Lines\"\"\" (\"Id\" serial PRIMARY KEY)",
+                    "CREATE TABLE pets (id bigint PRIMARY KEY)",
+                    "CREATE SEQUENCE pets_seq",
+                    "CREATE SEQUENCE unknown",
+                    "CREATE SEQUENCE wheel MAXVALUE 5000 CYCLE",
+                    "CREATE TABLE turns (id int DEFAULT nextval('wheel'))");
+            String[] options = {"--from-user=postgres", "--write-id-file=" + file};
+            String from = url("listed") + "&password=hush";
+
+            ImportRun.of(from, to, options[0], options[1], "--dry-run");
+            assertThat(file).doesNotExist();
+            ImportRun run = ImportRun.of(from, to, options);
+
+            assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
+            assertThat(file)
+                    .content()
+                    .contains("# sequence = public.unknown")
+                    .doesNotContain("wheel", "hush");
+            Sql.run(
+                    source,
+                    "INSERT INTO \"Order # \"\"Lines\"\"\" VALUES (7000)",
+                    "INSERT INTO pets VALUES (8000)");
+            run = ImportRun.command("reconcile", to, "--id-file=" + file);
+            assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
+            assertThat(Sql.next(cluster, "\"Order # \"\"Lines\"\"_Id_seq\"")).isEqualTo(7001);
+            assertThat(Sql.next(cluster, "pets_seq")).isEqualTo(8001);
+
+            Files.writeString(file, "edited");
+            assertThat(ImportRun.of(from, to, options).err()).contains("stays as it is");
+            assertThat(file).hasContent("edited");
         }
     }
 
