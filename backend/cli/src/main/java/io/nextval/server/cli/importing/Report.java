@@ -93,7 +93,8 @@ public final class Report {
             List<String> row = new ArrayList<>(cells(outcome));
             if (outcome.action().length() > ACTION_CHARS_MAX) {
                 row.set(row.size() - 1, outcome.kind().words() + ": see below");
-                details.add(PlainText.oneLine(outcome.name() + ": " + outcome.action()));
+                String subject = outcome.kind().isAboutAccess() ? outcome.source() : outcome.name();
+                details.add(PlainText.oneLine(subject + ": " + outcome.action()));
             }
             rows.add(row.stream().map(PlainText::oneLine).toList());
         }

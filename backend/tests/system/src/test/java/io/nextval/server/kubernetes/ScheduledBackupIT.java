@@ -174,7 +174,7 @@ final class ScheduledBackupIT {
             assertThat(names(volume)).hasSize(3).endsWith(LATER);
             assertThat(text(volume.resolve(names(volume).get(1))))
                     .isEqualTo(Files.readString(volume.resolve(names(volume).get(0))))
-                    .contains("invoices", "START WITH 1018 ");
+                    .contains("invoices", "START WITH 10000018 ");
 
             // The unit.
             Path dumps = directory("/var/lib/" + unit("StateDirectory").get(0));
@@ -204,7 +204,7 @@ final class ScheduledBackupIT {
             assertThat(run(command, ofUnit)).startsWith("0 ");
             assertThat(names(dumps)).hasSize(4).startsWith(OLD).endsWith("nextval-mine.sql");
             assertThat(text(dumps.resolve(names(dumps).get(2))))
-                    .contains("invoices", "START WITH 50018 ");
+                    .contains("invoices", "begin 50000 steps", "START WITH 10000018 ");
         }
     }
 }

@@ -123,8 +123,8 @@ final class ExistingApplicationIT {
             psql(block("5. Deploy", "sql"));
             assertThat(warningsOfANewInstance()).doesNotContain("DUPLICATE");
             insert();
-            assertThat(Sql.failure(url("eu"), "INSERT INTO owners DEFAULT VALUES"))
-                    .hasMessageContaining("reached maximum value of sequence");
+            assertThat(Sql.failure(url("eu"), "INSERT INTO owners DEFAULT VALUES").getMessage())
+                    .contains("reached maximum value of sequence");
             assertGlobalIds("owners", "owners_id_seq");
             assertGlobalIds("pets", "pets_seq");
 

@@ -23,6 +23,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.LongStream;
@@ -48,6 +49,9 @@ final class GeneratedIdRestoreIT {
     private int increment;
     private boolean endsAtItsValue;
 
+    /** Where the dump's statements continue; empty unless it was taken with a margin. */
+    private OptionalLong chosenPosition = OptionalLong.empty();
+
     static LongStream seeds() {
         return new Random(Seed.next("GeneratedIdRestoreIT")).longs(Size.of(6, 60));
     }
@@ -71,12 +75,7 @@ final class GeneratedIdRestoreIT {
             // Without a margin, only complete evidence is safe.
             boolean isExact = random.nextInt(3) == 0;
             work(isExact);
-            run(
-                    "dump",
-                    CLUSTER,
-                    "-o",
-                    dump(),
-                    "--margin=" + List.of(0, 1_000, 100_000).get(random.nextInt(3)));
+            takeDump();
             if (random.nextBoolean()) {
                 increment *= 2;
                 execute(CLUSTER, "ALTER SEQUENCE ids INCREMENT " + increment);
@@ -88,6 +87,19 @@ final class GeneratedIdRestoreIT {
         }
     }
 
+    private void takeDump() throws SQLException {
+        int kind = random.nextInt(4);
+        if (kind == 3) {
+            run("dump", CLUSTER, "-o", dump());
+            chosenPosition = OptionalLong.empty();
+            return;
+        }
+        long margin = List.of(0, 1_000, 100_000).get(kind);
+        run("dump", CLUSTER, "-o", dump(), "--margin=" + margin);
+        long last = Long.parseLong(Sql.rows(CLUSTER, "SELECT last_value FROM ids").get(0));
+        chosenPosition = OptionalLong.of(last + (margin + 1) * increment);
+    }
+
     private void restoreEachWay(boolean isExact) throws Exception {
         List<Long> positions = new ArrayList<>();
         for (String columns : EVIDENCE) {
@@ -96,7 +108,13 @@ final class GeneratedIdRestoreIT {
         }
         assertThat(positions).as("the positions with more and more evidence").isSorted();
 
-        int chosen = isExact ? EVIDENCE.size() - 1 : random.nextInt(EVIDENCE.size());
+        if (!isExact && chosenPosition.isPresent()) {
+            assertThat(positions.get(0)).isEqualTo(chosenPosition.getAsLong());
+        }
+
+        // A chosen margin may be too small, so the history goes on with an id file.
+        int least = chosenPosition.isPresent() ? 1 : 0;
+        int chosen = isExact ? EVIDENCE.size() - 1 : random.nextInt(least, EVIDENCE.size());
         restoreAnew(EVIDENCE.get(chosen), isExact);
         String position = "SELECT last_value, is_called FROM ids";
         List<String> first = Sql.rows(CLUSTER, position);

@@ -309,14 +309,12 @@ final class CounterBackupIT {
             assertThat(run.exitCode()).as(run.out() + run.err()).isOne();
             conflicts.forEach(
                     (suffix, conflict) ->
-                            assertThat(
-                                            run.out()
-                                                    .lines()
-                                                    .filter(
-                                                            line ->
-                                                                    line.contains(
-                                                                            name + "_" + suffix
-                                                                                    + " ")))
+                            assertThat(run.out().lines())
+                                    .filteredOn(
+                                            line ->
+                                                    line.matches(
+                                                            ".*" + name + "_" + suffix + "[ :].*"))
+                                    .filteredOn(line -> !line.endsWith("failed: see below"))
                                     .singleElement()
                                     .asString()
                                     .contains("failed: ", conflict.message()));

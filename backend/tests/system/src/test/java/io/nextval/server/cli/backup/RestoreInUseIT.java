@@ -106,7 +106,8 @@ final class RestoreInUseIT {
     @Test
     void recognizesTheFirstSequenceOfASlotWithoutItsId() throws Exception {
         StoredState.run(URL, "CREATE SEQUENCE stays", "CREATE SEQUENCE replaced");
-        invoices.dump(URL);
+        // With the default margin, every sequence of ids has a line.
+        Run.of("dump", URL, "-o", invoices.dumpFile(), "--margin=500").done();
         assertThat(Files.readString(Path.of(invoices.dumpFile())))
                 .doesNotContain("-- Sequence: public stays", "-- Sequence: public replaced");
         StoredState.run(URL, "DROP SEQUENCE replaced", "CREATE SEQUENCE replaced");
@@ -114,7 +115,7 @@ final class RestoreInUseIT {
         invoices.restore(URL).done();
 
         assertThat(Sql.next(URL, "stays")).isEqualTo(1);
-        assertThat(Sql.next(URL, "replaced")).isEqualTo(10_000_001);
+        assertThat(Sql.next(URL, "replaced")).isEqualTo(501);
     }
 
     @Test

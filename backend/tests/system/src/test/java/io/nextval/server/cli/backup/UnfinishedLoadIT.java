@@ -175,7 +175,7 @@ final class UnfinishedLoadIT {
         Run run = Run.of("import", "--from", dump, "--to", old).done();
 
         assertThat(run.out())
-                .containsPattern("user eve .*--with-privileges")
+                .containsPattern("user eve: .*--with-privileges")
                 .containsPattern("3 sequences: .*; users and privileges: 3 not restored");
         assertThat(Sql.rows(old, users)).isEqualTo(usersAfter);
         assertThat(Sql.rows(old, grants)).containsExactly("gone|bob");
