@@ -119,9 +119,9 @@ final class StateTableFaultIT {
         Run.of("dump", url, "-o", file, "--margin=30").done();
 
         Run.of("sql", copy + "-loaded", "-q", "-f", file).done();
-        state.assertLoaded("dump and load", copy + "-loaded", 30);
+        state.assertKept("dump and load", copy + "-loaded", 30, true);
         Run.of("import", "--from", file, "--to", copy + "-file").done();
-        state.assertLoaded("import from a file", copy + "-file", 30);
+        state.assertKept("import from a file", copy + "-file", 30, true);
         Run.of("import", "--from", url, "--to", copy + "-cluster", "--margin=40").done();
         state.assertKept("import from a cluster", copy + "-cluster", 40, false);
     }

@@ -91,22 +91,9 @@ public final class StoredState {
      * @param withUsers whether it copies users and their privileges
      */
     void assertKept(String event, String url, long margin, boolean withUsers) throws SQLException {
-        assertKept(event, url, margin, margin, withUsers);
-    }
-
-    /**
-     * The same after the load of a dump. Ids skip a hundredth of their range, whatever its margin.
-     */
-    void assertLoaded(String event, String url, long margin) throws SQLException {
-        assertKept(event, url, margin, (1_000_000 - nextOrder) / 5 / 100, true);
-    }
-
-    private void assertKept(
-            String event, String url, long margin, long marginOfIds, boolean withUsers)
-            throws SQLException {
         assertThat(Sql.next(url, "orders"))
                 .as("position × %s", event)
-                .isEqualTo(nextOrder + 5 * marginOfIds);
+                .isEqualTo(nextOrder + 5 * margin);
         assertOptions("options × " + event, url);
         assertGrants("grants × " + event, url, withUsers);
         if (written != Written.WITHOUT_KEYS) {
