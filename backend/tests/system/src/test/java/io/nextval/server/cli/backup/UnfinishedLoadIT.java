@@ -184,7 +184,7 @@ final class UnfinishedLoadIT {
 
         assertThat(run.out())
                 .containsPattern("user eve .*\\| restored")
-                .containsPattern("public.plain .*gets the owner and privileges of the dump");
+                .containsPattern("plain: .*gets the owner and privileges of the dump");
 
         assertThat(Sql.rows(old, users)).isEqualTo(usersBefore);
         assertThat(Sql.rows(old, grants)).isEqualTo(grantsBefore);
