@@ -220,7 +220,7 @@ final class ProgramRunner {
         if (database != null && program.firstWrite() != null) {
             GeneratorDraw generator = GeneratorDraw.current();
             boolean reserved =
-                    generator == null || program.shape() != PreparedProgram.Shape.ONE_VALUE
+                    (generator == null || program.shape() != PreparedProgram.Shape.ONE_VALUE)
                             ? session.usesReserve(connection.client(), program)
                             : generator.usesReserve(
                                     connection.client(),

@@ -14,7 +14,7 @@ public record DumpMargin(long values, Kind kind) {
         /** The user chose the margin, so every command loads the positions as they are. */
         CHOSEN(", as --margin says"),
 
-        /** Ids have the default of {@link MarginRule}, as it was when the dump was taken. */
+        /** A script runs as it is. A restore or an import raises it to the default for its age. */
         DEFAULT(", and ids by the default margin"),
 
         /** Ids lack their default margin, as in releases up to 0.7.0, so the load adds it. */
@@ -33,15 +33,16 @@ public record DumpMargin(long values, Kind kind) {
 
     /**
      * Reads a first line. An earlier release shows a choice only by a number other than its
-     * default.
+     * default. A greater one was a lower limit, which scheduled backups had too. So a script runs
+     * with that margin, but a restore or an import still raises it.
      */
     static DumpMargin of(long values, String line) {
-        if (line.contains(Kind.DEFAULT.words)) {
+        if (line.contains(Kind.CHOSEN.words)) {
+            return chosen(values);
+        } else if (line.contains(Kind.DEFAULT.words) || values > MarginRule.VALUES_MIN) {
             return new DumpMargin(values, Kind.DEFAULT);
         }
-        return values != MarginRule.VALUES_MIN || line.contains(Kind.CHOSEN.words)
-                ? chosen(values)
-                : new DumpMargin(values, Kind.INCOMPLETE);
+        return values < MarginRule.VALUES_MIN ? chosen(values) : new DumpMargin(values, Kind.INCOMPLETE);
     }
 
     public boolean isChosen() {

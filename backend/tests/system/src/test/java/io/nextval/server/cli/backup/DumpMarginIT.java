@@ -139,6 +139,15 @@ final class DumpMarginIT {
         assertSkipped(0);
     }
 
+    /** It may be a scheduled backup with NEXTVAL_BACKUP_MARGIN. */
+    @ParameterizedTest
+    @CsvSource({"sql, 5042", "import, 10000042", "restore, 10000042"})
+    void theGreaterMarginOfAnEarlierDumpIsExactOnlyInAScript(String way, long next) throws Exception {
+        load(way, asOfAnEarlierRelease(dump("--margin=5000")));
+
+        assertThat(Sql.next(fresh, "orders")).isEqualTo(next);
+    }
+
     /** At 200 values an hour, the default for a dump of 10 hours is 20,000. */
     @Test
     void aScriptWarnsOfAMarginThatItsAgeHasOutgrownAndAnImportRaisesIt() throws Exception {
