@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -33,6 +34,10 @@ import java.util.concurrent.TimeUnit;
  * <p>A correct password is therefore cached for a few minutes, as a hash of the password and its
  * verifier under a random key that never leaves this process. The entry stops matching when the
  * verifier changes or the user is dropped.
+ *
+ * <p>A burst of callers arrives before that entry exists. Those with the same credentials wait for
+ * the first one's comparison, outside the limits, and then look into the cache. If the password was
+ * wrong, each of them is limited, counted and delayed as if it had come alone.
  */
 public final class PasswordLogins implements AutoCloseable {
     private static final ScramMechanism SHA_256 = ScramMechanism.SCRAM_SHA_256;
@@ -66,6 +71,9 @@ public final class PasswordLogins implements AutoCloseable {
     /** The count, per address, of checks that are running or whose rejection is being delayed. */
     private final Map<String, Integer> underWay = new HashMap<>();
 
+    /** The comparisons in progress, by a hash of their credentials. They never fail. */
+    private final Map<String, CompletableFuture<Void>> comparing = new ConcurrentHashMap<>();
+
     public PasswordLogins(Authenticator authenticator) {
         this.authenticator = authenticator;
         new SecureRandom().nextBytes(secret);
@@ -91,7 +99,10 @@ public final class PasswordLogins implements AutoCloseable {
     }
 
     private String hash(long userId, String verifier, String password) {
-        String text = userId + "\0" + verifier + '\0' + password;
+        return hash(userId + "\0" + verifier + '\0' + password);
+    }
+
+    private String hash(String text) {
         byte[] hash = ScramFunctions.hmac(SHA_256, secret, text.getBytes(StandardCharsets.UTF_8));
         return Base64.getEncoder().encodeToString(hash);
     }
@@ -102,17 +113,46 @@ public final class PasswordLogins implements AutoCloseable {
      */
     public CompletableFuture<SessionUser> check(
             LoginConnection connection, String user, String password) {
-        String network = connection.network();
         if (!authenticator.users().ready()) {
             return CompletableFuture.failedFuture(LoginException.catchingUp());
-        } else if (!enter(network)) {
+        }
+        String network = connection.network();
+        String credentials = hash(user.length() + ":" + user + password);
+        CompletableFuture<Void> own = new CompletableFuture<>();
+        CompletableFuture<Void> first = comparing.putIfAbsent(credentials, own);
+        if (first != null) {
+            return first.thenCompose(compared -> checkAfterOther(network, user, password));
+        }
+        Runnable compared =
+                () -> {
+                    comparing.remove(credentials, own);
+                    own.complete(null);
+                };
+        return checkAlone(network, user, password, compared)
+                .whenComplete((done, problem) -> compared.run());
+    }
+
+    private CompletableFuture<SessionUser> checkAfterOther(
+            String network, String user, String password) {
+        SessionUser known = remembered(user, password);
+        return known == null
+                ? checkAlone(network, user, password, () -> {})
+                : CompletableFuture.completedFuture(known);
+    }
+
+    /**
+     * @param compared runs after the comparison, if there is one, and before any delay
+     */
+    private CompletableFuture<SessionUser> checkAlone(
+            String network, String user, String password, Runnable compared) {
+        if (!enter(network)) {
             return CompletableFuture.failedFuture(busy());
         }
         CompletableFuture<SessionUser> told =
                 authenticator
                         .users()
                         .nowOrKnown()
-                        .thenCompose(lookup -> compared(lookup, network, user, password));
+                        .thenCompose(lookup -> queue(lookup, network, user, password, compared));
         return told.whenComplete((done, problem) -> leave(network));
     }
 
@@ -132,14 +172,22 @@ public final class PasswordLogins implements AutoCloseable {
         underWay.computeIfPresent(network, (same, now) -> now == 1 ? null : now - 1);
     }
 
-    private CompletableFuture<SessionUser> compared(
-            LoginUsers.Lookup lookup, String network, String user, String password) {
+    private CompletableFuture<SessionUser> queue(
+            LoginUsers.Lookup lookup,
+            String network,
+            String user,
+            String password,
+            Runnable compared) {
         if (lookup.users().isEmpty() && authenticator.auth() != Auth.TRUST) {
             return CompletableFuture.failedFuture(LoginException.noUsers());
         }
         CompletableFuture<SessionUser> result = new CompletableFuture<>();
         try {
-            thread.execute(() -> compare(lookup, network, user, password, result));
+            thread.execute(
+                    () -> {
+                        compare(lookup, network, user, password, result);
+                        compared.run();
+                    });
         } catch (RejectedExecutionException e) {
             result.completeExceptionally(busy());
         }

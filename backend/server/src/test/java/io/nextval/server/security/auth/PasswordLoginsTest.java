@@ -2,6 +2,7 @@ package io.nextval.server.security.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.nextval.server.config.Auth;
 import io.nextval.server.config.SecurityConfig;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Timeout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Checking and caching of plaintext passwords. */
 @Timeout(60)
@@ -30,6 +32,7 @@ final class PasswordLoginsTest {
 
     private volatile CompletableFuture<Void> answering = CompletableFuture.completedFuture(null);
 
+    private final AtomicInteger lookups = new AtomicInteger();
     private final PasswordLogins logins =
             new PasswordLogins(
                     new Authenticator(
@@ -42,6 +45,7 @@ final class PasswordLoginsTest {
 
                                 @Override
                                 public CompletableFuture<List<LoginUser>> now() {
+                                    lookups.incrementAndGet();
                                     return answering.thenApply(done -> users);
                                 }
 
@@ -92,12 +96,59 @@ final class PasswordLoginsTest {
     }
 
     @Test
+    void checksIdenticalCredentialsOnceForABurst() {
+        CompletableFuture<Void> later = new CompletableFuture<>();
+        answering = later;
+        List<CompletableFuture<SessionUser>> burst = new ArrayList<>();
+        for (int i = 0; i < 3 * ServerLimits.PASSWORDS_WAITING.asInt(); i++) {
+            burst.add(logins.check(HERE, "anna", "secret"));
+            burst.add(logins.check(from(i), "anna", "secret"));
+        }
+        CompletableFuture<SessionUser> wrong = logins.check(HERE, "anna", "Secret");
+        CompletableFuture<SessionUser> other = logins.check(HERE, "annas", "ecret");
+        later.complete(null);
+
+        assertThat(burst).allSatisfy(login -> assertThat(login.join().userId()).isEqualTo(7));
+        assertThat(List.of(wrong, other)).allSatisfy(this::assertWrong);
+        assertThat(lookups).hasValue(3);
+    }
+
+    @Test
+    @Tag("thorough")
+    void limitsABurstOfOneWrongPassword() {
+        CompletableFuture<Void> later = new CompletableFuture<>();
+        answering = later;
+        List<CompletableFuture<SessionUser>> burst = new ArrayList<>();
+        for (int i = 0; i < 100; i++) {
+            burst.add(logins.check(HERE, "anna", "wrong"));
+        }
+        CompletableFuture<Void> held = new CompletableFuture<>();
+        answering = held;
+        later.complete(null);
+
+        // The first one's place may have become free, if its delay has passed.
+        int places = ServerLimits.PASSWORDS_PER_ADDRESS.asInt();
+        List<CompletableFuture<SessionUser>> others = burst.subList(1, burst.size());
+        await().until(
+                        () ->
+                                others.stream().filter(login -> !login.isDone()).count()
+                                        < lookups.get());
+        assertThat(lookups).hasValueBetween(places, places + 1);
+        List<CompletableFuture<SessionUser>> checked =
+                others.stream().filter(login -> !login.isDone()).toList();
+        assertThat(others.stream().filter(CompletableFuture::isDone)).allSatisfy(this::assertBusy);
+        held.complete(null);
+        assertThat(checked).allSatisfy(this::assertWrong);
+    }
+
+    @Test
     void checksFewPasswordsAtOnce() {
         CompletableFuture<Void> later = new CompletableFuture<>();
         answering = later;
+        addUsers(ServerLimits.PASSWORDS_PER_ADDRESS.asInt());
         List<CompletableFuture<SessionUser>> waiting = new ArrayList<>();
         for (int i = 0; i < ServerLimits.PASSWORDS_PER_ADDRESS.asInt(); i++) {
-            waiting.add(logins.check(HERE, "anna", "secret"));
+            waiting.add(logins.check(HERE, "user" + i, "secret"));
         }
         assertBusy(logins.check(HERE, "anna", "secret"));
         LoginConnection elsewhere = new LoginConnection("10.0.0.2", "10.0.0.2:5", true, null, null);
@@ -113,11 +164,10 @@ final class PasswordLoginsTest {
         CompletableFuture<Void> later = new CompletableFuture<>();
         answering = later;
         int places = ServerLimits.PASSWORDS_WAITING.asInt();
+        addUsers(3 * places);
         List<CompletableFuture<SessionUser>> logged = new ArrayList<>();
         for (int i = 0; i < 3 * places; i++) {
-            LoginConnection from =
-                    new LoginConnection("10.0.1." + i, "10.0.1." + i + ":5", true, null, null);
-            logged.add(logins.check(from, "anna", "secret"));
+            logged.add(logins.check(from(i), "user" + i, "secret"));
         }
         later.complete(null);
         long busy =
@@ -126,6 +176,23 @@ final class PasswordLoginsTest {
         logged.stream()
                 .filter(CompletableFuture::isCompletedExceptionally)
                 .forEach(this::assertBusy);
+    }
+
+    /** Adds user0, user1 and so on, with anna's id and password. */
+    private void addUsers(int count) {
+        List<LoginUser> all = new ArrayList<>(users);
+        for (int i = 0; i < count; i++) {
+            all.add(new LoginUser(7, "user" + i, all.get(0).verifier()));
+        }
+        users = all;
+    }
+
+    private static LoginConnection from(int host) {
+        return new LoginConnection("10.0.1." + host, "10.0.1." + host + ":5", true, null, null);
+    }
+
+    private void assertWrong(CompletableFuture<SessionUser> login) {
+        assertThatThrownBy(login::join).rootCause().hasMessageContaining("authentication failed");
     }
 
     private void assertBusy(CompletableFuture<SessionUser> login) {
